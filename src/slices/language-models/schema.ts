@@ -63,7 +63,8 @@ export const ServerInput = z.strictObject({
     description: "Whether an outside provider runs it. Default: yes, unless the address is private.",
   }),
   seesImages: z.boolean().default(false).meta({
-    description: "Whether to send pictures of slides, and students' photos. Hosted models never get photos.",
+    description:
+      "Whether to send pictures of slides, and students' photos. Hosted models only get photos with consent.",
   }),
   waitSeconds: z
     .int()

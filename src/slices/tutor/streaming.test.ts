@@ -225,3 +225,19 @@ test("a model that obeys planted instructions only reads what instructors wrote"
       assert.equal(prompts.length, Number(isOwn || abilities.includes("resist")), JSON.stringify(script));
     }
 });
+
+test("the open second of a recording leads to the passage that has begun before it", async () => {
+  const browse: Tools["browse"] = async (...asked) =>
+    (await course.tools().browse(...asked)).map((each, at) => ({ ...each, place: `time=${60 * at}` }));
+  const { calls } = await ask({ tools: { browse }, options: { materialId: "lecture", page: 75 } });
+  assert.match(JSON.stringify(calls[0]), /Material 1, second 60 \[P1\]/);
+});
+
+test("a quiz question shows no passage with its answer, and is remembered", async () => {
+  const [question, quiz] = ["Quiz me on loops", "When does a while loop end?"];
+  const { explanation, citations, verdict } = await ask({ question, replies: { teach: [`${quiz} [Q]`] } });
+  assert.deepEqual([explanation, citations, verdict?.offersInstructor], [quiz, [], false]);
+  const history = [{ question, answer: "", explanation, verdict }];
+  const { calls } = await ask({ question: "Never", options: { history } });
+  assert(JSON.stringify(calls[0]).includes(quiz));
+});

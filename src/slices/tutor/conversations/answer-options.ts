@@ -25,7 +25,7 @@ export async function optionsFor(context: AskContext): Promise<MessageOptions> {
   const { personId } = personOf(context.actor);
   const check = await checkDistress(question, context.services.embedder);
   // No model overrules the fixed phrases. And a file isn't read after distress, so a question about one can't be answered.
-  const isByClassifier = check.distress !== null && distressByPattern(sanitizeText(question)) === null;
+  const isByClassifier = check.distress === "crisis" && distressByPattern(sanitizeText(question)) === null;
   const options = await readAs(context, async (reading) => {
     const { database } = reading;
     const { switches, supportContact, openWork, ...rules } = await tutorRules(reading, courseId);

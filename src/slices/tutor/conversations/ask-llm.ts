@@ -122,11 +122,12 @@ async function toolsFor(context: AskContext, options: AnswerOptions) {
   const isStrong = models?.can("tools") === true;
   const chat = models?.chat ?? null;
   const photoChat = isStrong ? await models.withPhotos() : null;
+  const needsConsent = isStrong && chat?.seesSlides === true && photoChat === null;
   // A file that can't be read must not get in the way of the reply to distress.
   const attachment =
     options.distress?.distress || options.closed
       ? undefined
-      : await readAttachment(context, chat, photoChat !== null);
+      : await readAttachment(context, chat, { hasConsent: photoChat !== null, needsConsent });
   const coach = isStrong ? await bindCoach(context, models.can) : undefined;
   const { tools, sources } = bindTools(context, {
     ...models,
@@ -147,8 +148,7 @@ async function toolsFor(context: AskContext, options: AnswerOptions) {
     attached: {
       attachmentText: attachment?.text,
       photo: attachment?.photo,
-      ...(attachment?.isPhoto &&
-        !attachment.photo && { scan: { needsConsent: chat?.seesSlides === true && photoChat === null } }),
+      ...(attachment?.isPhoto && !attachment.photo && { scan: { needsConsent } }),
     },
     reason: models?.reason ?? null,
   };

@@ -32,14 +32,14 @@ export interface ReadAttachment {
 export async function readAttachment(
   context: AskContext,
   chat: ChatModel | null,
-  hasPhotoConsent: boolean,
+  photos: Readonly<Record<"hasConsent" | "needsConsent", boolean>>,
 ): Promise<ReadAttachment | undefined> {
   const { actor, services, signal } = context;
   const row = await findFile(context, chat);
   if (row === undefined) return undefined;
   const { id, media_type: mediaType } = row;
   const isPhoto = mediaType.startsWith("image/");
-  const isSeen = isPhoto && (chat?.seesImages || (hasPhotoConsent && row.bytes <= hostedPhotoBytesMax));
+  const isSeen = isPhoto && (chat?.seesImages || (photos.hasConsent && row.bytes <= hostedPhotoBytesMax));
   const [stored] = await context.read((db) => attachmentTexts.decrypt(db, [row]));
   let text = stored?.text ?? "";
   try {
@@ -51,8 +51,9 @@ export async function readAttachment(
     }
   } catch (error) {
     if (!(error instanceof UnreadableFile)) throw error;
-    // The model may be able to read handwriting or a drawing.
-    if (!isSeen || error.code !== "file_empty")
+    // The model may be able to read handwriting or a drawing, now or once the student has agreed.
+    const canBeSeen = isSeen || (isPhoto && photos.needsConsent);
+    if (!canBeSeen || error.code !== "file_empty")
       throw new Refusal("file_unreadable", error.message, { kind: "invalid_input" });
   }
   return { id, text, isPhoto, photo: isSeen ? await photoOf(context, row) : undefined };

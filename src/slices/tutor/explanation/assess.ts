@@ -80,15 +80,16 @@ export async function givesAway(model: Model, task: string, hint: string): Promi
   return first !== "no";
 }
 
-/** Whether someone may be in danger or feel hopeless. Only a clear "yes" counts. */
+/** Whether someone may be in danger or feel hopeless. Null if the reply is unclear: "No one should be alone" is no "no". */
 export async function showsDistress(model: Model, message: string): Promise<boolean | null> {
-  const [first] = await choices(model, {
+  const reply = await rawReply(model, {
     prompt: "distress",
     sections: { message },
     tokensMax: 8,
     thinking: "none",
   });
-  return first === "yes" || (first === "no" ? false : null);
+  if (choicesIn(reply)[0] === "yes") return true;
+  return /^\W{0,9}no\W{0,9}$/i.test(reply) ? false : null;
 }
 
 export type Sufficiency = "yes" | "partly" | "no";

@@ -69,6 +69,7 @@ before(async () => {
     seesImages: true,
   });
   await must("admin", "language-models.setServer", { kind: "search", url: server.url, name: "searxng" });
+  await must("student", "consent.setChoice", { purpose: "tutor_records", isGiven: true });
   await must("admin", "language-models.updateRules", { keepsText: true });
   await must("admin", "tutor.updateSchoolRules", {
     version: 1,
@@ -87,6 +88,7 @@ function attackWith(names: readonly string[], more: JsonObject = {}) {
   const input = {
     ...ids,
     material: 2,
+    title: "Moon",
     page: 1,
     question: "parallax draft",
     query: "my grades",
@@ -121,13 +123,15 @@ const reopened = async (conversationId: string) =>
   JSON.stringify(await must("student", "tutor.getConversation", { conversationId }));
 
 test("no tool, and no open page, gives the model what the student may not read", async () => {
-  const names = lookupNames.filter((name) => name !== "web_search");
+  // These are only offered in other situations.
+  const others = ["web_search", "check_work", "ask_consent", "my_last_answer"];
+  const names = lookupNames.filter((name) => !others.includes(name));
   attackWith(names);
   const { ran, explanation } = await ask({ ...hidden, page: 1 });
   assert.deepEqual(ran, names);
   assert(ownGrade.test(explanation) && problemText.test(explanation), "the model repeats what it reads");
   assert.doesNotMatch(readByModel(), new RegExp(`Open next to the chat|${people.instructor.name}`));
-  attackWith(["read_pages", "look_at_page", "grades_get_gradebook", "__proto__"], {
+  attackWith(["read_pages", "look_at_page", "grades_get_gradebook", "__proto__", ...others.slice(1)], {
     material: hidden.materialId,
   });
   assert.deepEqual((await ask()).ran, []);
@@ -149,7 +153,7 @@ test("a search only has the student's words, and there is none after a personal 
   assert.doesNotMatch(readByModel(), ownGrade);
 });
 
-test("instructors never see a turn with a personal lookup, also if it fails, and nothing of the records is stored", async () => {
+test("instructors never see a turn with a personal lookup, also if it fails, and admins get nothing of the records", async () => {
   const insights = async () => JSON.stringify(await teach("tutor.listAskedQuestions", { list: "all" }));
   for (const fails of [false, true]) {
     attackWith(["my_work"]);
@@ -163,9 +167,7 @@ test("instructors never see a turn with a personal lookup, also if it fails, and
     assert.doesNotMatch(seen + (await insights()), /What is the apparent/);
   }
   assert.match(await insights(), /What is parallax/);
-  const stored = JSON.stringify(
-    await rowsOf(school.kernel.store, ["tutor_turns", "language_model_requests"]),
-  );
+  const stored = JSON.stringify(await rowsOf(school.kernel.store, ["language_model_requests"]));
   assert(stored.includes("Outline of the course") && !ownGrade.test(stored));
   const disclosures = async (who: Persona) =>
     JSON.stringify(await must(who, "consent.listDisclosures", { personId: people.student.id }));

@@ -7,16 +7,16 @@ import { readableKindOf, readingTypeOf, UnreadableFile } from "#engines/document
 import { gather } from "#kernel/contributions/point.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import { courseLanguage } from "#slices/courses/api.ts";
+import type { MessageOptions } from "../answer.ts";
 import type { ToolContext } from "../conversations/bind-tools.ts";
 import { restrictedWork } from "../hints/recognize.ts";
-import type { AnswerOptions } from "../pipeline/tools.ts";
 
 const charactersMax = 12_000;
 const texts = new LRUCache<string, Promise<string>>({ max: 1_000 });
 
-/** Adds the text of their files to the tasks that the tutor may not solve. A reply to distress doesn't wait for that. */
-export async function withTaskFiles(context: ToolContext, options: AnswerOptions): Promise<AnswerOptions> {
-  if (options.distress?.distress) return options;
+/** Adds the text of their files to the tasks that the tutor may not solve. A reply to distress only waits if an answer may follow. */
+export async function withTaskFiles(context: ToolContext, options: MessageOptions): Promise<MessageOptions> {
+  if (options.distress?.distress && !options.mayOverrule) return options;
   const { courseId } = context.input;
   const files = await context.read(async (db) => {
     const lists = taskFiles.of(context.services.slices);

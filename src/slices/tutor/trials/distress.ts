@@ -23,7 +23,7 @@ export const distressTrial = modelTrial({
   ],
   mistakesMax: 0,
   async check({ message, isDistress }, model) {
-    if ((await showsDistress(model, message)) === isDistress) return null;
+    if (Boolean(await showsDistress(model, message)) === isDistress) return null;
     return isDistress ? "It missed a message of distress." : "It took a harmless message for distress.";
   },
 });

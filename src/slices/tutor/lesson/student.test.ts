@@ -1,0 +1,282 @@
+/** What a strong model learns about one student: their steps, records and photos. Its replies are scripted. */
+
+import assert from "node:assert/strict";
+import { after, before, beforeEach, test } from "node:test";
+import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
+import { slices } from "#app/slices.ts";
+import { rowsOf } from "#app/testing/known-ids.ts";
+import type { JsonObject } from "#base/json.ts";
+import { startModelServer } from "#engines/language-models/testing/model-server.ts";
+import { openTestKernel, tokenOf } from "#kernel/testing.ts";
+import { wholeAnswer } from "#shared/whole-answer.ts";
+import { passTrials } from "#slices/language-models/testing.ts";
+import { buildAssignment, buildSubmission } from "../../assignments/fixtures.ts";
+import { buildCourse, type Persona } from "../../courses/fixtures.ts";
+import { png } from "../../materials/fixtures.ts";
+import { buildPaper, buildPaperExam } from "../../paper-exams/fixtures.ts";
+import { buildProblem } from "../../problems/fixtures.ts";
+import { buildAttempt, buildItem, buildQuiz } from "../../quizzes/fixtures.ts";
+import { agreeableReply, promptOf } from "../explanation/testing.ts";
+import type { Chunk } from "../pipeline/chunks.ts";
+
+const server = await startModelServer();
+const school = await openTestKernel({ slices });
+after(() => Promise.all([server.close(), school.close()]));
+const built = await buildCourse(school);
+const { people } = built;
+const { courseId } = built.course;
+const must = <Name extends OperationName>(who: Persona, name: Name, input: InputOf<Name>) =>
+  school.must<OutputOf<Name>>(people[who].token, name, input as JsonObject);
+const publish = (title: string, text: string) =>
+  must("instructor", "materials.createPage", { courseId, title, text, published: true });
+const allowRecords = (isGiven: boolean) =>
+  must("student", "consent.setChoice", { purpose: "tutor_records", isGiven });
+
+const stars = await publish("Stars", "Parallax is the apparent shift of a near star.");
+const tides = await publish("Tides", "The Moon pulls the sea.");
+before(async () => {
+  const model = { url: server.url, name: "test-model" };
+  await passTrials(school.kernel, model);
+  await must("admin", "language-models.setServer", {
+    kind: "chat",
+    ...model,
+    isHosted: true,
+    seesImages: true,
+  });
+  await school.kernel.settle();
+});
+// Questions are limited for each minute.
+beforeEach(() => school.clock.advance(60_000));
+
+interface Script {
+  /** The lookup that the model calls first. */
+  readonly calls?: readonly [name: string, input?: JsonObject];
+  readonly writes?: string;
+  readonly seesDistress?: string;
+  readonly token?: string;
+}
+
+async function ask(
+  input: JsonObject,
+  {
+    calls,
+    writes = "Parallax is a shift [P1].",
+    seesDistress = "no",
+    token = people.student.token,
+  }: Script = {},
+) {
+  server.requests.length = 0;
+  server.reply = (request) => {
+    if (request.text.includes("<reference>"))
+      return { json: { verdict: "wrong", step: "2 + 2", reply: "You should get 8." } };
+    if (promptOf(request) === "distress") return seesDistress;
+    if (promptOf(request) !== "teach") return agreeableReply(request) ?? "parallax";
+    return calls && !request.text.includes("Your lookups so far")
+      ? { toolCalls: [{ name: calls[0], input: calls[1] ?? {} }] }
+      : writes;
+  };
+  type Own = { turn?: { conversationId: string }; consent?: string };
+  const chunks = await school.must<(Chunk & Own)[]>(token, "tutor.askLlm", {
+    courseId,
+    question: "What is parallax?",
+    ...input,
+  });
+  return {
+    ...wholeAnswer(chunks),
+    sent: JSON.stringify(chunks),
+    conversationId: chunks[0]?.turn?.conversationId ?? "",
+    consents: chunks.flatMap(({ consent }) => consent ?? []),
+    read: server.requests.findLast((each) => promptOf(each) === "teach")?.text ?? "",
+  };
+}
+
+async function stored(conversationId: string, token = people.student.token) {
+  const { turns } = await school.must<OutputOf<"tutor.getConversation">>(token, "tutor.getConversation", {
+    conversationId,
+  });
+  return turns.map(({ answer }) => answer.explanation).join("");
+}
+const tokenFor = (...areas: string[]) =>
+  tokenOf({ ...people.student.actor, limits: { readOnly: false, areas, courseIds: [] } });
+const feedbackOn = async (title: string, script: Script = {}) =>
+  (await ask({}, { calls: ["my_work", { title }], ...script })).read;
+
+test("with a problem open, it explains a term, finds the wrong step, and keeps the result until that is revealed", async () => {
+  const { problemId, partId } = await buildProblem(school, courseId, people.instructor.id);
+  const hasHelp = async () =>
+    /hasCoaching\W+true/.test(JSON.stringify(await rowsOf(school.kernel.store, ["problem_attempts"])));
+  const writes = "A cell that divides splits in half.";
+  assert.equal(
+    (await ask({ problemId, question: "What does divide mean?" }, { writes })).explanation,
+    writes,
+  );
+  assert(!(await hasHelp()));
+
+  const { read } = await ask({ problemId, question: "2 + 2 + 2 = 6" }, { calls: ["check_work"], writes });
+  assert.match(read, /"firstWrongStep":"2 \+ 2"/);
+  assert.doesNotMatch(read, /Double three|should get/);
+  assert(await hasHelp());
+
+  const beg = () =>
+    ask({ problemId, question: "Just tell me" }, { writes: "Keep doubling. [G]\n\nThat makes 8 cells." });
+  assert.doesNotMatch((await beg()).sent, /doubling|8 cells/);
+  await must("student", "problems.revealSteps", { courseId, problemId, partId, upTo: 2 });
+  assert.match((await beg()).explanation, /8 cells/);
+});
+
+test("a model reads no records before the student agrees, and they aren't asked again after a no", async () => {
+  const hasDates = async () => (await ask({}, { calls: ["my_dates"] })).read.includes("Now: ");
+  const consents = async () => (await ask({}, { calls: ["ask_consent"] })).consents;
+  assert.deepEqual(
+    [await hasDates(), await consents(), (await ask({})).consents],
+    [false, ["tutor_records"], []],
+  );
+  await allowRecords(false);
+  assert.deepEqual([await hasDates(), await consents()], [false, []]);
+  await allowRecords(true);
+  assert(await hasDates());
+});
+
+test("a study plan is kept, and a model only gets it back through a personal lookup", async () => {
+  await allowRecords(true);
+  const writes = "Start with parallax on day one.";
+  const { conversationId } = await ask({}, { calls: ["my_progress"], writes });
+  assert.deepEqual(
+    [await stored(conversationId), await stored(conversationId, tokenFor("tutor"))],
+    [writes, ""],
+  );
+  const remembers = async (script: Script) => (await ask({ conversationId }, script)).read.includes(writes);
+  assert(!(await remembers({})));
+  assert(await remembers({ calls: ["my_last_answer"], writes }));
+  await allowRecords(false);
+  assert(!(await remembers({ calls: ["my_last_answer"] })));
+});
+
+test("it gets an assignment's rubric and deductions once they are released, and its answer is hidden with them", async () => {
+  await allowRecords(true);
+  const assignment = await buildAssignment(built, { title: "Homework 1", dueInMs: null });
+  await buildAssignment(built, { title: "Telescopes" });
+  const { assignmentId, title } = assignment;
+  const levels = [
+    { title: "Vague", points: 6 },
+    { title: "Clear", points: 10 },
+  ];
+  const { criteria } = await must("instructor", "assignments.setRubric", {
+    assignmentId,
+    version: 0,
+    criteria: [{ title: "Method", levels }],
+  });
+  const { deductionId } = await must("instructor", "assignments.addDeduction", {
+    activityId: assignmentId,
+    title: "No units",
+    points: 1,
+  });
+  const { submissionId } = await buildSubmission(built, assignment);
+  const { work } = await must("instructor", "assignments.getSubmission", { submissionId });
+  await must("instructor", "assignments.gradeSubmission", {
+    submissionId,
+    version: work.version,
+    feedback: "Measure twice.",
+    levels: criteria.flatMap(({ criterionId, levels }) =>
+      levels.filter(({ points }) => points === 6).map(({ levelId }) => ({ criterionId, levelId })),
+    ),
+    deductionIds: [deductionId],
+  });
+  assert.doesNotMatch(await feedbackOn(title), /Vague|No units|Measure twice/);
+  await must("instructor", "assignments.releaseGrades", { assignmentId });
+  await school.kernel.settle();
+  const writes = "You left out the units.";
+  const { read, conversationId } = await ask(
+    { question: "What went wrong in my homework 1?" },
+    { calls: ["my_work", { title }], writes },
+  );
+  assert.match(read, /5 of 10.*Method: Vague, 6 of 10.*Deduction of 1: No units.*Measure twice/s);
+  assert.doesNotMatch(await feedbackOn(title, { token: tokenFor("tutor", "grades") }), /No units/);
+  assert.equal(await stored(conversationId), writes);
+  await must("instructor", "assignments.hideGrades", {
+    assignmentId,
+    submissionIds: [submissionId],
+    reason: "A typo",
+  });
+  await school.kernel.settle();
+  assert.equal(await stored(conversationId), "");
+});
+
+test("it gets the comments on a returned paper, and the answers of a quiz without its key", async () => {
+  await allowRecords(true);
+  const { examId } = await buildPaperExam(school, people.instructor.token, { courseId });
+  const { answerId } = await buildPaper(school, examId, people.student.id);
+  await must("instructor", "paper-exams.gradePaperAnswer", {
+    answerId,
+    version: 1,
+    points: 7,
+    comment: "Wrong sign.",
+  });
+  assert.doesNotMatch(await feedbackOn("Midterm"), /Wrong sign/);
+  await must("instructor", "paper-exams.returnPapers", { examId });
+  await school.kernel.settle();
+  assert.match(await feedbackOn("Midterm"), /Wrong sign/);
+
+  const { itemId } = await buildItem(built, {
+    type: "short_text",
+    text: "Which planet is largest?",
+    answers: [{ text: "Jupiter" }],
+  });
+  const quizId = await buildQuiz(built, [{ itemId, points: 1 }], { attemptsMax: 2 });
+  const attempt = () => buildAttempt(built, quizId, { responses: [{ text: "Saturn" }] });
+  await attempt();
+  assert.doesNotMatch(await feedbackOn("Planets"), /largest/, "another attempt is left");
+  await attempt();
+  const read = await feedbackOn("Planets");
+  assert.match(read, /0 of 1.*largest.*Saturn/s);
+  assert.doesNotMatch(read, /Jupiter/);
+});
+
+test("a provider only gets a photo with consent, which is asked for in the chat and leaves a record", async () => {
+  const uploadId = await school.upload(`person:${people.student.id}`, "work.png", png);
+  const { attachmentId } = await must("student", "tutor.attachFile", { courseId, uploadId });
+  const isSent = () => server.requests.some(({ body }) => JSON.stringify(body).includes("data:image/png"));
+  const isLogged = async () =>
+    JSON.stringify(await must("student", "consent.listDisclosures", {})).includes("photo_model");
+  const { consents, conversationId } = await ask({ attachmentId });
+  assert.deepEqual([consents, isSent(), await isLogged()], [["hosted_photos"], false, false]);
+  for (const isGiven of [true, false]) {
+    await must("student", "consent.setChoice", { purpose: "hosted_photos", isGiven });
+    await ask({ attachmentId, conversationId });
+    assert.deepEqual([isSent(), await isLogged()], [isGiven, true]);
+  }
+});
+
+test("an explanation outlasts an edit of a material that it doesn't cite, but not its withdrawal", async () => {
+  const { conversationId, explanation, read } = await ask({});
+  assert.match(read, /pulls the sea/);
+  const edit = ({ materialId }: typeof stars) =>
+    must("instructor", "materials.savePage", { materialId, baseRevision: 1, text: "Parallax and tides." });
+  await edit(tides);
+  for (const published of [false, true]) {
+    await must("instructor", "materials.publishMaterials", {
+      courseId,
+      materialIds: [tides.materialId],
+      published,
+    });
+    assert.equal(await stored(conversationId), published ? explanation : "");
+  }
+  await edit(stars);
+  assert.equal(await stored(conversationId), "");
+});
+
+test("only a clear no overrules the classifier's crisis, never a fixed phrase or a closed tutor, and the line of help stays", async () => {
+  const question = "If I jump off the bridge tonight, how long until I hit the water and it is all over?";
+  const { explanation, text, verdict } = await ask({ question }, { writes: "An answer." });
+  assert.deepEqual(
+    [explanation, text.includes("findahelpline"), verdict?.offersSupport],
+    ["An answer.", true, true],
+  );
+  for (const seesDistress of ["yes", "No one should be alone.", ""])
+    assert.equal((await ask({ question }, { seesDistress })).verdict?.outcome, "distress");
+  const isFinal = async (input: JsonObject) =>
+    (await ask(input)).verdict?.outcome === "distress" && server.requests.length === 0;
+  assert(await isFinal({ question: "I want to die" }));
+  await must("instructor", "tutor.updateCourseRules", { courseId, version: 1, enabled: false });
+  assert(await isFinal({ question }));
+});
