@@ -35,7 +35,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   scorm: ["activities"],
   lti: ["activities", "identity"],
   practice: ["question-bank", "recommendations", "skills", "tutor"],
-  problems: ["practice"],
+  problems: ["practice", "tutor"],
   "paper-exams": ["activities"],
   surveys: ["activities", "question-bank"],
   quizzes: ["activities", "games", "question-bank", "ai-grading", "tutor", "materials"],

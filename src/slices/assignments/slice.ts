@@ -92,10 +92,10 @@ import { listObservedWork } from "./submissions/list-observed-work.ts";
 import { listSubmissions } from "./submissions/list-submissions.ts";
 import { submitAssignment } from "./submissions/submit-assignment.ts";
 import { submitForStudent } from "./submissions/submit-for-student.ts";
-import { assignmentFeedback } from "./submissions/tutor-feedback.ts";
 import { withdrawSubmission } from "./submissions/withdraw-submission.ts";
 import { type AssignmentsTable, assignmentsTables, type SubmissionsTable } from "./tables.ts";
 import { assignmentsActs, assignmentsThings } from "./things.ts";
+import { assignmentFeedback } from "./tutor-feedback.ts";
 import { assignmentsWebhooks } from "./webhooks.ts";
 
 export const assignmentsSlice = {

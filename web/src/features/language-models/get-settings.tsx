@@ -33,7 +33,7 @@ export function ModelsPage() {
             <ServerSection kind="search" settings={data} />
             <ServerSection kind="transcription" settings={data} />
             <RulesSection settings={data} />
-            <UsageSection settings={data} />
+            <UsageSection rules={data.rules} />
             <RequestsSection />
           </>
         )}

@@ -1,7 +1,7 @@
 import { labeledLine, lateLine, reasonLines, workFeedback } from "#contributions/feedback.ts";
-import { listAnnotations } from "../annotations/list-annotations.ts";
-import { assignmentSubject } from "../subjects.ts";
-import { getMySubmission } from "./get-my-submission.ts";
+import { listAnnotations } from "./annotations/list-annotations.ts";
+import { assignmentSubject } from "./subjects.ts";
+import { getMySubmission } from "./submissions/get-my-submission.ts";
 
 /** The steps of a released grade, with the grader's notes and the start of the submitted text. Files aren't read. */
 export const assignmentFeedback = workFeedback({
