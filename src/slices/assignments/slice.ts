@@ -95,6 +95,7 @@ import { submitForStudent } from "./submissions/submit-for-student.ts";
 import { withdrawSubmission } from "./submissions/withdraw-submission.ts";
 import { type AssignmentsTable, assignmentsTables, type SubmissionsTable } from "./tables.ts";
 import { assignmentsActs, assignmentsThings } from "./things.ts";
+import { assignmentFeedback } from "./tutor-feedback.ts";
 import { assignmentsWebhooks } from "./webhooks.ts";
 
 export const assignmentsSlice = {
@@ -276,6 +277,7 @@ export const assignmentsSlice = {
   person: assignmentsPerson,
   contributes: [
     assignmentFiles,
+    assignmentFeedback,
     ...assignmentsWebhooks,
 
     ...assignmentsActs,

@@ -14,6 +14,7 @@ import type { AnswerOptions } from "../pipeline/tools.ts";
 import { rulesRefusals } from "../rules/tutor-rules.ts";
 import { operation } from "../tables.ts";
 import { optionsFor } from "./answer-options.ts";
+import { bindCoach } from "./bind-coach.ts";
 import { type AskContext, bindTools } from "./bind-tools.ts";
 import { bindOwnRecords } from "./own-records.ts";
 import { asksTutor } from "./policy.ts";
@@ -49,6 +50,11 @@ export const askLlm = operation({
       .object({ conversationId: z.string(), turnId: z.string() })
       .meta({ description: "Comes first. Use these ids to follow up, or to rate the answer." }),
     note: serverText.meta({ description: "Why the school's chat model wasn't used this time." }),
+    consent: z.enum(["tutor_records", "hosted_photos"]).meta({
+      id: "TutorConsent",
+      description:
+        "The tutor could answer better with your consent to this. Decide with `consent.setChoice`, and ask again.",
+    }),
     saved: z.boolean().meta({ description: "Comes last. False if the answer couldn't be stored." }),
   },
   commands: [storeTurn, logDisclosures, ...modelCommands],
@@ -65,7 +71,7 @@ export const askLlm = operation({
     countQuestion(context);
     const options = await optionsFor(context);
     const asker = { courseId: input.courseId, personId: personOf(context.actor).personId };
-    const { tools, sources, attachment, attached, reason } = await toolsFor(context, options);
+    const { tools, sources, helped, attachment, attached, reason } = await toolsFor(context, options);
     if (input.preview) return yield* answer(input.question, tools, { ...options, ...attached });
     const turn = { conversationId: input.conversationId ?? newId(), turnId: newId() };
     const chunks: Chunk[] = [];
@@ -82,6 +88,7 @@ export const askLlm = operation({
         attachment: attachment && { id: attachment.id, text: attachment.text },
         chunks: JSON.stringify(chunksToKeep(chunks)),
         sources: [...sources.values()],
+        helped,
         durationMs: Math.round(clock.monotonic() - began),
       });
     try {
@@ -94,6 +101,10 @@ export const askLlm = operation({
         chunks.push(chunk);
         // From here on, the student can rate the answer or follow up without waiting for the model.
         if (chunk.provisional !== undefined) saved = await store(true).then(() => true, notSaved);
+        if (tools.mayAskConsent && chunk.verdict?.outcome === "school_facts")
+          yield { consent: "tutor_records" as const };
+        if (attached.scan?.needsConsent && chunk.verdict?.isChecked !== undefined)
+          yield { consent: "hosted_photos" as const };
         yield chunk;
       }
     } finally {
@@ -111,20 +122,33 @@ async function toolsFor(context: AskContext, options: AnswerOptions) {
   const isStrong = models?.can("tools") === true;
   const chat = models?.chat ?? null;
   const photoChat = isStrong ? await models.withPhotos() : null;
+  const needsConsent = isStrong && chat?.seesSlides === true && photoChat === null;
   // A file that can't be read must not get in the way of the reply to distress.
   const attachment =
     options.distress?.distress || options.closed
       ? undefined
-      : await readAttachment(context, chat, photoChat !== null);
-  const ownRecords = isStrong ? await bindOwnRecords(context, models.discloseRecords) : {};
+      : await readAttachment(context, chat, { hasConsent: photoChat !== null, needsConsent });
+  const coach = isStrong ? await bindCoach(context, models.can) : undefined;
+  const { tools, sources } = bindTools(context, {
+    ...models,
+    chat: (attachment?.photo && photoChat) ?? chat,
+    coach,
+  });
+  const records = isStrong
+    ? await bindOwnRecords(context, options, (read) => {
+        tools.noteSources?.(read);
+        return models.discloseRecords();
+      })
+    : {};
   return {
-    ...bindTools(context, { ...models, chat: (attachment?.photo && photoChat) ?? chat, ownRecords }),
+    tools: { ...tools, ...records },
+    sources,
+    helped: coach?.helped ?? [],
     attachment,
     attached: {
       attachmentText: attachment?.text,
       photo: attachment?.photo,
-      ...(attachment?.isPhoto &&
-        !attachment.photo && { scan: { needsConsent: chat?.seesSlides === true && photoChat === null } }),
+      ...(attachment?.isPhoto && !attachment.photo && { scan: { needsConsent } }),
     },
     reason: models?.reason ?? null,
   };

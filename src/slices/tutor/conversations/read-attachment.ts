@@ -8,6 +8,7 @@ import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { actorKey } from "#kernel/declare/actor.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import { hostedPhotoBytesMax } from "#shared/tutor-lesson.ts";
 import { courseLanguage } from "#slices/courses/api.ts";
 import { refersBack } from "../quotation/question.ts";
 import { attachmentTexts, type TutorAttachmentsTable } from "../tables.ts";
@@ -15,8 +16,6 @@ import { tutorFiles, unusableFile } from "./attachments.ts";
 import type { AskContext } from "./bind-tools.ts";
 
 const charactersMax = 12_000;
-/** Some providers refuse a request with a picture above 5 MB in base64. */
-const hostedPhotoBytesMax = 3_750_000;
 /** For how many turns "it" or "my code" can mean a file that was attached. */
 const rememberedTurns = 4;
 const aboutOwnWork = /\b(?:my|mine|line|file|photo|picture|step)\b/i;
@@ -33,14 +32,14 @@ export interface ReadAttachment {
 export async function readAttachment(
   context: AskContext,
   chat: ChatModel | null,
-  hasPhotoConsent: boolean,
+  photos: Readonly<Record<"hasConsent" | "needsConsent", boolean>>,
 ): Promise<ReadAttachment | undefined> {
   const { actor, services, signal } = context;
   const row = await findFile(context, chat);
   if (row === undefined) return undefined;
   const { id, media_type: mediaType } = row;
   const isPhoto = mediaType.startsWith("image/");
-  const isSeen = isPhoto && (chat?.seesImages || (hasPhotoConsent && row.bytes <= hostedPhotoBytesMax));
+  const isSeen = isPhoto && (chat?.seesImages || (photos.hasConsent && row.bytes <= hostedPhotoBytesMax));
   const [stored] = await context.read((db) => attachmentTexts.decrypt(db, [row]));
   let text = stored?.text ?? "";
   try {
@@ -52,8 +51,9 @@ export async function readAttachment(
     }
   } catch (error) {
     if (!(error instanceof UnreadableFile)) throw error;
-    // The model may be able to read handwriting or a drawing.
-    if (!isSeen || error.code !== "file_empty")
+    // The model may be able to read handwriting or a drawing, now or once the student has agreed.
+    const canBeSeen = isSeen || (isPhoto && photos.needsConsent);
+    if (!canBeSeen || error.code !== "file_empty")
       throw new Refusal("file_unreadable", error.message, { kind: "invalid_input" });
   }
   return { id, text, isPhoto, photo: isSeen ? await photoOf(context, row) : undefined };

@@ -1,6 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
+import { problemCoaching } from "#contributions/coaching.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { denyNotFound, refusalOfDecision, systemOnly } from "#kernel/declare/policy.ts";
 import { isPersonal } from "#shared/tutor-lesson.ts";
@@ -31,13 +32,20 @@ export const storeTurn = operation({
     chunks: z.string().meta({ description: "JSON." }),
     sources: z.array(SourceVersion),
     durationMs: z.int(),
+    helped: z
+      .array(z.object({ problemId: z.string(), partId: z.int() }))
+      .default([])
+      .meta({ description: "The parts of practice problems that the answer helped with." }),
   }),
   output: z.object({}),
   policy: systemOnly,
   refusals: conversationRefusals,
-  async handle({ input, tx, now }) {
-    const { turnId, conversationId, question, attachment } = input;
-    const whose = { course_id: input.courseId, person_id: input.personId, asked_at: now };
+  async handle(context) {
+    const { input, tx, now, slices } = context;
+    const { turnId, conversationId, courseId, personId, question, attachment } = input;
+    for (const part of input.helped)
+      await problemCoaching.of(slices)[0]?.noteHelp(context, { ...part, courseId, personId });
+    const whose = { course_id: courseId, person_id: personId, asked_at: now };
     const answer = await turnTexts.encrypt(tx, turnId, {
       ...answerColumns(input),
       sources: input.sources,
@@ -50,7 +58,8 @@ export const storeTurn = operation({
       .executeTakeFirst();
     if (stored.numUpdatedRows > 0) return {};
     // It may have been deleted while the tutor answered.
-    if (!input.isFirst) await requireRoom(tx, input);
+    const obstacle = input.isFirst ? null : await whyNoRoom(tx, input);
+    if (obstacle !== null) throw obstacle;
     const title = await conversationTexts.encrypt(tx, conversationId, { title: titleOf(question) });
     await tx
       .insertInto("tutor_conversations")
@@ -91,7 +100,7 @@ function answerColumns({ chunks, isProvisional }: { chunks: string; isProvisiona
   const { verdict, citations } = wholeAnswer(JSON.parse(chunks) as Chunk[]);
   const [source] = citations;
   // Instructors must not see a turn while its model can still make a personal lookup.
-  const outcome = isProvisional ? undefined : verdict?.outcome;
+  const outcome = isProvisional && verdict?.outcome !== "distress" ? undefined : verdict?.outcome;
   return {
     chunks,
     // Insights go by this column, and must leave out a message that may show distress.
@@ -105,35 +114,38 @@ function answerColumns({ chunks, isProvisional }: { chunks: string; isProvisiona
   };
 }
 
-/** Refuses unless this is the person's conversation in this course, and another turn fits. */
-export async function requireRoom(
+/** Null if this is the person's conversation in this course, and another turn fits. */
+export async function whyNoRoom(
   db: Kysely<TutorTables>,
   {
     conversationId,
     courseId,
     personId,
   }: Readonly<Record<"conversationId" | "courseId" | "personId", string>>,
-): Promise<void> {
+): Promise<Refusal | null> {
   const turns = await db
     .selectFrom("tutor_turns")
     .select(["course_id", "person_id"])
     .where("conversation_id", "=", conversationId)
     .execute();
   if (!turns.some((turn) => turn.course_id === courseId && turn.person_id === personId))
-    throw refusalOfDecision(denyNotFound("conversation"));
-  if (turns.length >= turnsMax)
-    throw new Refusal("conversation_full", `This conversation has ${turnsMax} questions. Start a new one.`);
+    return refusalOfDecision(denyNotFound("conversation"));
+  if (turns.length < turnsMax) return null;
+  return new Refusal("conversation_full", `This conversation has ${turnsMax} questions. Start a new one.`);
 }
 
 /** The chunks that are worth keeping, with the text and the explanation in one piece each. */
 export function chunksToKeep(chunks: readonly Chunk[]): Chunk[] {
-  const { text, explanation, trace, verdict } = wholeAnswer(chunks);
+  const { text, explanation, trace, verdict: given } = wholeAnswer(chunks);
   const stages = trace.map((stage) => ({ stage }));
-  // Whatever became of the answer, a personal lookup makes it one about dates and grades.
-  if (chunks.some(({ stage }) => stage && isPersonal(stage)) && verdict?.outcome !== "distress")
-    return [{ verdict: { offersInstructor: false, ...verdict, outcome: "school_facts" } }];
-  // Dates and grades change and can be hidden again. An old copy would mislead.
+  // Whatever became of the answer, a personal lookup makes it one about dates and grades, which instructors never see.
+  const hasRecords = chunks.some(({ stage }) => stage && isPersonal(stage)) && given?.outcome !== "distress";
+  const verdict = hasRecords
+    ? { offersInstructor: false, ...given, outcome: "school_facts" as const }
+    : given;
+  // Code's own reply about dates and grades notes no sources, and takes no time to get again.
   if (
+    explanation === "" &&
     trace.some(({ name }) => name === "school_facts") &&
     (verdict === null || verdict.outcome === "school_facts")
   )

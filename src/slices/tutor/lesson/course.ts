@@ -10,6 +10,7 @@ import type { OutlineEntry } from "../pipeline/tools.ts";
 import type { Quotation } from "../quotation/quote.ts";
 import { Desk, pageName } from "./desk.ts";
 import { labelAt } from "./labels.ts";
+import type { LessonTools } from "./tools.ts";
 
 /** How much course text a prompt can have. The lower limit fits a model with 4,096 tokens, and the upper one limits the cost of a call. */
 const characters = { least: 6_000, most: 64_000 };
@@ -33,8 +34,9 @@ export interface Asked {
 
 /** What all steps and lookups of one answer share. */
 export interface Lesson extends Answering, Asked, Course {
+  readonly tools: LessonTools;
   /** What has happened that limits later lookups. */
-  readonly done: Set<"expansion" | "web_search" | "own_records">;
+  readonly done: Set<"expansion" | "web_search" | "own_records" | "check_work">;
 }
 
 interface Course {
@@ -89,13 +91,27 @@ export async function addOpenPlace(lesson: Lesson): Promise<string> {
   const { materials, problems, desk, options } = lesson;
   const { materialId, page, problemId } = options;
   const [problem] = desk.add(problems.filter(({ sourceId }) => sourceId === problemId));
-  if (problem !== undefined) return `The practice problem ${labelAt(problem)}`;
+  if (problem !== undefined) return `The practice problem ${labelAt(problem)}${currentPart(lesson)}`;
   const material = materials.findIndex((each) => each.materialId === materialId) + 1;
   if (material === 0) return "";
   if (page === undefined) return `Material ${material}`;
-  const passages = await pagesOf({ material, from: page, to: page }, lesson);
+  const passages = passagesAround(page, await pagesOf({ material, to: page }, lesson));
+  const place = pageName(passages[0]?.place ?? "") || `page ${page}`;
   await desk.addPicture(passages);
-  return `Material ${material}, page ${page} ${desk.add(passages).map(labelAt).join(" ")}`;
+  return `Material ${material}, ${place} ${desk.add(passages).map(labelAt).join(" ")}`;
+}
+
+/** A passage of a recording or of code runs on from the second or line at which it starts. */
+function passagesAround(number: number, soFar: readonly Passage[]): Passage[] {
+  const last = readPlace(soFar.at(-1)?.place ?? "");
+  const start = last?.kind === "time" || last?.kind === "line" ? last.number : number;
+  return soFar.filter((passage) => numberOf(passage) === start);
+}
+
+/** The text of a long problem is cut short, and can end before the part that the student has reached. */
+function currentPart({ tools }: Lesson): string {
+  const part = tools.coach?.parts.find(({ isFinished }) => !isFinished);
+  return part?.label ? withoutInjections(`\nTheir first unfinished part is ${part.label}: ${part.text}`) : "";
 }
 
 /** Puts the best of what search has found on the desk, so that most questions need no lookup. */
@@ -122,11 +138,12 @@ export async function pagesOf(
   const entry = materials[material - 1];
   if (entry === undefined) return [];
   return (await tools.browse(entry.materialId, passagesMax)).filter((passage) => {
-    const number = readPlace(passage.place)?.number ?? 1;
+    const number = numberOf(passage);
     return hasText(passage) && from <= number && number <= to;
   });
 }
 
+const numberOf = ({ place }: Passage) => readPlace(place)?.number ?? 1;
 /** A passage without text can't be cited. */
 const hasText = ({ text }: Passage) => text.trim() !== "";
 const isWhole = (passages: readonly Passage[]) => passages.length < measuredMax.passages;

@@ -1,5 +1,3 @@
-/** A strong model looks things up until it can answer. A last call then compares its reply with what it cites. */
-import { translatable } from "#shared/languages.ts";
 import type { Answering } from "../explanation/answering.ts";
 import { contradictedClaims } from "../explanation/assess.ts";
 import { orElse, UnusableReply } from "../explanation/request.ts";
@@ -8,7 +6,7 @@ import { memoryOf } from "../explanation/understand.ts";
 import type { Chunks, Outcome, Verdict } from "../pipeline/chunks.ts";
 import { traced } from "../pipeline/trace.ts";
 import { type Asked, addFound, addOpenPlace, type Lesson, readCourse } from "./course.ts";
-import { declines, forStudent, namedIn, paragraphsOf } from "./labels.ts";
+import { declines, forStudent, namedIn, paragraphsOf, quizzes } from "./labels.ts";
 import { runLookup } from "./lookup.ts";
 import { lookups } from "./lookups.ts";
 import { writeReply } from "./reply.ts";
@@ -26,8 +24,6 @@ export async function* giveLesson(answering: Answering, asked: Asked, first: Ver
   const lesson: Lesson = { ...answering, ...asked, ...(await readCourse(answering)), done: new Set() };
   const text = yield* lookUpAndWrite(lesson);
   yield* attachmentNote(lesson.options);
-  if (lesson.options.scan?.needsConsent)
-    yield { link: { label: translatable("Let the tutor see photos"), path: "/privacy" } };
   const contradicted = yield* lastCheck(text, lesson);
   for (const claim of contradicted ?? []) yield { flag: { claim: forStudent(claim, text) } };
   const outcome = outcomeOf(text, lesson, first);
@@ -96,5 +92,6 @@ function outcomeOf(text: string, { desk, done }: Lesson, { outcome: first }: Ver
   if (done.has("own_records")) return "school_facts";
   if (first === "school_facts" || first === "small_talk" || first === "asked_back") return first;
   if (desk.passagesAt(namedIn(text)).length > 0) return "written";
+  if (quizzes(text)) return "asked_back";
   return first === "off_topic" || declines(text) ? "off_topic" : "outside";
 }

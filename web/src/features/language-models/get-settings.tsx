@@ -32,7 +32,7 @@ export function ModelsPage() {
             <EmbeddingSection settings={data} />
             <ServerSection kind="search" settings={data} />
             <ServerSection kind="transcription" settings={data} />
-            <RulesSection rules={data.rules} />
+            <RulesSection settings={data} />
             <UsageSection rules={data.rules} />
             <RequestsSection />
           </>
