@@ -46,6 +46,7 @@ import { openDestinations, openDocumentReader, openMediaServer } from "./open-de
 import { openSchoolEmbedder } from "./open-embedder.ts";
 import { openMailer } from "./open-mailer.ts";
 import { modelFilesIn, modelsOn, openModelHost } from "./open-models.ts";
+import { openSchoolReranker } from "./open-reranker.ts";
 import { openRunner } from "./open-runner.ts";
 import { logArchiveKeepMs, openStore } from "./open-store.ts";
 import { openTransports } from "./open-transports.ts";
@@ -215,6 +216,12 @@ export async function openNode(dependencies: NodeDependencies): Promise<Node> {
       onProblem: (problem) => log("warn", "search works by words only", { problem }),
     });
     opened.push(() => embedder.close());
+    const reranker = openSchoolReranker(store, modelFiles, {
+      clock,
+      threads: config.embeddingThreads,
+      onProblem: (problem) => log("warn", "the tutor works without its reranker", { problem }),
+    });
+    opened.push(() => reranker.close());
     const peers = group?.peers ?? null;
     const bus = sharedBus ?? openOwnBus(cluster, peers);
     if (sharedBus === null) opened.push(() => bus.close());
@@ -230,6 +237,7 @@ export async function openNode(dependencies: NodeDependencies): Promise<Node> {
       runner: openRunner(config),
       textIndex,
       embedder,
+      reranker,
       slices: dependencies.slices ?? slices,
       authenticator: createAuthenticator(tokens),
       tokens,

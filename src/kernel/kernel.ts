@@ -17,6 +17,7 @@ import type { Keys } from "#engines/encryption/keys.ts";
 import type { Models } from "#engines/language-models/models.ts";
 import type { Mailer } from "#engines/mail/port.ts";
 import { createOutbound } from "#engines/outbound/outbound.ts";
+import { noReranker, type Reranker } from "#engines/reranker/port.ts";
 import type { Store } from "#engines/store/port.ts";
 import type { TextIndex } from "#engines/text-index/port.ts";
 import { type Authenticator, notingUse } from "./access/authenticator.ts";
@@ -90,6 +91,7 @@ export interface KernelDependencies {
   readonly textIndex: TextIndex;
   /** Without one, search only knows words. */
   readonly embedder?: Embedder | undefined;
+  readonly reranker?: Reranker | undefined;
   readonly slices: readonly Slice[];
   readonly authenticator: Authenticator;
   readonly tokens: TokenSealer;
@@ -234,6 +236,7 @@ export async function openKernel(given: KernelDependencies): Promise<Kernel> {
     runner: dependencies.runner ?? null,
     textIndex,
     embedder: dependencies.embedder ?? noEmbedder,
+    reranker: dependencies.reranker ?? noReranker,
     publicUrl,
     cluster,
     admission: group?.admission ?? null,

@@ -84,6 +84,7 @@ const kernel = await openKernel({
     },
   }),
   embedder: main.remote("embedder"),
+  reranker: main.remote("reranker"),
   slices,
   authenticator: createAuthenticator(tokens),
   tokens,

@@ -53,7 +53,7 @@ export function mainServices(
 ): MainServices {
   const { kernel, bus, transports, heavyRead } = options;
   const { store } = kernel;
-  const { blobs, textIndex, embedder } = kernel.services;
+  const { blobs, textIndex, embedder, reranker } = kernel.services;
 
   /** One chunk at a time, so that a fast sender waits for the disk. */
   async function* chunksOf(source: number): AsyncIterable<Uint8Array> {
@@ -73,6 +73,7 @@ export function mainServices(
     blobs,
     textIndex,
     embedder,
+    reranker,
     chatFiles: kernel.services.languageModels.host.files,
     node: {
       setup: async () => ({ ...options.setup, state: stateOf(options), storage: blobs.shared }),

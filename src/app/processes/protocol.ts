@@ -9,6 +9,7 @@ import type { Embedder } from "#engines/embedder/port.ts";
 import type { ChatTarget, ModelHost } from "#engines/language-models/host.ts";
 import type { Completion } from "#engines/language-models/port.ts";
 import type { Inbox } from "#engines/language-models/relay.ts";
+import type { Reranker } from "#engines/reranker/port.ts";
 import type { Changes } from "#engines/store/changes.ts";
 import type { ReadOptions, Store, StoreStatus } from "#engines/store/port.ts";
 import type { Cluster, ClusterView } from "#engines/store/replica/cluster.ts";
@@ -96,6 +97,7 @@ export interface MainServices {
   readonly blobs: BlobStore;
   readonly textIndex: TextIndex;
   readonly embedder: Embedder;
+  readonly reranker: Reranker;
   readonly chatFiles: ModelHost["files"];
 }
 

@@ -5,18 +5,17 @@
 
 import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
-import { availableParallelism } from "node:os";
 import { basename } from "node:path";
 import { LRUCache } from "lru-cache";
 import { type Clock, systemClock } from "#base/clock.ts";
 import { currentCaller } from "../caller.ts";
 import { FairQueue } from "../fair-queue.ts";
-import type { ModelCall } from "./model-process.ts";
+import { startModel } from "../llama/start-model.ts";
+import type { ModelCall, Outcome, RunningModel } from "./model-process.ts";
 import { type Embedder, type EmbeddingModel, type EmbeddingUse, embeddingUses } from "./port.ts";
 import { watchForChange } from "./same-model.ts";
 import { connectToServer } from "./server.ts";
 import type { ModelSource } from "./source.ts";
-import { type Outcome, type RunningModel, startModel } from "./start-model.ts";
 
 export interface EmbedderOptions {
   readonly clock?: Clock;
@@ -40,6 +39,7 @@ const stalledAfterMs = 5_000;
 const cachedMax = 4_000;
 /** More than any text has, so that cutting a text before it's sent loses nothing. */
 const charactersPerToken = 12;
+const program = new URL("./model-process.ts", import.meta.url);
 
 interface Task {
   readonly call: ModelCall;
@@ -51,7 +51,6 @@ interface Task {
 /** Nothing is read or started before the first call. */
 export function openEmbedder(source: ModelSource, options: EmbedderOptions = {}): Embedder {
   const { clock = systemClock, onProblem } = options;
-  const threads = options.threads ?? Math.max(1, Math.min(4, Math.floor(availableParallelism() / 2)));
   const name = "url" in source ? source.model : (source.name ?? basename(source.path, ".gguf"));
   const newQueue = () => new FairQueue<Task>(waitingMax);
   const waiting = { question: newQueue(), passage: newQueue(), index: newQueue() };
@@ -100,7 +99,8 @@ export function openEmbedder(source: ModelSource, options: EmbedderOptions = {})
 
   async function run(call: ModelCall, isRetry = false): Promise<Outcome | null> {
     if (isResting()) return null;
-    running ??= "url" in source ? watched(connectToServer(source)) : startModel(source, { threads, clock });
+    running ??=
+      "url" in source ? watched(connectToServer(source)) : startModel(program, source, { ...options, clock });
     const outcome = await running.call(call);
     if (!("problem" in outcome)) {
       failure = null;

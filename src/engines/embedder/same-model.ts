@@ -1,7 +1,7 @@
 /** Notices when a server puts another model behind the same name. Its vectors can't be compared with the old ones. */
 import type { Clock } from "#base/clock.ts";
+import type { Outcome, RunningModel } from "./model-process.ts";
 import { cosine } from "./port.ts";
-import type { Outcome, RunningModel } from "./start-model.ts";
 
 /** Another model has another vector for this text. */
 export const probeText = "Is this still the same model?";

@@ -4,9 +4,9 @@ import { z } from "zod";
 import { boundedFetch } from "../language-models/http.ts";
 import { countProviderCall } from "../language-models/observed.ts";
 import { ModelFailure } from "../language-models/port.ts";
+import type { Outcome, RunningModel } from "./model-process.ts";
 import { normalized } from "./port.ts";
 import type { ModelServer } from "./source.ts";
-import type { Outcome, RunningModel } from "./start-model.ts";
 
 /** Enough for a server that loads its model first. */
 const callMsMax = 60_000;

@@ -1,4 +1,5 @@
 /** Keeps the model files of this machine as the school wants them. Each is named by its checksum. */
+
 import { hash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { readdir, rm, statfs } from "node:fs/promises";
@@ -6,6 +7,7 @@ import { availableParallelism, hostname } from "node:os";
 import { dirname, join } from "node:path";
 import type { Clock } from "#base/clock.ts";
 import { dayMs } from "#base/time-units.ts";
+import { isConverted, multilingualReranker, readConverted } from "./conversion/convert.ts";
 import { findInFolder, listFolder, readFromFile, resolveInFolder } from "./folder.ts";
 import { defaultHub, readFromHub, resolveOnHub } from "./hub.ts";
 import { machineMemoryBytes } from "./memory.ts";
@@ -68,8 +70,11 @@ export function openModelFiles(options: ModelFilesOptions): LocalModelFiles {
 
   async function* read(file: WantedFile, offset: number, signal: AbortSignal) {
     const found = await findInFolder(sourceFolder, file.fileName);
+    const fromHub = (fileName: string, from: number) =>
+      readFromHub(hub, { ...file, fileName }, { offset: from, clock, signal });
     if (found?.bytes === file.bytes) yield* readFromFile(found.path, offset);
-    else if (file.repository !== "") yield* readFromHub(hub, file, { offset, clock, signal });
+    else if (isConverted(file)) yield* readConverted(fromHub, offset);
+    else if (file.repository !== "") yield* fromHub(file.fileName, offset);
     else throw notInFolder(file.fileName);
   }
 
@@ -153,7 +158,7 @@ export function openModelFiles(options: ModelFilesOptions): LocalModelFiles {
     async resolve(source) {
       const found = await resolveInFolder(sourceFolder, source);
       if (found === null && source.repository === "") throw notInFolder(source.fileName);
-      return found ?? resolveOnHub(hub, source);
+      return found ?? (isConverted(source) ? multilingualReranker : resolveOnHub(hub, source));
     },
     async sync(wanted) {
       const names = await readdir(folder).catch(() => []);

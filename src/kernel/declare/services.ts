@@ -1,4 +1,5 @@
 /** Slow or secret services that `prepare` and secret fields can use. */
+
 import type { z } from "zod";
 import type { JsonObject } from "#base/json.ts";
 import type { BlobStat, BlobStore } from "#engines/blobs/port.ts";
@@ -10,6 +11,7 @@ import type { Mailer } from "#engines/mail/port.ts";
 import type { MediaServer } from "#engines/media-server/port.ts";
 import type { MlflowClient } from "#engines/mlflow/client.ts";
 import type { Outbound } from "#engines/outbound/port.ts";
+import type { Reranker } from "#engines/reranker/port.ts";
 import type { Runner } from "#engines/sandbox/port.ts";
 import type { Cluster } from "#engines/store/replica/cluster.ts";
 import type { TextIndex } from "#engines/text-index/port.ts";
@@ -95,6 +97,8 @@ export interface Services {
   readonly textIndex: TextIndex;
   /** This node's embedding model. */
   readonly embedder: Embedder;
+  /** It only gives scores if the school has downloaded a model for it. */
+  readonly reranker: Reranker;
   /** The address that people use to open the school, without a slash at the end: `https://school.example`. */
   readonly publicUrl: () => string;
   /** Whether there is a host for SCORM packages. */

@@ -6,6 +6,7 @@ export { modelToTry } from "./calls/model-to-try.ts";
 export { modelsFor, modelsForJob, namesAround } from "./calls/models-for.ts";
 export { Redactor } from "./calls/redactor.ts";
 export { transcriberForJob, transcriptionOffer } from "./calls/transcriber.ts";
+export { chosenReranker } from "./files/files.ts";
 export { managesModels } from "./policy.ts";
 export { refusingIn } from "./rules/purposes.ts";
 export { type NoModelReason, noModelReasonField } from "./schema.ts";

@@ -181,7 +181,9 @@ export const trialOutcomeField = z
   .meta({ description: "A trial is skipped if the model failed one that it builds on." });
 export type TrialOutcome = z.output<typeof trialOutcomeField>;
 
-export const modelKindField = z.enum(["chat", "embedding"]).meta({ description: "What the model is for." });
+export const modelKindField = z
+  .enum(["chat", "embedding", "reranker"])
+  .meta({ description: "What the model is for." });
 export type ModelKind = z.output<typeof modelKindField>;
 
 export const modelNameField = lineField(

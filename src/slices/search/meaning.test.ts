@@ -195,7 +195,7 @@ test("a model file that is missing, damaged or no model says so", async () => {
   for (const [change, says] of [
     [{ path: join(school.folder, "missing.gguf") }, /can't be read/],
     [{ path: import.meta.filename }, /is damaged/],
-    [{ path: import.meta.filename, sha256: null }, /isn't a working embedding model/],
+    [{ path: import.meta.filename, sha256: null }, /isn't a working model/],
   ] as const) {
     const broken = openEmbedder({ ...builtInModel, ...change });
     assert.equal(await broken.embed(["text"], "question"), null);

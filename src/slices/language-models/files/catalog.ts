@@ -1,7 +1,9 @@
 /**
- * The open models that Lyceum offers. Each is a GGUF file in its publisher's own repository, and needs no account.
+ * The open models that Lyceum offers. Each comes from its publisher's own repository, and needs no account.
  * Checksums aren't listed: the hub names one when an admin chooses the model, and every node checks against that.
+ * Only the reranker has a fixed one, because it's converted to GGUF as it arrives.
  */
+import { multilingualReranker } from "#engines/model-files/conversion/convert.ts";
 import { memoryProblem } from "#engines/model-files/memory.ts";
 import type { Machine, ModelSource } from "#engines/model-files/port.ts";
 import { noSpace } from "#engines/model-files/transfer.ts";
@@ -114,6 +116,19 @@ export const catalog: readonly CatalogModel[] = [
     fileName: "nomic-embed-text-v2-moe.Q8_0.gguf",
     bytes: 5.12e8,
     memoryBytes: 1e9,
+    coresMin: null,
+  },
+  {
+    name: "multilingual-reranker",
+    kind: "reranker",
+    title: "mMARCO MiniLM",
+    publisher: "Sentence Transformers",
+    summary: "Recommended for courses that aren't in English. It was trained on 14 languages.",
+    license: "Apache-2.0",
+    repository: multilingualReranker.repository,
+    fileName: multilingualReranker.fileName,
+    bytes: multilingualReranker.bytes,
+    memoryBytes: 1.2e9,
     coresMin: null,
   },
 ];

@@ -1,13 +1,15 @@
 /** The model files that the school has chosen, and which of them are in use. */
+
 import type { Kysely } from "kysely";
 import { minuteMs } from "#base/time-units.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Step, Steps } from "#kernel/declare/step.ts";
 import type { ModelKind } from "../schema.ts";
 import type { LanguageModelsTables, ModelFilesTable } from "../tables.ts";
 
-/** Chat models run on the tutoring server if there is one. Embedding models run on every node. */
+/** Chat models run on the tutoring server if there is one. Embedding models and rerankers run on every node. */
 export function placeFor<Place>(kind: ModelFilesTable["kind"], places: { node: Place; chat: Place }): Place {
-  return kind === "embedding" ? places.node : places.chat;
+  return kind === "embedding" || kind === "reranker" ? places.node : places.chat;
 }
 
 export async function allFiles(db: Kysely<LanguageModelsTables>): Promise<ModelFilesTable[]> {
@@ -28,6 +30,11 @@ export async function fileInUse(db: Kysely<LanguageModelsTables>, kind: ModelKin
     model,
     adapter: rows.find((row) => row.id === adapterId(model.id) && row.is_ready) ?? null,
   };
+}
+
+/** The checksum of the school's reranker, or null. */
+export async function chosenReranker(database: Database): Promise<string | null> {
+  return (await fileInUse(tablesOf<LanguageModelsTables>(database), "reranker"))?.model.sha256 ?? null;
 }
 
 /** A model has at most one adapter. No model's name ends like this. */

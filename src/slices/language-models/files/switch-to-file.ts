@@ -8,6 +8,6 @@ export async function switchToFile(step: TestStep, id: string, kind: ModelKind):
   const { tx } = step;
   await stopUsingFiles(tx, kind);
   await tx.updateTable("language_model_files").set({ is_used: true }).where("id", "=", id).execute();
-  await tx.deleteFrom("language_model_servers").where("kind", "=", kind).execute();
+  if (kind !== "reranker") await tx.deleteFrom("language_model_servers").where("kind", "=", kind).execute();
   if (kind === "chat") await testIfNeeded(step);
 }

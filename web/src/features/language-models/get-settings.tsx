@@ -9,6 +9,7 @@ import { text } from "../../ui/text.ts";
 import { ChatSection } from "./chat-section.tsx";
 import { EmbeddingSection } from "./embedding-section.tsx";
 import { UsageSection } from "./get-usage.tsx";
+import { OpenModels } from "./list-models.tsx";
 import { RequestsSection } from "./list-requests.tsx";
 import "./messages.ts";
 import "./language-models.css";
@@ -30,6 +31,7 @@ export function ModelsPage() {
           <>
             <ChatSection settings={data} />
             <EmbeddingSection settings={data} />
+            <RerankerSection />
             <ServerSection kind="search" settings={data} />
             <ServerSection kind="transcription" settings={data} />
             <RulesSection rules={data.rules} />
@@ -39,6 +41,16 @@ export function ModelsPage() {
         )}
       </Loaded>
     </>
+  );
+}
+
+function RerankerSection() {
+  return (
+    <section className="section" aria-labelledby="reranker">
+      <h2 id="reranker">{text("language-models.reranker.title")}</h2>
+      <p className="soft prose">{text("language-models.reranker.lead")}</p>
+      <OpenModels kind="reranker" />
+    </section>
   );
 }
 

@@ -1,26 +1,32 @@
-/** Starts the model's process, and explains to an admin why it failed. */
+/** Starts a program that uses `serve-model.ts`, and explains to an admin why it failed. */
+import { availableParallelism } from "node:os";
 import type { Clock } from "#base/clock.ts";
-import { type Crash, startModelProcess } from "../llama/start-process.ts";
-import type { ModelAnswer, ModelCall } from "./model-process.ts";
-import type { ModelFile } from "./source.ts";
+import { type Crash, startModelProcess } from "./start-process.ts";
 
-export type Outcome = Exclude<ModelAnswer, { readonly failed: string }> | Crash;
+/** What the process sends instead of an answer. */
+export interface Failure {
+  readonly failed: "runtime" | "model";
+  readonly reason: string;
+}
 
-export interface RunningModel {
+export interface StartedModel<Call, Answer> {
   readonly processId: number | null;
   /** One call at a time. */
-  call(call: ModelCall): Promise<Outcome>;
+  call(call: Call): Promise<Answer | Crash>;
   end(): Promise<void>;
 }
 
 /** Enough to load a large model from a slow disk. */
 const callMsMax = 60_000;
-const program = new URL("./model-process.ts", import.meta.url);
 
-export function startModel(
-  { path, tokensMax }: ModelFile,
-  { threads, clock }: { readonly threads: number; readonly clock: Clock },
-): RunningModel {
+export function startModel<Call extends object, Answer extends object>(
+  program: URL,
+  { path, tokensMax }: { readonly path: string; readonly tokensMax: number },
+  options: { readonly threads?: number | null; readonly clock: Clock },
+): StartedModel<Call, Answer> {
+  type Outcome = Answer | Crash;
+  const { clock } = options;
+  const threads = options.threads ?? Math.max(1, Math.min(4, Math.floor(availableParallelism() / 2)));
   const { child, ended, end } = startModelProcess(program, [path, String(threads), String(tokensMax)]);
   let last: Outcome | null = null;
   let settle = (_outcome: Outcome) => {};
@@ -28,7 +34,7 @@ export function startModel(
     last = crash;
     settle(crash);
   });
-  child.on("message", (answer: ModelAnswer) =>
+  child.on("message", (answer: Answer | Failure) =>
     settle("failed" in answer ? { problem: problemOf(answer, path), isCrash: false } : answer),
   );
 
@@ -54,12 +60,9 @@ export function startModel(
   };
 }
 
-function problemOf(
-  { failed, reason }: Extract<ModelAnswer, { readonly failed: string }>,
-  path: string,
-): string {
+function problemOf({ failed, reason }: Failure, path: string): string {
   const detail = reason.split("\n")[0]?.slice(0, 200);
   return failed === "runtime"
     ? `The program that runs the model doesn't work on this system or processor (${detail}). Run npm ci on this machine.`
-    : `${path} isn't a working embedding model in GGUF format (${detail}). Choose another model.`;
+    : `${path} isn't a working model of this kind in GGUF format (${detail}). Choose another model.`;
 }
