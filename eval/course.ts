@@ -1,10 +1,12 @@
 /** A course without a school around it: the product's index, ranking and pipeline over some documents. */
+
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { systemClock } from "#base/clock.ts";
 import { distressClassifier } from "#engines/distress/distress.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
+import { noReranker, type Reranker } from "#engines/reranker/port.ts";
 import { openTextIndex } from "#engines/text-index/open.ts";
 import type { IndexEntry } from "#engines/text-index/port.ts";
 import type { Language } from "#shared/languages.ts";
@@ -45,6 +47,7 @@ export async function openCourse(
   documents: readonly Document[],
   embedder: Embedder,
   language: Language = "en",
+  reranker: Reranker = noReranker,
 ): Promise<Course> {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-eval-"));
   const textIndex = openTextIndex({ folder, questionMsMax: 60_000 });
@@ -80,6 +83,7 @@ export async function openCourse(
     clock: systemClock,
     signal: new AbortController().signal,
     embedder,
+    reranker,
     retrieve: (question, limit, expansion) =>
       rankPassages(engines, { question, sources, limit, expansion, without }),
     stillReadable: async (passages) => passages,

@@ -1,7 +1,9 @@
 /** Retrieval, gate, answers and citations for students' questions about a course. */
+
 import { eld } from "eld/extrasmall";
 import { z } from "zod";
 import type { Embedder } from "#engines/embedder/port.ts";
+import type { Reranker } from "#engines/reranker/port.ts";
 import { isLanguage } from "#shared/languages.ts";
 import type { Outcome } from "#slices/tutor/pipeline/chunks.ts";
 import type { Turn } from "#slices/tutor/pipeline/tools.ts";
@@ -45,6 +47,7 @@ export interface QuestionSet {
   readonly documents: readonly Document[];
   readonly file: string;
   readonly half?: Question["half"];
+  readonly reranker?: Reranker;
   /** Adds each answer to the report, to check them by eye. */
   readonly show?: boolean | undefined;
 }
@@ -106,11 +109,14 @@ export async function evaluateQuestions(
 }
 
 /** Guesses the course's language. In a school, the instructor chooses it. */
-export function openCourseOf({ title, documents }: QuestionSet, embedder: Embedder): Promise<Course> {
+export function openCourseOf(
+  { title, documents, reranker }: QuestionSet,
+  embedder: Embedder,
+): Promise<Course> {
   const { language } = eld.detect(
     documents.map(({ entries }) => entries[entries.length >> 1]?.body.slice(0, 200)).join(" "),
   );
-  return openCourse(title, documents, embedder, isLanguage(language) ? language : "en");
+  return openCourse(title, documents, embedder, isLanguage(language) ? language : "en", reranker);
 }
 
 /** The questions, with the ids of their documents as `files`. A file can be named by the end of its path. */

@@ -1,8 +1,10 @@
 /** `npm run eval` measures the tutor and proposed grades. See README.md in this folder. */
+
 import { existsSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { Command, Option } from "commander";
 import { courses } from "#app/demo/school.ts";
+import { openReranker } from "#engines/reranker/open.ts";
 import { chatOf, evaluateChat } from "./chat.ts";
 import { stageTrials } from "./chat-stages.ts";
 import { evaluateCollection } from "./collection.ts";
@@ -62,6 +64,7 @@ const options = new Command("npm run eval --")
   .option("--recommendations <dir>", "a folder as for --tracing, or with the files of a course", path)
   .option("--embedding-url <url>", "use this OpenAI-compatible embedding server (key: EMBEDDING_KEY)")
   .option("--embedding-model <name>", "the model on that server, or the path of a GGUF file")
+  .option("--reranker <file>", "a reranker in a GGUF file, for --questions", path)
   .option("--json", "print one JSON object instead of tables")
   .addOption(new Option("--half <half>", "only one half of the questions").choices(halves))
   .addOption(new Option("--show", "print the answers to the questions too").conflicts("json"))
@@ -85,6 +88,7 @@ const options = new Command("npm run eval --")
   .opts<
     MeasureOptions &
       EmbeddingOptions & {
+        reranker?: string;
         study?: string;
         tracing?: string;
         dropout?: string;
@@ -111,10 +115,13 @@ const options = new Command("npm run eval --")
   >();
 
 const embedder = embedderToMeasure(options, path);
-const rows = options.json || options.show ? [asShipped] : variants;
+const reranker = openReranker(async () => options.reranker ?? null, { onProblem: console.error });
+const rows = options.json || options.show || options.reranker ? [asShipped] : variants;
 try {
   // Forecasts need no embedding model.
   if ((options.tracing ?? options.dropout) === undefined) await requireWorking(embedder);
+  // Otherwise the first question would give up on it while it loads.
+  await reranker.score("", []);
   const json = {};
   for await (const report of reports()) {
     Object.assign(json, report.json);
@@ -127,6 +134,7 @@ try {
   process.exitCode = 1;
 } finally {
   await embedder.close();
+  await reranker.close();
 }
 
 async function* reports(): AsyncGenerator<Report> {
@@ -232,7 +240,7 @@ function evaluateGrades(file: string): Promise<Report> {
 }
 
 function evaluateCourse(title: string, documents: readonly Document[], file: string): Promise<Report> {
-  const set = { title, documents, file, half: options.half, show: options.show };
+  const set = { title, documents, file, reranker, half: options.half, show: options.show };
   if (options.firstWord) return evaluateFirstWord(set, embedder);
   return options.modelUrl ? evaluateChat(set, embedder, options) : evaluateQuestions(set, embedder, rows);
 }

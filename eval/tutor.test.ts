@@ -86,7 +86,10 @@ const retrieving = (changes: Partial<Retrieved>): Partial<Tools> => ({
 });
 
 test("a term gets its passage with the definition highlighted, and the material's footnote is no citation", async () => {
-  const { text, citations } = await ask("What is a stack?");
+  const { text, citations } = await ask(
+    "What is a stack?",
+    retrieving({ relevance: 0.4, gate: builtInModel.gate }),
+  );
   assert.equal(
     text.split("\n\nThe course also")[0],
     "This is what the course says [1]:\n\n> Plates come to mind. A **stack** is a pile where the last item leaves first \\[2\\]. Dr. Bauer patented one in 1957.",
@@ -125,7 +128,7 @@ test("follow-ups keep the topic and don't repeat the quotation", async () => {
   assert.equal(more.citations[0]?.sourceId, "Stacks");
   assert.doesNotMatch(more.text, /is a pile/);
   assert.match((await next("When does it overflow?")).verdict?.searchedFor ?? "", /overflow.*stack/);
-  assert.deepEqual((await next("Is it raining?")).citations, []);
+  assert((await next("Is it raining?")).verdict?.offersInstructor);
   assert.equal((await ask("Tell me more")).verdict?.outcome, "asked_back");
 });
 

@@ -87,7 +87,7 @@ eachCourse("the tutor and search in chats", slices, (built) => {
     const roomId = await createRoom();
     for (const [judgment, stays] of [
       ["yes", /^A comet is a snowball \[1\]\.$/],
-      ["no", /^This is what the course says/],
+      ["no", /^This may be what you're looking for/],
     ] as const) {
       const afterSeq = (await post("student", roomId, "Next")).seq + 1;
       const texts = async () =>

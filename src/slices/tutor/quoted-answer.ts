@@ -1,4 +1,5 @@
 /** The path without a chat model, or with a small one: a router and the gate decide, and the tutor quotes. */
+
 import { afterQuotation } from "./explanation/answering.ts";
 import {
   type Explaining,
@@ -35,12 +36,14 @@ import { traced } from "./pipeline/trace.ts";
 import { passagesMax, subjectTurns } from "./quotation/context.ts";
 import { type Evidence, findEvidence, plainQuestion } from "./quotation/evidence.ts";
 import { otherLanguage } from "./quotation/language.ts";
+import { openPlace } from "./quotation/open-place.ts";
+import { placeNamedIn } from "./quotation/place-names.ts";
 import { offerPractice } from "./quotation/practice.ts";
 import { questionsIn } from "./quotation/question.ts";
 import { type Quotation, quote } from "./quotation/quote.ts";
 import { quoteSummary } from "./quotation/summary.ts";
 
-/** What the tutor has said without a model. Only a question about the subject has a quotation. */
+/** What the tutor has said without a model. Only a question about the subject has a quotation. A small model needs the message too. */
 interface FirstReply extends Partial<Pick<Explaining, "message" | "quotation">> {
   readonly verdict: Verdict;
 }
@@ -71,8 +74,10 @@ export async function* firstReply(
   const isAboutText = Boolean(options.selectedText || options.attachmentText || options.photo);
   // After an answer, it's about that answer.
   const isStuck = intent === "lost" && subjectTurns({ history: options.history?.slice(-1) }).length > 0;
+  const place = isAboutText || intent === "practice" ? null : placeNamedIn(text);
   if (
     isOneOf(smallTalk, intent) &&
+    place === null &&
     !isStuck &&
     !(isAboutText && (intent === "greeting" || intent === "lost"))
   )
@@ -81,6 +86,10 @@ export async function* firstReply(
   if (told !== null) return { verdict: told };
 
   const graded = await workAskedAbout(text, tools, options);
+  if (place !== null && (graded === null || graded.isGuess)) {
+    const opened = yield* openPlace({ ...place, text, mayBeGraded: graded !== null }, tools, options);
+    if (opened !== null) return { verdict: opened.verdict, quotation: opened };
+  }
   if (graded?.how === "named" && !isAboutText && isRemarkOnWork(text))
     return { verdict: yield* answerSmallTalk("lost", tools, options) };
   if (graded !== null) return graded;

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
+import { noReranker } from "#engines/reranker/port.ts";
 import { histogram } from "#engines/telemetry/measurements.ts";
 import { Refusal, toFailure } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
@@ -66,7 +67,9 @@ export const askLlm = operation({
     const options = await optionsFor(context);
     const asker = { courseId: input.courseId, personId: personOf(context.actor).personId };
     const { tools, sources, attachment, attached, reason } = await toolsFor(context, options);
-    if (input.preview) return yield* answer(input.question, tools, { ...options, ...attached });
+    // A preview comes while the student types, so it can't wait for the reranker.
+    if (input.preview)
+      return yield* answer(input.question, { ...tools, reranker: noReranker }, { ...options, ...attached });
     const turn = { conversationId: input.conversationId ?? newId(), turnId: newId() };
     const chunks: Chunk[] = [];
     let saved = false;

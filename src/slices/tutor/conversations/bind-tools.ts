@@ -78,6 +78,7 @@ export function bindTools(
     clock,
     signal,
     embedder: services.embedder,
+    reranker: services.reranker,
     async retrieve(question, limit, expansion = "") {
       const wanted = { courseId, question, kinds, limit, expansion };
       let retrieved = await retrieve(search(), wanted);

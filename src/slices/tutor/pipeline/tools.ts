@@ -5,6 +5,7 @@ import type { PracticeOffer, PracticeWish } from "#contributions/practice.ts";
 import type { TextEmbedder } from "#engines/classifier/classifier.ts";
 import type { DistressCheck } from "#engines/distress/distress.ts";
 import type { ChatImage, ChatModel } from "#engines/language-models/port.ts";
+import type { Reranker } from "#engines/reranker/port.ts";
 import type { Neighbors } from "#engines/text-index/port.ts";
 import type { WebSearch } from "#engines/web-search/port.ts";
 import type { Language } from "#shared/languages.ts";
@@ -87,6 +88,7 @@ export interface Tools {
   offerRound?(places: PracticeWish["places"]): Promise<PracticeOffer | null>;
   /** For comparing and classifying messages. If it's off or busy, words are compared. */
   readonly embedder: TextEmbedder;
+  readonly reranker?: Pick<Reranker, "score">;
   /** Without a chat model, the tutor quotes. */
   readonly chat?: ChatModel | null;
   /** Whether the chat model has passed the trial for this. */

@@ -24,8 +24,8 @@ export const isExample = ({ kind, text }: Part) => kind === "code" || example.te
 
 /** The candidates for a question, best first. A comparison has a list for each side. */
 export async function rank(evidence: Evidence, tools: Tools, options: AnswerOptions): Promise<Excerpt[][]> {
-  const { question, retrieved, wish, isSameTopic } = evidence;
-  const wanted = { question, idf: retrieved.idf, materialId: options.materialId };
+  const { question, retrieved, wish, isSameTopic, addition } = evidence;
+  const wanted = { question: addition ?? question, idf: retrieved.idf, materialId: options.materialId };
   const all = excerptsOf(retrieved.passages, wanted);
   const [best] = all;
   if (best === undefined) return [];

@@ -1,9 +1,11 @@
-/** Works out what a message refers to: the selected text, the attachment, the last question or the open page. */
+/** Works out what a message refers to: the selected text, the attachment, the last reply or the open page. */
+
 import { partsOf } from "#engines/text-analysis/parts.ts";
 import { shareIn, termsOf } from "#engines/text-analysis/wording.ts";
 import type { Retrieved } from "#slices/search/api.ts";
 import type { Outcome } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Message, Tools, Turn } from "../pipeline/tools.ts";
+import { isFollowUp, rankFollowUp, rankSameTopic, surroundingsOf } from "./follow-up.ts";
 import { gate } from "./gate.ts";
 import {
   askedNames,
@@ -23,6 +25,8 @@ export interface Found {
   readonly retrieved: Retrieved;
   /** The earlier question that it builds on, if it's a follow-up. */
   readonly follows?: string | undefined;
+  /** What a follow-up adds to that question. It chooses the sentence to highlight. */
+  readonly addition?: string;
   /** Whether it adds no topic of its own, like "An example, please". */
   readonly isSameTopic?: boolean;
 }
@@ -32,9 +36,8 @@ export const passagesMax = 15;
 const passagesForDefinitionMax = 40;
 /** The embedding model reads no further. */
 const searchedCharactersMax = 1_000;
-/** A question with more words of its own needs no context. */
-const followUpTermsMax = 4;
-const completeCoverageMin = 0.9;
+/** The few words of a follow-up are all over the course. */
+const candidatesMax = 60;
 const errorWordsShareMin = 0.2;
 /** Hints are left out, or a later question could build on the graded task. */
 const aboutSubject: readonly (Outcome | undefined)[] = ["quoted", "written", "closest", "outside"];
@@ -50,10 +53,9 @@ export async function searchInContext(
   tools: Tools,
   options: AnswerOptions,
 ): Promise<Found> {
-  async function search(text: string): Promise<Found> {
+  async function search(text: string, limit = limitFor(text)): Promise<Found> {
     const question = text.slice(0, searchedCharactersMax).trim();
-    const namesTerm = [...askedNames(question), ...namedErrors(question)].length > 0;
-    const retrieved = await tools.retrieve(question, namesTerm ? passagesForDefinitionMax : passagesMax);
+    const retrieved = await tools.retrieve(question, limit);
     return { question: retrieved.corrected ?? question, retrieved };
   }
   const error = errorLine(message.text);
@@ -80,38 +82,42 @@ export async function searchInContext(
   const heading = last?.citations?.[0]?.heading.split(" › ").at(-1);
   const whole = comparedWith(asked, named || heading || context);
   if (whole !== undefined) return { ...(await search(whole)), follows };
-  if (isSameTopic) return { ...(await search(context)), follows, isSameTopic };
 
-  const alone = await search(asked);
-  const standsAlone = gate(alone.retrieved, alone.question) === "answer";
-  if (own.length > followUpTermsMax) return alone;
-  if (standsAlone && (!isDependent || isCompleteQuestion(message.text))) return alone;
-  const together = await search(`${asked} (${named || context})`);
-  if (!isAboutTopic({ own, isDependent, topic: named || context }, alone, together)) return alone;
-  // Vague words, as in "Do I always need it?", only blur the topic.
-  const isBlurred = own.length <= 2 && gate(together.retrieved, together.question) !== "answer";
-  return { ...(isBlurred ? await search(named || context) : together), follows };
+  function withBest(found: Found, ranked = found.retrieved.passages): Found {
+    const passages = ranked.slice(0, limitFor(found.question));
+    tools.noteSources?.(passages);
+    return { ...found, retrieved: { ...found.retrieved, passages } };
+  }
+  const surroundings = await surroundingsOf(last, tools);
+  if (isSameTopic) {
+    const again = await search(context);
+    return { ...withBest(again, rankSameTopic(again, surroundings)), follows, isSameTopic };
+  }
+  const alone = await search(asked, candidatesMax);
+  const isAnswered = ({ retrieved, question }: Found) => gate(retrieved, question) === "answer";
+  const candidate = {
+    alone,
+    surroundings,
+    isDependent: isDependent && !(isAnswered(alone) && isCompleteQuestion(message.text)),
+  };
+  // An open material, or an earlier part of the same message, says less about the topic than a reply does.
+  const standsAlone =
+    surroundings.length === 0 &&
+    !candidate.isDependent &&
+    (isAnswered(alone) || alone.retrieved.coverage === 0);
+  if (standsAlone || !isFollowUp(candidate)) return withBest(alone);
+  const together = await search(`${asked} (${named || context})`, candidatesMax);
+  // Vague words, as in "Do I always need it?", only blur the topic for the gate.
+  const { retrieved } = isAnswered(together) ? together : await search(named || context);
+  const found = { ...together, retrieved: { ...retrieved, idf: together.retrieved.idf } };
+  return { ...withBest(found, rankFollowUp(candidate, together, last)), follows, addition: alone.question };
 }
 
-interface Candidate {
-  readonly own: readonly string[];
-  readonly isDependent: boolean;
-  readonly topic: string;
-}
-
-/** "Is it raining?" only looks like a follow-up. A real one has some words that the course has too. */
-function isAboutTopic({ own, isDependent, topic }: Candidate, alone: Found, together: Found): boolean {
-  const onTopic = together.retrieved.passages
-    .slice(0, 3)
-    .map(({ heading, text }) => termsOf(`${heading} ${text}`))
-    .filter((terms) => subjectTerms(topic).some((term) => terms.has(term)));
-  if (onTopic.some((terms) => own.every((term) => terms.has(term)))) return true;
-  const related = own.filter((term) => onTopic.some((terms) => terms.has(term))).length;
-  if (!isDependent) return related > own.length / 2;
-  const { coverage } = alone.retrieved;
-  if (related === 0 && coverage === 0) return false;
-  // It lacks a topic, unless it's long and one passage has all of it.
-  return own.length < followUpTermsMax || coverage < completeCoverageMin;
+function limitFor(text: string): number {
+  const question = text.slice(0, searchedCharactersMax).trim();
+  return [...askedNames(question), ...namedErrors(question)].length > 0
+    ? passagesForDefinitionMax
+    : passagesMax;
 }
 
 /**

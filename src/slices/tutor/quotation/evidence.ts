@@ -1,9 +1,11 @@
 /** Finds what the course has on a question, and passes it through the gate. */
+
 import type { Chunks } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Message, Tools, Wish } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { type Found, searchInContext } from "./context.ts";
 import { closeness, type Gate, gate } from "./gate.ts";
+import { reranked } from "./rerank.ts";
 
 export interface Evidence extends Found {
   /** What the student wrote. */
@@ -26,7 +28,7 @@ export async function* findEvidence(
   const found = yield* traced(
     tools,
     "retrieve",
-    () => searchInContext(message, tools, options),
+    async () => reranked(await searchInContext(message, tools, options), tools),
     ({ retrieved: { passages } }) => (passages.length === 1 ? "1 passage" : `${passages.length} passages`),
   );
   const { retrieved } = found;

@@ -142,28 +142,28 @@ function isUnrelated(excerpts: readonly Excerpt[], evidence: Evidence): boolean 
   return isDistant && askedNames(question).length > 0 && wordShare(excerpts, evidence) === 0;
 }
 
-/** The first line, if it has to say more than where the passage is from. */
+/**
+ * The first line, if it has to say more than where the passage is from. It only sounds sure where such replies were
+ * measured to be right (docs/results.md): for a first question that the course matches in both meaning and words.
+ */
 function opening(
   [best]: readonly Excerpt[],
   { isSure, isGuess }: Readonly<Record<"isSure" | "isGuess", boolean>>,
-  { question, retrieved, wish }: Evidence,
+  { question, retrieved, wish, follows }: Evidence,
 ): string | undefined {
   const number = 1;
-  const site = best && siteOf(best);
-  if (site !== undefined)
-    return isSure
-      ? undefined
-      : `I'm not sure the course covers this. The closest I found is from outside the course, on ${site} [${number}]:`;
-  if (!isSure) {
-    const name = missingName(question, retrieved);
-    const doubt = name
-      ? `I didn't find "${asMarkdown(name)}" in the materials`
-      : "I'm not sure the course covers this";
-    return `${doubt}. This is the closest I found [${number}]:`;
+  if (best === undefined || siteOf(best) !== undefined) return undefined;
+  const missing = isSure || follows !== undefined ? undefined : missingName(question, retrieved);
+  if (missing !== undefined) {
+    const name = asMarkdown(missing);
+    return `I didn't find "${name}" in the materials. This is the closest I found [${number}]:`;
   }
-  if (best === undefined || answerKinds.includes(best.passage.kind)) return undefined;
-  if (wish === "example" && isExample(best.key)) return `Here's an example from the course [${number}]:`;
-  return isGuess || wish === "example" ? `This may be what you're looking for [${number}]:` : undefined;
+  if (isSure && answerKinds.includes(best.passage.kind)) return undefined;
+  if (isSure && wish === "example" && isExample(best.key))
+    return `Here's an example from the course [${number}]:`;
+  const isReliable =
+    isSure && !isGuess && wish !== "example" && retrieved.relevance !== null && follows === undefined;
+  return isReliable ? undefined : `This may be what you're looking for [${number}]:`;
 }
 
 function introduction(excerpt: Excerpt, number: number): string {

@@ -1,0 +1,143 @@
+/** Follow-ups, slides and problems by their names, how sure a reply sounds, and the reranker. No model has to start. */
+import assert from "node:assert/strict";
+import test, { after } from "node:test";
+import { builtInModel } from "#engines/embedder/built-in.ts";
+import { noEmbedder } from "#engines/embedder/port.ts";
+import { type WholeAnswer, wholeAnswer } from "#shared/whole-answer.ts";
+import type { Passage } from "#slices/search/api.ts";
+import { answer } from "#slices/tutor/answer.ts";
+import { type AnswerOptions, problemKind, type Tools } from "#slices/tutor/pipeline/tools.ts";
+import { openCourse } from "./course.ts";
+
+const deck = (id: string, title: string, slides: Record<string, string>) => ({
+  id,
+  title,
+  entries: Object.entries(slides).map(([heading, body], at) => ({
+    place: `page=${at + 1}&slide`,
+    title,
+    heading,
+    body,
+  })),
+});
+const decks = [
+  deck("lenses", "Tema 1: Lentes", {
+    Lupa: "Una lupa es una lente convergente. ".repeat(12),
+    Aplicaciones: "Permite leer letra pequeña. Su precio es bajo.",
+  }),
+  deck("mirrors", "Tema 2: Espejos", {
+    Periscopio: "Un periscopio combina espejos planos. ".repeat(12),
+    Submarinos: "Permite mirar sobre el agua. Su precio es alto.",
+    Caleidoscopio: "Tres espejos forman figuras.",
+  }),
+];
+const course = await openCourse("Óptica", decks, noEmbedder, "es");
+after(() => course[Symbol.asyncDispose]());
+
+const problems = [1, 2].flatMap((sheet) =>
+  [1, 3].map((number): Passage => {
+    const [id, text] = [`${sheet}-${number}`, "Dibuja los rayos."];
+    const names = { id, sourceId: id, title: `Sheet ${sheet}: Rays`, heading: `Problem ${number}` };
+    return {
+      ...names,
+      kind: problemKind,
+      version: "",
+      place: "",
+      text,
+      markdown: text,
+      score: 0,
+      cosine: null,
+    };
+  }),
+);
+
+async function ask(question: string, options: Partial<AnswerOptions> = {}, changes: Partial<Tools> = {}) {
+  const tools = { ...course.tools(), problems: async () => problems, ...changes };
+  return wholeAnswer(await Array.fromAsync(answer(question, tools, { courseTitle: "Óptica", ...options })));
+}
+
+async function following(question: string) {
+  const reply = await ask(question);
+  return { history: [{ ...reply, question, answer: reply.text }] };
+}
+
+const shown = ({ citations }: WholeAnswer) =>
+  citations.flatMap(({ role, heading }) => (role === "source" ? heading : []));
+
+test("a follow-up finds the slide after the last reply's, which doesn't name the topic", async () => {
+  const lens = await following("qué es una lupa");
+  assert.equal(shown(await ask("y qué precio tiene", lens))[0], "Aplicaciones");
+  assert.equal(
+    shown(await ask("y qué precio tiene", await following("qué es un periscopio")))[0],
+    "Submarinos",
+  );
+  assert.equal((await ask("para qué sirve", lens)).citations[0]?.sourceId, "lenses");
+});
+
+test("a new topic leaves the last reply behind, whether the course has it or not", async () => {
+  const lens = await following("qué es una lupa");
+  assert.equal(shown(await ask("qué es un caleidoscopio", lens))[0], "Caleidoscopio");
+  assert.deepEqual(shown(await ask("receta de tortilla", lens)), []);
+});
+
+test("a slide opens in the material that is named, open or quoted last", async () => {
+  const open = { materialId: "lenses", page: 2 };
+  for (const [question, options, heading] of [
+    ["what does slide 2 of lecture 2 show?", open, "Submarinos"],
+    ["diapositiva 1", open, "Lupa"],
+    ["I don't get this slide", open, "Aplicaciones"],
+    ["Folie 2", await following("qué es un periscopio"), "Submarinos"],
+    ["esta diapositiva", await following("slide 3"), "Caleidoscopio"],
+  ] as const)
+    assert.deepEqual(shown(await ask(question, options)), [heading], question);
+});
+
+test("if several materials have the slide, the student chooses", async () => {
+  const { choices } = await ask("slide 2");
+  assert.deepEqual(shown(await ask(choices[1]?.question ?? "")), ["Submarinos"]);
+});
+
+test("a problem opens by its sheet and number, but graded work still gets hints", async () => {
+  const opened = async (...asked: Parameters<typeof ask>) =>
+    (await ask(...asked)).links[0]?.path.split("#")[0];
+  assert.equal(await opened("I'm stuck on hw1 problem 3, how do I start?"), "1-3");
+  assert.equal(await opened("ejercicio 1 de la hoja 2"), "2-1");
+  assert.equal(await opened("problem 3", { problemId: "2-1" }), "2-3");
+  assert.equal(await opened("sheet 9, problem 3"), undefined);
+  const gradedWork = [
+    { id: "lab", title: "Prisms", text: "Measure the angle.", mode: "hints", hintLevel: 0 },
+  ] as const;
+  assert.equal(await opened("sheet 1, problem 3", { gradedWork }), "1-3");
+  assert.equal((await ask("how do I solve homework 1, problem 3?", { gradedWork })).verdict?.workId, "lab");
+});
+
+test("nothing opens that was withdrawn, and a stored answer knows what it rests on", async () => {
+  const lens = await following("qué es una lupa");
+  for (const question of ["slide 2", "sheet 1, problem 3", "y qué precio tiene"]) {
+    assert.deepEqual(shown(await ask(question, lens, { stillReadable: async () => [] })), []);
+    const noted: string[] = [];
+    const { citations } = await ask(question, lens, {
+      noteSources: (all) => noted.push(...all.map(({ sourceId }) => sourceId)),
+    });
+    assert(citations.length > 0 && citations.every(({ sourceId }) => noted.includes(sourceId)), question);
+  }
+});
+
+test("a reply only sounds sure for a first question that also matches by meaning", async () => {
+  const retrieve: Tools["retrieve"] = async (...asked) => ({
+    ...(await course.tools().retrieve(...asked)),
+    relevance: 0.5,
+    gate: builtInModel.gate,
+  });
+  const question = "qué es una lupa";
+  assert.match((await ask(question, {}, { retrieve })).text, /^This is what the course says/);
+  assert.match((await ask(question)).text, /^This may be/);
+  assert.match((await ask("y su precio", await following(question), { retrieve })).text, /^This may be/);
+});
+
+test("the reranker decides the order, and without its scores the search does", async () => {
+  const question = "espejos planos";
+  const score = async (_: string, texts: readonly string[]) =>
+    texts.map((text) => Number(text.includes("figuras")));
+  assert.equal(shown(await ask(question, {}, { reranker: { score } }))[0], "Caleidoscopio");
+  assert.equal(shown(await ask(question, {}, { reranker: { score: async () => null } }))[0], "Periscopio");
+});
