@@ -91,9 +91,12 @@ test("a slide opens in the material that is named, open or quoted last", async (
     assert.deepEqual(shown(await ask(question, options)), [heading], question);
 });
 
-test("if several materials have the slide, the student chooses", async () => {
-  const { choices } = await ask("slide 2");
-  assert.deepEqual(shown(await ask(choices[1]?.question ?? "")), ["Submarinos"]);
+test("if several materials have the slide, the student chooses, even if their titles are the same", async () => {
+  const outline = async () => decks.map(({ id }) => ({ materialId: id, title: "Slides", within: [] }));
+  for (const tools of [{}, { outline }]) {
+    const { choices } = await ask("slide 2", {}, tools);
+    assert.deepEqual(shown(await ask(choices[1]?.question ?? "", {}, tools)), ["Submarinos"]);
+  }
 });
 
 test("a problem opens by its sheet and number, but graded work still gets hints", async () => {

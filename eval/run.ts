@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { Command, Option } from "commander";
 import { courses } from "#app/demo/school.ts";
+import { ManualClock } from "#base/clock.ts";
 import { openReranker } from "#engines/reranker/open.ts";
 import { chatOf, evaluateChat } from "./chat.ts";
 import { stageTrials } from "./chat-stages.ts";
@@ -115,13 +116,15 @@ const options = new Command("npm run eval --")
   >();
 
 const embedder = embedderToMeasure(options, path);
-const reranker = openReranker(async () => options.reranker ?? null, { onProblem: console.error });
+// Its clock stands still, so that a busy machine doesn't change the figures.
+const reranker = openReranker(async () => options.reranker ?? null, {
+  clock: new ManualClock(0),
+  onProblem: console.error,
+});
 const rows = options.json || options.show || options.reranker ? [asShipped] : variants;
 try {
   // Forecasts need no embedding model.
   if ((options.tracing ?? options.dropout) === undefined) await requireWorking(embedder);
-  // Otherwise the first question would give up on it while it loads.
-  await reranker.score("", []);
   const json = {};
   for await (const report of reports()) {
     Object.assign(json, report.json);

@@ -145,7 +145,7 @@ test("LlmService.AskLlm streams stages, text, citations and a verdict", async (t
   const ask = async (question: string) =>
     JSON.stringify(await client.download("lyceum.v1.LlmService", "AskLlm", { courseId, question }, metadata));
   const answer = await ask(question);
-  for (const part of [/_RETRIEVE"/, /"text":"[^"]*course says/, /"path":"[^"]*quote=/, /_QUOTED"/])
+  for (const part of [/_RETRIEVE"/, /"text":"[^"]*looking for/, /"path":"[^"]*quote=/, /_QUOTED"/])
     assert.match(answer, part);
   assert.match(await ask(offTopic), /"offersInstructor":true/);
   await assert.rejects(ask("a".repeat(100_000)), /Shorten it/);

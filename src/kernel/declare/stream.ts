@@ -66,7 +66,15 @@ export interface StreamContext<Tables, Input, Found = unknown> extends CommonCon
   readonly stopStream: (stopKey: string) => void;
   readonly services: Pick<
     Services,
-    "blobs" | "textIndex" | "embedder" | "documents" | "limiter" | "languageModels" | "tokens" | "slices"
+    | "blobs"
+    | "textIndex"
+    | "embedder"
+    | "reranker"
+    | "documents"
+    | "limiter"
+    | "languageModels"
+    | "tokens"
+    | "slices"
   >;
 }
 

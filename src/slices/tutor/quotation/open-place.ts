@@ -5,7 +5,7 @@ import { ownHeading } from "#engines/text-analysis/parts.ts";
 import { isSlide, readPlace } from "#shared/place-address.ts";
 import type { Passage } from "#slices/search/api.ts";
 import type { Chunks } from "../pipeline/chunks.ts";
-import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
+import type { AnswerOptions, OutlineEntry, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { distinct } from "./choose.ts";
 import { cite } from "./cite.ts";
@@ -67,7 +67,7 @@ export async function* openPlace(
 /** Looks in the material that is named, or else in the one that is open or was quoted last, or else in all. */
 async function findPages(asked: Asked, tools: Tools, options: AnswerOptions): Promise<Passage[]> {
   const last = subjectTurns(options).at(-1)?.citations?.[0];
-  const outline = await tools.outline();
+  const outline = withDistinctTitles(await tools.outline());
   const current = outline.filter(({ materialId }) => materialId === (options.materialId ?? last?.sourceId));
   if (asked.number === undefined) {
     const passages = current[0] ? await wholeMaterial(current[0].materialId, tools) : [];
@@ -82,8 +82,8 @@ async function findPages(asked: Asked, tools: Tools, options: AnswerOptions): Pr
     Math.max(mentionOf(title, asked), ...within.map((each) => mentionOf(each, asked) - 0.5)),
   );
   const materials = [named, current].find(({ length }) => length > 0) ?? outline;
-  const pages = await Array.fromAsync(materials.slice(0, materialsMax), async ({ materialId }) => {
-    const all = (await wholeMaterial(materialId, tools)).filter(isPage);
+  const pages = await Array.fromAsync(materials.slice(0, materialsMax), async ({ materialId, title }) => {
+    const all = (await wholeMaterial(materialId, tools)).filter(isPage).map((each) => ({ ...each, title }));
     // Students go by the number that is printed on the page.
     const printed = all.filter(({ place }) => readPlace(place)?.label === asked.number);
     return printed.length > 0
@@ -91,6 +91,18 @@ async function findPages(asked: Asked, tools: Tools, options: AnswerOptions): Pr
       : all.filter(({ place }) => readPlace(place)?.number === Number(asked.number));
   });
   return pages.flat();
+}
+
+/** Every week can have its "Slides". Such materials get their module's title too, or else a number. */
+function withDistinctTitles(outline: readonly OutlineEntry[]): OutlineEntry[] {
+  const byTitle = Map.groupBy(outline, ({ title }) => title);
+  return outline.map((entry) => {
+    const same = byTitle.get(entry.title) ?? [];
+    if (same.length === 1) return entry;
+    const modules = new Set(same.flatMap(({ within }) => within.slice(0, 1)));
+    const suffix = modules.size === same.length ? entry.within[0] : same.indexOf(entry) + 1;
+    return { ...entry, title: `${entry.title} (${suffix})` };
+  });
 }
 
 /** Looks on the sheet that is named, or else on that of the open problem, or else on all. */
