@@ -241,3 +241,25 @@ test("a quiz question shows no passage with its answer, and is remembered", asyn
   const { calls } = await ask({ question: "Never", options: { history } });
   assert(JSON.stringify(calls[0]).includes(quiz));
 });
+
+test("a page without text is seen as a picture, with the text of the next page", async () => {
+  const [passage] = await course.tools().browse("lecture", 1);
+  assert(passage);
+  const tools: Partial<Tools> = {
+    browse: async () => [{ ...passage, place: "page=3" }],
+    picturesOf: async (pages) =>
+      pages.map(({ place }) => ({ mediaType: "image/png", base64: btoa(place), isSlide: true })),
+  };
+  const lookups = calling("look_at_page", { material: 1, page: 2 });
+  for (const script of [{ options: { materialId: "lecture", page: 2 } }, { lookups }]) {
+    const { calls } = await ask({ ...script, tools, seesSlides: true, contextTokens: 32_000 });
+    assert.partialDeepStrictEqual(calls, [{ messages: [{ images: [{ base64: btoa("page=2") }] }] }]);
+  }
+});
+
+test("the model still has what its last reply cited, whatever search finds for the next message", async () => {
+  const question = "Do herons wade?";
+  const last = await ask({ question, replies: { teach: ["They do [P1]."] } });
+  const { calls } = await ask({ options: { history: [{ ...last, question, answer: "" }] } });
+  assert.match(calls[0]?.messages.at(-1)?.text ?? "", /slide 42 › Ending\nHerons wade/);
+});

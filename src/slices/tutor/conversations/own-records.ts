@@ -120,7 +120,7 @@ async function dates(reading: Reading, courseId: string): Promise<string[]> {
   const { items } = await gatherItems({ db: tablesOf(database), actor, slices }, stretch, courseId);
   const time = (at: number) => dueText(at, { own: timeZone, course: timeZone });
   return [
-    `Now: ${time(now)}`,
+    `Now: ${new Intl.DateTimeFormat("en-US", { dateStyle: "full", timeStyle: "short", timeZone }).format(now)}`,
     `Instructors: ${instructors.join(", ")}`,
     // Work on paper has a grade and no submission, and would look as if it were missing.
     ...work

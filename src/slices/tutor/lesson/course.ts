@@ -6,6 +6,7 @@ import { materialSubject } from "#slices/materials/api.ts";
 import type { Passage } from "#slices/search/api.ts";
 import type { Answering } from "../explanation/answering.ts";
 import type { Clearance } from "../explanation/explain.ts";
+import { hasQuote } from "../pipeline/citations.ts";
 import type { OutlineEntry } from "../pipeline/tools.ts";
 import type { Quotation } from "../quotation/quote.ts";
 import { Desk, pageName } from "./desk.ts";
@@ -95,23 +96,49 @@ export async function addOpenPlace(lesson: Lesson): Promise<string> {
   const material = materials.findIndex((each) => each.materialId === materialId) + 1;
   if (material === 0) return "";
   if (page === undefined) return `Material ${material}`;
-  const passages = passagesAround(page, await pagesOf({ material, to: page }, lesson));
+  const passages = await passagesFor({ material, page }, lesson);
   const place = pageName(passages[0]?.place ?? "") || `page ${page}`;
-  await desk.addPicture(passages);
+  await desk.addPicture(page, passages);
   return `Material ${material}, ${place} ${desk.add(passages).map(labelAt).join(" ")}`;
 }
 
-/** A passage of a recording or of code runs on from the second or line at which it starts. */
-function passagesAround(number: number, soFar: readonly Passage[]): Passage[] {
-  const last = readPlace(soFar.at(-1)?.place ?? "");
-  const start = last?.kind === "time" || last?.kind === "line" ? last.number : number;
-  return soFar.filter((passage) => numberOf(passage) === start);
+/**
+ * The passages that stand for a place. One of a recording or of code runs on from the second or line at which it starts. A page of a PDF
+ * has none if it's only a picture, or a step in building up a slide. Then it gets those of the next page that has any.
+ */
+export async function passagesFor(
+  { material, page }: Readonly<Record<"material" | "page", number>>,
+  lesson: Lesson,
+): Promise<Passage[]> {
+  const all = await pagesOf({ material }, lesson);
+  const kind = readPlace(all[0]?.place ?? "")?.kind;
+  const numbers = all.map(numberOf);
+  let start: number | undefined = page;
+  if (kind === "time" || kind === "line") start = numbers.findLast((number) => number <= page);
+  if (kind === "page") start = numbers.find((number) => number >= page);
+  return all.filter((passage) => numberOf(passage) === start);
 }
 
 /** The text of a long problem is cut short, and can end before the part that the student has reached. */
 function currentPart({ tools }: Lesson): string {
   const part = tools.coach?.parts.find(({ isFinished }) => !isFinished);
   return part?.label ? withoutInjections(`\nTheir first unfinished part is ${part.label}: ${part.text}`) : "";
+}
+
+/** Puts what the last reply cited on the desk, as it is now. Search finds none of it for "Make flashcards of that". */
+export async function addLastCited(lesson: Lesson): Promise<void> {
+  const { materials, desk, options } = lesson;
+  if (options.switches?.follow_up === false) return;
+  const cited = options.history?.at(-1)?.citations?.filter(({ role }) => role === "source") ?? [];
+  for (const [materialId, citations] of Map.groupBy(cited, ({ sourceId }) => sourceId)) {
+    const material = materials.findIndex((each) => each.materialId === materialId) + 1;
+    const passages = await pagesOf({ material }, lesson);
+    desk.add(
+      passages.filter((each) =>
+        citations.some(({ place, quote }) => each.place === place && hasQuote(each, quote)),
+      ),
+    );
+  }
 }
 
 /** Puts the best of what search has found on the desk, so that most questions need no lookup. */

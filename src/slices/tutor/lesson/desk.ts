@@ -1,7 +1,7 @@
 /** All that a strong model has been given for one answer. Each source gets a label, and together they have a size limit. */
 import type { ChatImage } from "#engines/language-models/port.ts";
 import type { WebResult } from "#engines/web-search/port.ts";
-import { isSlide, readPlace, withImagesFrom } from "#shared/place-address.ts";
+import { isSlide, pagePlace, readPlace, withImagesFrom } from "#shared/place-address.ts";
 import type { Passage } from "#slices/search/api.ts";
 import type { Answering } from "../explanation/answering.ts";
 import { labeledSources, requireReadable } from "../explanation/sources.ts";
@@ -9,6 +9,13 @@ import { taskFinder } from "../hints/giveaways.ts";
 import { labelAt } from "./labels.ts";
 
 export type Source = Passage | WebResult;
+
+interface Picture {
+  readonly image: ChatImage;
+  readonly caption: string;
+  /** The positions of the passages that it belongs to. */
+  readonly positions: readonly number[];
+}
 
 /** Labels have three digits. */
 const sourcesMax = 999;
@@ -20,7 +27,8 @@ export class Desk {
   readonly #answering: Answering;
   readonly #isTask: (text: string) => boolean;
   readonly #entries: { readonly source: Source; readonly key: string; readonly text: string }[] = [];
-  readonly #pictures = new Map<number, ChatImage>();
+  /** By material and page. */
+  readonly #pictures = new Map<string, Picture>();
   /** How many entries, from the start, are the whole text of the course. */
   readonly #wholeLength: number;
   #charactersLeft: number;
@@ -52,16 +60,21 @@ export class Desk {
     return positions;
   }
 
-  /** Adds the picture of the page that has these passages. Returns whether the model will see it. */
-  async addPicture(page: readonly Passage[]): Promise<boolean> {
+  /** Adds the picture of a page, with the passages that stand for it. Returns whether the model will see it. */
+  async addPicture(page: number, passages: readonly Passage[]): Promise<boolean> {
     const { model, tools } = this.#answering;
-    const [at] = this.add(page);
-    if (at === undefined || !model.chat.seesSlides || page.some(({ text }) => this.#isTask(text)))
+    const positions = this.add(passages);
+    const [first] = this.passagesAt(positions);
+    if (first === undefined || !model.chat.seesSlides || passages.some(({ text }) => this.#isTask(text)))
       return false;
+    const place = readPlace(first.place)?.number === page ? first.place : pagePlace(page);
     const most = Math.min(pictures.most, Math.floor(model.chat.contextTokens / pictures.windowTokensEach));
-    const [image] = (this.#pictures.size < most && (await tools.picturesOf?.(page.slice(0, 1)))) || [];
-    if (image) this.#pictures.set(at, image);
-    return this.#pictures.has(at);
+    const [image] = (this.#pictures.size < most && (await tools.picturesOf?.([{ ...first, place }]))) || [];
+    const labels = positions.map(labelAt).join(" ");
+    const caption = place === first.place ? labels : `Page ${page}, which leads up to ${labels}`;
+    const key = `${first.sourceId} ${page}`;
+    if (image) this.#pictures.set(key, { image, caption, positions });
+    return this.#pictures.has(key);
   }
 
   /** Undefined if the model has made the label up. */
@@ -91,11 +104,13 @@ export class Desk {
 
   /** Some sources with their pictures, as sections of a prompt. */
   sectionsFor(positions: readonly number[]) {
-    const shown = [...this.#pictures].filter(([at]) => positions.includes(at));
+    const shown = [...this.#pictures.values()].filter((picture) =>
+      picture.positions.some((at) => positions.includes(at)),
+    );
     return {
       sources: positions.flatMap((at) => this.#entries[at]?.text ?? []).join("\n\n"),
-      pictures: shown.map(([at]) => labelAt(at)),
-      images: shown.map(([, image]) => image),
+      pictures: shown.map(({ caption }) => caption),
+      images: shown.map(({ image }) => image),
     };
   }
 

@@ -5,7 +5,7 @@ import { attachmentNote, questionText, workText } from "../explanation/sources.t
 import { memoryOf } from "../explanation/understand.ts";
 import type { Chunks, Outcome, Verdict } from "../pipeline/chunks.ts";
 import { traced } from "../pipeline/trace.ts";
-import { type Asked, addFound, addOpenPlace, type Lesson, readCourse } from "./course.ts";
+import { type Asked, addFound, addLastCited, addOpenPlace, type Lesson, readCourse } from "./course.ts";
 import { declines, forStudent, namedIn, paragraphsOf, quizzes } from "./labels.ts";
 import { runLookup } from "./lookup.ts";
 import { lookups } from "./lookups.ts";
@@ -46,6 +46,7 @@ async function* lookUpAndWrite(lesson: Lesson): Chunks<string> {
     question: questionText(lesson.question),
   };
   addFound(lesson);
+  await addLastCited(lesson);
   const results: string[] = [];
   let refusal = "";
   for (let step = 1; step <= stepsMax; step++) {
@@ -76,6 +77,7 @@ async function* lastCheck(
   const check = () =>
     contradictedClaims(model, claims, {
       ...desk.sectionsFor(cited),
+      conversation: memoryOf(options),
       work: workText(options),
       question: questionText(question),
     });

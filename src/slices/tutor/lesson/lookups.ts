@@ -11,7 +11,7 @@ import { calculate } from "#slices/question-bank/api.ts";
 import type { Passage } from "#slices/search/api.ts";
 import { maySearchWeb, searchWeb } from "../explanation/explain.ts";
 import { checkWork } from "./coach.ts";
-import { type Lesson, pagesOf } from "./course.ts";
+import { type Lesson, pagesOf, passagesFor } from "./course.ts";
 import { type Finding, found, type Lookup, lookup } from "./lookup.ts";
 import { search } from "./search.ts";
 
@@ -22,7 +22,8 @@ const noInput = z.object({});
 
 const readPages = lookup({
   name: "read_pages",
-  description: "Reads a material, or only some of its pages, slides or sections.",
+  description:
+    "Reads a material, or only some of its pages, slides or sections. Go by their position, not by a printed number.",
   input: z.object({ material, from: number.optional(), to: number.optional() }),
   run: async (range, lesson) => foundPages(await pagesOf(range, lesson), lesson),
 });
@@ -30,12 +31,12 @@ const readPages = lookup({
 const lookAtPage = lookup({
   name: "look_at_page",
   description: "Shows you a page or slide as a picture, for its graphs, drawings or formulas.",
-  input: z.object({ material, page: number }),
+  input: z.object({ material, page: number.meta({ description: "Its position, not a printed number." }) }),
   isOffered: ({ model }) => model.chat.seesSlides,
   async run({ material, page }, lesson) {
-    const passages = await pagesOf({ material, from: page, to: page }, lesson);
+    const passages = await passagesFor({ material, page }, lesson);
     const finding = foundPages(passages, lesson);
-    const isSeen = await lesson.desk.addPicture(passages);
+    const isSeen = await lesson.desk.addPicture(page, passages);
     return isSeen ? finding : { ...finding, result: `${finding.result} There is no picture.` };
   },
 });
