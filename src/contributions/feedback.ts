@@ -17,7 +17,7 @@ interface Points {
 interface Reasons {
   readonly levels: readonly (Points &
     Readonly<Record<"criterion" | "level" | "description" | "note", string>>)[];
-  readonly startPoints: number;
+  readonly startPoints: number | null;
   readonly deductions: readonly { readonly title: string; readonly points: number }[];
   readonly comment: string;
 }

@@ -303,6 +303,7 @@ const scenarios: readonly Row[] = [
           testPoints: null,
           lateDays: 0,
           isLateWaived: false,
+          isAdjusted: false,
           enteredPoints: null,
           countedAttempt: 1,
           isChosen: false,

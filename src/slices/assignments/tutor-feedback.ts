@@ -15,7 +15,14 @@ export const assignmentFeedback = workFeedback({
       ...grade.attempts.map(({ attempt, points }) => `Attempt ${attempt}: ${points} points`),
       `Attempt ${grade.countedAttempt} counts${grade.isChosen ? ", as staff chose" : ""}. The rest is about attempt ${grade.attempt}.`,
       labeledLine("Points from tests", grade.testPoints),
-      ...reasonLines({ ...grade, comment: grade.feedback }),
+      grade.isAdjusted
+        ? "The grader gave this student other points than their group. The reasons are the group's."
+        : "",
+      ...reasonLines({
+        ...grade,
+        startPoints: grade.isAdjusted ? null : grade.startPoints,
+        comment: grade.feedback,
+      }),
       grade.isLateWaived ? "The late deduction was waived." : lateLine(grade),
       ...annotations.map(({ shape, comment }) =>
         labeledLine(`Grader's note on ${shape.quote ? `“${shape.quote}”` : `page ${shape.page}`}`, comment),

@@ -1,7 +1,7 @@
 import { Refusal } from "#kernel/declare/errors.ts";
 import { changedBy, manages } from "#slices/courses/api.ts";
 import { gradesSubmission } from "../policy.ts";
-import { gradesMovedByWaiver } from "../release/changed-grades.ts";
+import { gradesMovedByGrading } from "../release/changed-grades.ts";
 import { SubmittedWork } from "../submissions/submission-schema.ts";
 import { operation } from "../tables.ts";
 import {
@@ -25,7 +25,7 @@ export const agreeGrade = operation({
   output: SubmittedWork,
   policy: gradesSubmission,
   refusals: { ...gradeRefusals, grades_missing: "failed_precondition", single_grader: "failed_precondition" },
-  changesGrades: gradesMovedByWaiver,
+  changesGrades: gradesMovedByGrading,
   async handle({ input, found: { row, access }, actor, tx, now, newId, emit, slices }) {
     const by = changedBy(actor);
     const context = { tx, now, by, newId, emit, slices };

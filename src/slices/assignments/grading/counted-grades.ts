@@ -13,7 +13,7 @@ import type { ActivityRow, Reader, Standing } from "#slices/activities/api.ts";
 import { anyActivitiesById, loadStandings } from "#slices/activities/api.ts";
 import type { Score, ScoredAttempt } from "#slices/grading/api.ts";
 import { scoredAttempts, scoresOfWork, withScores } from "#slices/grading/api.ts";
-import { attemptToRegrade } from "../rubrics/regrading.ts";
+import { attemptsToRegrade } from "../rubrics/regrading.ts";
 import { workThatCounts } from "../submissions/belonging.ts";
 import type { GradesTable, SubmissionsTable } from "../tables.ts";
 import { loadNewTestParts } from "./test-scores.ts";
@@ -167,8 +167,7 @@ export async function attemptForGraders(
 ): Promise<number> {
   if (asked !== undefined && !assignment.hides_names) return asked;
   if (work.attempt === 1) return 1;
-  return (
-    (await attemptToRegrade(tablesOf(looking.database), work)) ??
-    (await loadWorkToCount(looking, assignment, [work]))(work).attempt
-  );
+  const { attempt, grade } = (await loadWorkToCount(looking, assignment, [work]))(work);
+  const isNew = !grade.scored.some((each) => each.attempt === attempt);
+  return isNew ? attempt : ((await attemptsToRegrade(tablesOf(looking.database), work))[0] ?? attempt);
 }

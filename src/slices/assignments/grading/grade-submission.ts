@@ -3,7 +3,7 @@ import { invalidField } from "#kernel/declare/errors.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { submissionProvisionallyGraded } from "../events.ts";
 import { gradesSubmission } from "../policy.ts";
-import { gradesMovedByWaiver } from "../release/changed-grades.ts";
+import { gradesMovedByGrading } from "../release/changed-grades.ts";
 import { alreadyAgreed } from "../submissions/submission.ts";
 import { SubmittedWork } from "../submissions/submission-schema.ts";
 import { type AssignmentsTables, operation } from "../tables.ts";
@@ -39,7 +39,7 @@ export const gradeSubmission = operation({
     already_agreed: "failed_precondition",
     first_grade_missing: "failed_precondition",
   },
-  changesGrades: gradesMovedByWaiver,
+  changesGrades: gradesMovedByGrading,
   async handle({ input, found: { row }, actor, tx, now, newId, emit, slices }) {
     const by = changedBy(actor);
     const context = { tx, now, by, newId, emit, slices };

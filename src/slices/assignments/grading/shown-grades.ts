@@ -57,6 +57,7 @@ export async function gradeReader(
       lateDueAt: late.latePercent === 0 ? null : (standing?.lateAfter ?? null),
       lateDays: hidesNames ? 0 : (standing?.lateDays?.spent ?? 0),
       isLateWaived: !hidesNames && isGradedByHand && byGrader?.waives_lateness === true,
+      isAdjusted: byGrader?.is_adjusted === true,
       levels: byGrader === null ? [] : levelsOf({ ...byGrader, assignment_id: assignment.id }),
       feedbackFiles: filesOf(row).map(feedbackFileOf),
       ...shownDeductions(shown),

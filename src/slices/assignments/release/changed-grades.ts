@@ -7,6 +7,7 @@ import { on } from "#kernel/declare/event.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { ActivityKind } from "#slices/activities/api.ts";
 import { scoresOfWork } from "#slices/grading/api.ts";
+import { assignmentRow } from "../assignment/assignments.ts";
 import { gradeChanged } from "../events.ts";
 import { loadCountedGrades } from "../grading/counted-grades.ts";
 import { gradeFacts } from "../grading/grade-facts.ts";
@@ -42,16 +43,23 @@ export async function gradesOfSubmission(database: Database, work: SubmissionsTa
   return { courseId: work.course_id, activityIds: [work.assignment_id], studentIds };
 }
 
-/** Points never move late days, so grading only changes other work if it gives or removes a waiver. */
-export async function gradesMovedByWaiver({
+/**
+ * The grades that a grader may not expect to change. A group's earlier attempt is often graded for a former member, but can come to
+ * count for the others too. Other work only changes with a waiver, because points never move late days.
+ */
+export async function gradesMovedByGrading({
   database,
   input,
   found: { row },
 }: {
   readonly database: Database;
-  readonly input: { readonly waivesLateness: boolean };
+  readonly input: { readonly waivesLateness: boolean; readonly attempt?: number | undefined };
   readonly found: { readonly row: SubmissionsTable };
 }): Promise<GradeScope | null> {
+  const isEarlierOfGroup = row.group_id !== null && (input.attempt ?? row.attempt) < row.attempt;
+  // While names are hidden, a question would reveal that there are other attempts.
+  if (isEarlierOfGroup && !(await assignmentRow(tablesOf(database), row.assignment_id)).hides_names)
+    return gradesOfSubmission(database, row);
   const hasWaiver =
     input.waivesLateness || (await scoresOfWork(database, [row.id])).some((score) => score.waives_lateness);
   return hasWaiver ? { ...(await gradesOfSubmission(database, row)), onlyOtherWork: true } : null;

@@ -52,11 +52,12 @@ export async function scoresToRegrade(db: Db, rubric: RubricRow, submissionId?: 
     .flat();
 }
 
-/** An attempt that was graded with an earlier rubric and waits to be graded again, if the submission has one. */
-export async function attemptToRegrade(db: Db, work: SubmissionsTable): Promise<number | undefined> {
+/** The attempts that were graded with an earlier rubric and wait to be graded again, latest first. */
+export async function attemptsToRegrade(db: Db, work: SubmissionsTable): Promise<number[]> {
   const rubric = work.needs_regrading ? await currentRubric(db, work.assignment_id) : null;
-  if (rubric === null) return undefined;
-  return (await scoresToRegrade(db, rubric, work.id)).findLast((score) => isOutdated(score, rubric))?.attempt;
+  if (rubric === null) return [];
+  const outdated = (await scoresToRegrade(db, rubric, work.id)).filter((score) => isOutdated(score, rubric));
+  return [...new Set(outdated.map(({ attempt }) => attempt))].sort((one, other) => other - one);
 }
 
 /** Call it after grading. The submission stops waiting once no attempt of any member needs a grader. */

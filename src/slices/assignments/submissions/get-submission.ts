@@ -22,6 +22,7 @@ import {
   placeOfWork,
 } from "../grading/counted-grades.ts";
 import { feedbackFileOf, feedbackFiles } from "../grading/feedback-files.ts";
+import { gradesOf } from "../grading/grade-writer.ts";
 import {
   FeedbackFile,
   GradingSettings,
@@ -35,6 +36,7 @@ import { nameView } from "../grading/pseudonyms.ts";
 import { placesSeenBy } from "../grading/two-graders.ts";
 import { gradesSubmission } from "../policy.ts";
 import { regradeRequestsForGraders } from "../regrade-requests/regrade-request.ts";
+import { attemptsToRegrade } from "../rubrics/regrading.ts";
 import { levelReader, rubricOf } from "../rubrics/rubrics.ts";
 import { Assignment } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -77,6 +79,11 @@ export const getSubmission = operation({
             studentId: z.string(),
             name: z.string(),
             points: z.number().nullable(),
+            countedAttempt: z
+              .int()
+              .nullable()
+              .meta({ description: "The attempt that their grade comes from." }),
+            isReleased: z.boolean(),
             isOwn: z
               .boolean()
               .meta({ description: "Whether they were given instead of the group's points." }),
@@ -88,7 +95,10 @@ export const getSubmission = operation({
         }),
       needsRegrading: z
         .boolean()
-        .meta({ description: "Whether the rubric has changed, and the grade doesn't cover all of it." }),
+        .meta({
+          description: "Whether the rubric has changed, and this attempt's grade doesn't cover all of it.",
+        }),
+      hasMoreToRegrade: z.boolean().meta({ description: "Whether that is so for another attempt." }),
       membersToGrade: z.array(z.object({ name: z.string(), attempt: z.int() })).meta({
         description:
           "Students who joined or left the group between attempts, and whose own last attempt has no grade. Empty while names are hidden.",
@@ -142,6 +152,7 @@ export const getSubmission = operation({
     const names = await nameView(db, assignment.id, members);
     const places = members.map((student_id) => ({ ...placeOfWork(row), student_id }));
     const memberGrades = places.map(await loadCountedGrades(school, places, "staff"));
+    const grades = await gradesOf(db, row.id);
     const whosePoints = await loadWhosePoints(db, assignment, [row]);
     const regradeRequests = await requestsAbout(db, { work_id: row.id });
     const [work] = await workOf(school, assignment, [row], attempt);
@@ -152,13 +163,14 @@ export const getSubmission = operation({
       row.latest_at_choice === row.attempt ||
       memberGrades.some((grade) => grade.scored.at(-1)?.attempt === row.attempt);
     const waiting = (await membersToGrade(db, assignment)).filter(
-      ({ submissionId }) => submissionId === row.id,
+      ({ submissionId, grade }) => submissionId === row.id && (grade === null || !row.needs_regrading),
     );
     const waitingNames = await nameView(
       db,
       assignment.id,
       waiting.map(({ studentId }) => studentId),
     );
+    const toRegrade = await attemptsToRegrade(db, row);
     const needsGrade =
       settings.workflow === "single" &&
       (row.needs_regrading || (row.withdrawn_at === null && (!isGraded || waiting.length > 0)));
@@ -178,16 +190,19 @@ export const getSubmission = operation({
         row.group_id === null || names.hidesNames
           ? []
           : members.map((studentId, at) => {
-              const { scored = [], shown } = memberGrades[at] ?? {};
+              const { scored = [], shown, countedAttempt = null } = memberGrades[at] ?? {};
               const raw = (scored.find((each) => each.attempt === attempt) ?? shown)?.hundredths ?? null;
               return {
                 studentId: names.idOf(studentId),
                 name: names.nameOf(studentId),
                 points: raw === null ? null : fromHundredths(raw),
+                countedAttempt,
+                isReleased: grades.get(studentId)?.released_at != null,
                 isOwn: whosePoints(row, studentId, attempt) === "own",
               };
             }),
-      needsRegrading: row.needs_regrading,
+      needsRegrading: row.needs_regrading && (toRegrade.length === 0 || toRegrade.includes(attempt)),
+      hasMoreToRegrade: toRegrade.some((each) => each !== attempt),
       membersToGrade: waiting.map((each) => ({
         name: waitingNames.nameOf(each.studentId),
         attempt: each.ownAttempt,

@@ -67,6 +67,19 @@ eachCourse("a student who has left a group", [materialsSlice, assignmentsSlice],
     assert.partialDeepStrictEqual(await listed(), { items: [{ submissionId, state: "released" }] });
     assert.equal((await leaver.mine()).submission?.grade?.points, 6);
     assert.equal((await stayer.mine()).submission?.grade?.points, 9);
+
+    const adjustments = [{ studentId: built().people.classmate.id, points: 0 }];
+    await teach("assignments.gradeSubmission", {
+      submissionId,
+      version: version + 1,
+      attempt: 2,
+      points: 9,
+      adjustments,
+    });
+    assert.partialDeepStrictEqual(await teach("assignments.getSubmission", { submissionId }), {
+      memberPoints: [{ points: 0, countedAttempt: 1, isReleased: true }],
+    });
+    assert.partialDeepStrictEqual((await stayer.mine()).submission?.grade, { points: 6, isAdjusted: true });
   });
 
   test("gets only their own attempts and the feedback on them: on the page, as files and in the export", async () => {

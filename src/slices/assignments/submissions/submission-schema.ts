@@ -18,7 +18,7 @@ export const releaseMax = 200;
 export const submissionIdField = idField("the submission");
 export const attemptToGradeField = z.int().min(1).optional().meta({
   description:
-    "Default: the latest, unless staff have chosen one, or an earlier one counts because of its tests. It's ignored while names are hidden.",
+    "Default: the latest, unless staff have chosen one, or an earlier one counts because of its tests or has to be graded with a changed rubric. It's ignored while names are hidden.",
 });
 export const textAnswerLengthMax = 100_000;
 const receiptLengthMax = 20_000;

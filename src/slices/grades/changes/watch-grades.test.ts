@@ -265,4 +265,26 @@ eachCourse("changes of released grades", slices, (built) => {
     );
     assert.partialDeepStrictEqual(own, { lateDaysLeft: 0 }, "hidden columns still spend them");
   });
+
+  test("raising a group's earlier attempt asks, and notifies its members once", async () => {
+    const { groupSetId } = await teach<{ groupSetId: string }>(
+      "courses.createGroupSet",
+      inCourse({ name: "Crews", groupCount: 1 }),
+    );
+    const { items } = await teach<{ items: [{ groupId: string }] }>("courses.listGroups", { groupSetId });
+    await teach("courses.setGroupOfPerson", {
+      groupSetId,
+      groupId: items[0].groupId,
+      personId: built().people.student.id,
+    });
+    const poster = await setting(built(), { title: "Poster", groupSetId });
+    await buildSubmission(built(), poster);
+    const { submissionId, version } = await buildGrade(built(), await buildSubmission(built(), poster), {
+      points: 5,
+    });
+    await teach("assignments.releaseGrades", { assignmentId: poster.assignmentId });
+    const raised = { submissionId, version, attempt: 1, points: 8 };
+    assert.deepEqual(linesOf(await asked("assignments.gradeSubmission", raised)), ["Poster: 5 → 8"]);
+    assert.deepEqual(await toldOf(() => teach("assignments.gradeSubmission", raised)), ["Poster"]);
+  });
 });

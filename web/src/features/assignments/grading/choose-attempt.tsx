@@ -1,20 +1,20 @@
 /** The attempts of a submission: a grader opens one, and can make it the one that counts. */
-import type { SubmittedWork } from "../../../client/contract.ts";
+import type { SubmissionToGrade } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { inOneLine } from "../../../ui/list-text.ts";
-import { ErrorNotice } from "../../../ui/notice.tsx";
+import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { attemptPointsText } from "./attempt-grades.tsx";
 
 interface ChooseAttemptProps {
-  readonly work: SubmittedWork;
+  readonly found: SubmissionToGrade;
   readonly onOpen: (attempt: number) => void;
 }
 
-export function ChooseAttempt({ work, onOpen }: ChooseAttemptProps) {
+export function ChooseAttempt({ found: { work, memberPoints }, onOpen }: ChooseAttemptProps) {
   const choose = useCommand("assignments.chooseAttempt");
   const { submissionId, version, grade } = work;
   if (work.attempts.length < 2) return null;
@@ -38,6 +38,11 @@ export function ChooseAttempt({ work, onOpen }: ChooseAttemptProps) {
     </Button>
   );
   const isOtherCounted = grade !== null && grade.countedAttempt !== work.attempt;
+  // A member's own points can make another attempt their best.
+  const exceptions = memberPoints.flatMap(({ studentId, name, countedAttempt: attempt }) =>
+    attempt === null || attempt === grade?.countedAttempt ? [] : { studentId, name, attempt },
+  );
+  const canChoose = (isOtherCounted || exceptions.length > 0) && pointsOf(work.attempt) !== undefined;
   return (
     <div className="stack-tight">
       <Select
@@ -49,9 +54,14 @@ export function ChooseAttempt({ work, onOpen }: ChooseAttemptProps) {
       {isOtherCounted && (
         <p className="soft">{text("attempts.otherCounts", { attempt: grade.countedAttempt })}</p>
       )}
+      {exceptions.map(({ studentId, name, attempt }) => (
+        <Notice key={studentId} tone="warm">
+          {text("attempts.countsForMember", { name, attempt })}
+        </Notice>
+      ))}
       <IfOpen>
         <div className="row">
-          {isOtherCounted && pointsOf(work.attempt) && button(work.attempt, text("attempts.choose"))}
+          {canChoose && button(work.attempt, text("attempts.choose"))}
           {grade?.isChosen && button(null, text("attempts.undoChoice"))}
         </div>
       </IfOpen>

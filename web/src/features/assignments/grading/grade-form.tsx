@@ -14,7 +14,6 @@ import { useCommand } from "../../../client/data.ts";
 import { replaceDraft } from "../../../client/drafts.ts";
 import { useEditing } from "../../../client/live/editing.ts";
 import { IfOpen, useIsOpen } from "../../../shared/course/if-open.tsx";
-import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
 import { levelsInput, openCriteria, pointsOf, sumOf } from "../../../shared/grading/chosen-levels.ts";
 import { CommentLibrary } from "../../../shared/grading/comment-library.tsx";
@@ -39,6 +38,8 @@ import { limitOf } from "../../../ui/forms/form-for.ts";
 import { listText } from "../../../ui/list-text.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import { GivenGrade } from "./given-grade.tsx";
 import { GradeConflict } from "./grade-conflict.tsx";
 import { adjustmentsOf, MemberPoints, memberPointsOf, typedPointsOf } from "./member-points.tsx";
 import "../../../shared/grading/grading-messages.ts";
@@ -145,6 +146,8 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
       settle();
       reply.settle();
       setTold(true);
+      // Another attempt then takes the place of this form.
+      if (found.hasMoreToRegrade) toast(text("grading.saved"));
       if (goOn) onNext?.();
     } catch (error) {
       if (error instanceof CallError && error.code === "stale_version") await onStale();
@@ -324,23 +327,7 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
           </Button>
         )}
       </GradeActions>
-      {work.grade?.attempt === work.attempt && (
-        <GivenGrade grade={work.grade} timeZone={found.assignment.timeZone} />
-      )}
+      <GivenGrade found={found} />
     </form>
-  );
-}
-
-type Given = NonNullable<SubmittedWork["grade"]>;
-
-function GivenGrade({ grade, timeZone }: { readonly grade: Given; readonly timeZone: string }) {
-  return (
-    <p className="faint">
-      {text("grading.gradedBy", { name: grade.gradedBy.name })}, {dateTimeIn(grade.gradedAt, timeZone)}
-      {grade.latePercent > 0 &&
-        grade.attempt === grade.countedAttempt &&
-        ` · ${text("grading.reduced", { points: pointsText(grade.points), amount: lateAmountText(grade) })}`}
-      {grade.releasedAt !== null && ` · ${text("grading.visible")}`}
-    </p>
   );
 }

@@ -104,8 +104,8 @@ function NotHere({ courseId, assignmentId }: { readonly courseId: string; readon
 interface DeskProps {
   readonly found: SubmissionToGrade;
   readonly onStale: () => Promise<unknown>;
-  /** Opens another attempt. */
-  readonly onOpen: (attempt: number) => void;
+  /** Opens another attempt, or the one that waits for a grader. */
+  readonly onOpen: (attempt?: number) => void;
 }
 
 function Desk({ found, onStale, onOpen }: DeskProps) {
@@ -181,8 +181,9 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
           {found.queue === "to_grade" && !found.isWithdrawn && (
             <ClaimNotice claim={claim} id={work.submissionId} />
           )}
-          <ChooseAttempt work={work} onOpen={onOpen} />
+          <ChooseAttempt found={found} onOpen={onOpen} />
           {found.needsRegrading && <Notice tone="warm" title={text("grading.needsRegrading")} />}
+          {found.hasMoreToRegrade && <p className="soft">{text("grading.moreToRegrade")}</p>}
           {found.membersToGrade.map(({ name, attempt }) => (
             <Notice
               key={`${attempt} ${name}`}
@@ -209,7 +210,7 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
               newGrade={tests?.newGrade ?? null}
               graderId={me.person.id}
               onStale={onStale}
-              onNext={afterSaving}
+              onNext={found.hasMoreToRegrade ? () => onOpen() : afterSaving}
             />
           </fieldset>
           {isTested && (

@@ -15,7 +15,6 @@ export interface MemberPointsProps {
 }
 
 export function MemberPoints({ members, pointsMax, typed, onChange }: MemberPointsProps) {
-  if (members.length < 2) return null;
   return (
     <details className="grade-more" open={Object.values(typed).some((points) => points !== "")}>
       <summary>{text("grading.memberPoints")}</summary>

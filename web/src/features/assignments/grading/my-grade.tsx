@@ -113,9 +113,10 @@ export function MyGrade({ override, submission, lateDays, timeZone, isReadOnly }
         {grade.deductions.length > 0 && (
           <div className="stack-tight">
             <h3>{text("deduction.title")}</h3>
-            <DeductionList {...grade} />
+            <DeductionList {...(grade.isAdjusted ? { deductions: grade.deductions } : grade)} />
           </div>
         )}
+        {grade.isAdjusted && <p className="soft">{text("grading.adjusted")}</p>}
         <MyRegradeRequests
           id={submissionId}
           requests={regradeRequests}

@@ -70,7 +70,8 @@ function Preview({ assignmentId, proposal }: ProposalProps) {
             />
           )}
           <p>
-            {text("rubric.moves", { count: head.moves })} {text("rubric.regrades", { count: head.regrades })}{" "}
+            {head.moves > 0 && text("rubric.moves", { count: head.moves })}{" "}
+            {text("rubric.regrades", { count: head.regrades })}{" "}
             {head.pointsMax === head.pointsMaxBefore
               ? text("rubric.stays", { count: head.stays })
               : text("rubric.keepsPoints", { count: head.stays, max: pointsText(head.pointsMax) })}
