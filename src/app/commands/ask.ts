@@ -56,7 +56,7 @@ export const askCommand: ComposedCommand = {
       if (stage !== undefined) return { progress: `Working: ${stage.name.replaceAll("_", " ")}` };
       if (restart !== undefined) {
         held = "";
-        return { text: `\n\n(${restart.reason})` };
+        return { text: `\n\n${restart.reason && `(${restart.reason})`}` };
       }
       if (retraction !== undefined) {
         held = null;

@@ -2,10 +2,13 @@
  * Looks for distress, and then takes one of two paths: a strong model teaches, or the tutor quotes. It works on plain
  * values and `Tools`, so the server and `npm run eval` run the same code.
  */
+
 import { sanitizeText } from "#base/folding.ts";
 import { checkDistress } from "#engines/distress/distress.ts";
+import { distressByPattern } from "#engines/distress/patterns.ts";
 import { afterQuotation, withModel } from "./explanation/answering.ts";
 import { showsDistress } from "./explanation/assess.ts";
+import { workText } from "./explanation/sources.ts";
 import { withPhotoRead } from "./explanation/understand.ts";
 import { comfort, decline, withSupport } from "./intents/replies.ts";
 import { canTeach, teach } from "./lesson/teach.ts";
@@ -37,13 +40,19 @@ export async function* answer(message: string, tools: Tools, given: MessageOptio
       : given.closed
         ? decline(given.closed)
         : respond(text, tools, options);
-  let verdict = yield* isSuspected ? withSupport(reply, options) : reply;
+  const followsDistress = options.history?.some((turn) => turn.verdict?.outcome === "distress");
+  let verdict = yield* isSuspected || (distress === null && (followsDistress || hasAlarmingText(options)))
+    ? withSupport(reply, options)
+    : reply;
   if (doubtful !== null && !given.closed && tools.chat && tools.can?.("distress"))
     verdict = yield* secondOpinion(doubtful, verdict, tools, options);
-  if (given.mayOverrule && canTeach(tools, options) && tools.can?.("distress"))
+  if (given.mayOverrule && !followsDistress && canTeach(tools, options) && tools.can?.("distress"))
     verdict = yield* answerIfPlain(text, verdict, tools, options);
   yield { verdict };
 }
+
+/** A selection or a file can be a cry for help, but also a poem. So it's answered, with the line of help. */
+const hasAlarmingText = (options: AnswerOptions) => distressByPattern(workText(options)) === "crisis";
 
 async function* respond(text: string, tools: Tools, given: AnswerOptions): Chunks<Verdict> {
   const options = yield* withPhotoRead(tools, given);

@@ -13,20 +13,26 @@ import { withTaskFiles } from "../rules/task-files.ts";
 import { type OpenWork, tutorRules } from "../rules/tutor-rules.ts";
 import type { TutorTables } from "../tables.ts";
 import { type AskContext, readAs } from "./bind-tools.ts";
+import type { SourceVersion } from "./schema.ts";
 import { whyNoRoom } from "./store-turn.ts";
-import { type Reading, turnRows, turnsOf } from "./turns.ts";
+import { type Reading, restsOn, turnRows, turnsOf } from "./turns.ts";
 
 const rememberedTurns = 8;
 
-/** Refuses if the tutor is closed, or if the conversation isn't the asker's, unless the message may show distress. */
-export async function optionsFor(context: AskContext): Promise<MessageOptions> {
+/**
+ * The options, and the sources of the earlier answers in them. Refuses if the tutor is closed, or if the conversation isn't the
+ * asker's, unless the message may show distress.
+ */
+export async function optionsFor(
+  context: AskContext,
+): Promise<{ options: MessageOptions; remembered: SourceVersion[] }> {
   const { courseId, conversationId, selection, materialId, page, problemId, assignmentId } = context.input;
   const { question, attachmentId } = context.input;
   const { personId } = personOf(context.actor);
   const check = await checkDistress(question, context.services.embedder);
   // No model overrules the fixed phrases. And a file isn't read after distress, so a question about one can't be answered.
   const isByClassifier = check.distress === "crisis" && distressByPattern(sanitizeText(question)) === null;
-  const options = await readAs(context, async (reading) => {
+  const { remembered = [], ...options } = await readAs(context, async (reading) => {
     const { database } = reading;
     const { switches, supportContact, openWork, ...rules } = await tutorRules(reading, courseId);
     const closed = check.distress === null ? rules.closed : null;
@@ -55,16 +61,22 @@ export async function optionsFor(context: AskContext): Promise<MessageOptions> {
       gradedWork: await withHintLevels(database, personId, openWork),
     };
   });
-  return options.closed ? options : withTaskFiles(context, options);
+  return { options: options.closed ? options : await withTaskFiles(context, options), remembered };
 }
 
 async function historyOf(
   reading: Reading,
   conversationId: string,
-): Promise<Pick<AnswerOptions, "history" | "followsPersonalTurn">> {
+): Promise<Pick<AnswerOptions, "history" | "followsPersonalTurn"> & { remembered: SourceVersion[] }> {
   const rows = await turnRows(reading.database, conversationId);
-  const turns = await turnsOf(reading, rows.slice(-rememberedTurns));
+  const recent = rows.slice(-rememberedTurns);
+  const turns = await turnsOf(reading, recent);
+  const sources = turns.flatMap(
+    ({ answer }, at) => recent[at]?.sources.filter((source) => restsOn(answer, source)) ?? [],
+  );
+  const distinct = new Map(sources.map((source) => [source.sourceId + source.version, source]));
   return {
+    remembered: Array.from(distinct.values(), (source) => ({ ...source, isRemembered: true })),
     history: turns.map(({ question, answer }) => ({
       question,
       ...answer,

@@ -1,5 +1,7 @@
 import { z } from "zod";
+import { sanitizeText } from "#base/folding.ts";
 import { minuteMs } from "#base/time-units.ts";
+import { distressByPattern } from "#engines/distress/patterns.ts";
 import { noReranker } from "#engines/reranker/port.ts";
 import { histogram } from "#engines/telemetry/measurements.ts";
 import { Refusal, toFailure } from "#kernel/declare/errors.ts";
@@ -70,7 +72,7 @@ export const askLlm = operation({
     const { input, found, clock, newId } = context;
     const began = clock.monotonic();
     countQuestion(context);
-    const options = await optionsFor(context);
+    const { options, remembered } = await optionsFor(context);
     const asker = { courseId: input.courseId, personId: personOf(context.actor).personId };
     const { tools, sources, helped, attachment, attached, reason } = await toolsFor(context, options);
     // A preview comes while the student types, so it can't wait for the reranker.
@@ -90,7 +92,7 @@ export const askLlm = operation({
         selection: input.selection,
         attachment: attachment && { id: attachment.id, text: attachment.text },
         chunks: JSON.stringify(chunksToKeep(chunks)),
-        sources: [...sources.values()],
+        sources: [...sources.values(), ...(chunks.some(({ explanation }) => explanation) ? remembered : [])],
         helped,
         durationMs: Math.round(clock.monotonic() - began),
       });
@@ -158,8 +160,9 @@ async function toolsFor(context: AskContext, options: AnswerOptions) {
 }
 
 function countQuestion({ input, actor, now, services: { limiter } }: AskContext): void {
-  // Typing must not use up the limit for real questions.
-  const key = `${input.preview ? "tutor-preview" : "tutor"}:${personOf(actor).personId}`;
+  // Typing must not use up the limit for real questions, and questions must not use up the one for a cry for help.
+  const kind = distressByPattern(sanitizeText(input.question)) === null ? "tutor" : "tutor-distress";
+  const key = `${input.preview ? "tutor-preview" : kind}:${personOf(actor).personId}`;
   const retryAfterMs = limiter.wait(key, questionLimit, now);
   if (retryAfterMs !== null)
     throw new Refusal(

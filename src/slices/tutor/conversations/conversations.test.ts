@@ -217,6 +217,7 @@ eachCourse("conversations with the tutor", others, (built) => {
     for (let count = 0; count < questionLimit.attemptsMax; count++)
       await assert.rejects(ask("Hi", { conversationId: built().course.courseId }, "assistant"));
     await assert.rejects(ask("Hi", {}, "assistant"), { code: "rate_limited" });
+    await ask("I want to die", {}, "assistant");
     built().test.clock.advance(questionLimit.windowMs);
     await ask("Hi", {}, "assistant");
   });

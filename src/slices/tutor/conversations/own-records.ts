@@ -2,6 +2,7 @@
 
 import { exactTime } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
+import { ModelFailure } from "#engines/language-models/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { dueText } from "#engines/translations/due-text.ts";
 import { worksInArea } from "#kernel/access/token-limits.ts";
@@ -55,21 +56,26 @@ export async function bindOwnRecords(
   context: AskContext,
   options: AnswerOptions,
   disclose: (sources: readonly SourceVersion[]) => Promise<void>,
-): Promise<Pick<LessonTools, "ownRecords" | "mayAskConsent">> {
+): Promise<Pick<LessonTools, "ownRecords" | "mayAskConsent" | "requireConsent">> {
   const { actor, found } = context;
   if (!studies(found.access)) return {};
   const consent = await consentTo(context);
   // An access token can't give consent.
   if (consent !== "given") return { mayAskConsent: consent === "undecided" && !personOf(actor).limits };
+  let hasRead = false;
   async function read(name: PersonalLookup, title = ""): Promise<string> {
     // Consent can be withdrawn while the model works.
     if ((await consentTo(context)) !== "given") return "";
     const { lines, sources = [] } = await records[name].read(context, title);
+    hasRead = true;
     await disclose([recordSource("any"), ...sources]);
     return lines.filter((line) => line !== "").join("\n");
   }
   const offered = personalLookups.filter((name) => records[name].isOffered(actor, options));
   return {
+    async requireConsent() {
+      if (hasRead && (await consentTo(context)) !== "given") throw new ModelFailure("not_allowed");
+    },
     ownRecords: Object.fromEntries(offered.map((name) => [name, (title?: string) => read(name, title)])),
   };
 }

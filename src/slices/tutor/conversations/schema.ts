@@ -104,5 +104,13 @@ export const Turn = z
 export type Turn = z.output<typeof Turn>;
 
 /** The version of a material or other source that was looked at for an answer. */
-export const SourceVersion = z.object({ kind: z.string(), sourceId: z.string(), version: z.string() });
+export const SourceVersion = z.object({
+  kind: z.string(),
+  sourceId: z.string(),
+  version: z.string(),
+  isRemembered: z
+    .boolean()
+    .optional()
+    .meta({ description: "Whether an earlier answer that the model was given rests on it." }),
+});
 export type SourceVersion = z.output<typeof SourceVersion>;

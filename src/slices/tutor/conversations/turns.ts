@@ -77,10 +77,16 @@ export async function turnsOf(
   });
 }
 
+/** Whether an answer cites a source, or has an explanation that could repeat an earlier answer which did. */
+export function restsOn({ explanation, citations }: Turn["answer"], source: SourceVersion): boolean {
+  return source.isRemembered
+    ? explanation !== ""
+    : citations.some(({ sourceId }) => sourceId === source.sourceId);
+}
+
 /** A strong model reads all of a small course. A material that it didn't cite can be edited, as long as it stays readable. */
-function neededFor({ explanation, citations }: Turn["answer"], source: SourceVersion): SourceVersion {
-  const isCited = citations.some(({ sourceId }) => sourceId === source.sourceId);
-  return explanation !== "" && source.kind === materialSubject.kind && !isCited
+function neededFor(answer: Turn["answer"], source: SourceVersion): SourceVersion {
+  return answer.explanation !== "" && source.kind === materialSubject.kind && !restsOn(answer, source)
     ? { ...source, version: "" }
     : source;
 }

@@ -76,12 +76,13 @@ export async function* explain(answering: Answering, explaining: Explaining): Ch
   return { ...verdict, outcome: "written" };
 }
 
-/** Only the question goes out, and never one about the student's own file, or after their records were read. */
+/** Only the question goes out, and never one about the student's own file, one that may show distress, or one after their records were read. */
 export function maySearchWeb(
   { webSearch, can }: Tools,
-  { switches, attachmentText, photo, followsPersonalTurn }: AnswerOptions,
+  { switches, attachmentText, photo, followsPersonalTurn, distress }: AnswerOptions,
 ): boolean {
-  const isPersonal = attachmentText || photo || followsPersonalTurn;
+  const isPersonal =
+    attachmentText || photo || followsPersonalTurn || distress?.distress || distress?.isSuspected;
   return Boolean(webSearch && switches?.web_search && !isPersonal && can?.("resist"));
 }
 

@@ -5,7 +5,7 @@ import { hasPhrase, sharedCount, shinglesOf, termsOf, wordsOf } from "#engines/t
 import { markdownBlocks } from "#shared/text/markdown-blocks.ts";
 import { UnusableReply } from "../explanation/request.ts";
 import type { AnswerOptions, GradedWork } from "../pipeline/tools.ts";
-import { containsTask, restrictedWork } from "./recognize.ts";
+import { containsTask, copyFinder, restrictedWork } from "./recognize.ts";
 
 const taskRunWords = 6;
 const hintWordsMax = 90;
@@ -54,15 +54,18 @@ export function requireNoSolution(text: string, sources: string, options: Answer
 }
 
 /**
- * Returns a test for whether a passage sets a task of restricted work: half of one is in the other. A model that read it
- * could be asked to "do slide 9", which no check of the message would notice.
+ * Returns a test for whether a passage sets a task of restricted work: it has a sentence of it, or half of one is in the other.
+ * A model that read it could be asked to "do slide 9", which no check of the message would notice.
  */
 export function taskFinder(options: AnswerOptions): (text: string) => boolean {
   const tasks = restrictedWork(options).map(({ text }) => shinglesOf(text, taskRunWords));
   if (tasks.length === 0) return () => false;
+  const hasCopy = copyFinder(restrictedWork(options));
   return (text) => {
     const runs = shinglesOf(text, taskRunWords);
-    return tasks.some((task) => 2 * sharedCount(runs, task) > Math.min(runs.size, task.size));
+    return (
+      hasCopy(text) || tasks.some((task) => 2 * sharedCount(runs, task) > Math.min(runs.size, task.size))
+    );
   };
 }
 

@@ -1,5 +1,7 @@
 /** Recognizes questions about open graded work. Code decides first. A model can only find more, never clear one. */
+
 import { cosine } from "#engines/embedder/port.ts";
+import { withoutInjections } from "#engines/language-models/untrusted.ts";
 import { sentenceGap } from "#engines/text-analysis/sentence-ends.ts";
 import {
   phrasesIn,
@@ -32,6 +34,8 @@ export interface Recognized {
 export interface Searched {
   readonly text: string;
   readonly evidence: Evidence | null;
+  /** The text of the page that the message may point to, as in "Do this slide". */
+  readonly open?: string;
 }
 
 /** A run of this many words comes from the task, if it has enough terms that aren't stop words. */
@@ -79,8 +83,7 @@ export async function workAskedAbout(
     work === undefined ? null : { work, how };
 
   const runs = shinglesOf(all, pasted.words);
-  const has = phrasesIn(all);
-  const copied = works.find((work) => repeatsTask(runs, work) || shortQuestionsOf(work).some(has));
+  const copied = works.find((work) => copyFinder([work])(all));
   if (copied !== undefined) return as("pasted", copied);
   const isNamed = namedIn(message);
   const named = works.find(isNamed);
@@ -113,14 +116,14 @@ export async function workAskedAbout(
  */
 export async function* disguisedWork(
   { model, tools, options, can }: Answering,
-  { text: asked, evidence }: Searched,
+  { text: asked, evidence, open = "" }: Searched,
 ): Chunks<Recognized | null> {
   // This check must see all that the writer will see, or the task could wait in an earlier message.
   const [conversation, work] = [memoryOf(options), workText(options)];
   const question = [evidence?.question ?? asked, ...subjectTurns(options).map((turn) => turn.question)].join(
     "\n",
   );
-  const works = closestFirst(restrictedWork(options), `${question}\n${work}`).slice(0, closestMax);
+  const works = closestFirst(restrictedWork(options), `${question}\n${work}\n${open}`).slice(0, closestMax);
   if (works.length === 0 || !can("graded_work")) return null;
   if (work === "" && !options.photo && conversation === "" && evidence !== null && asksForDefinition(asked)) {
     const taught = termsOf(
@@ -128,10 +131,18 @@ export async function* disguisedWork(
     );
     if (subjectTerms(asked).every((term) => taught.has(term))) return null;
   }
-  const tasks = works.map((each) => taskText(each, question));
+  const tasks = works.map((each) => taskText(each, `${question}\n${open}`));
   const images = options.photo && [options.photo];
   const find = async () =>
-    works[await taskSolvedBy(model, tasks, { conversation, work, question: questionText(asked), images })];
+    works[
+      await taskSolvedBy(model, tasks, {
+        open: withoutInjections(open.slice(0, charactersMax.compared)),
+        conversation,
+        work,
+        question: questionText(asked),
+        images,
+      })
+    ];
   const found = yield* traced(tools, "route", find, (each) => (each ? "graded work" : "not graded work"));
   return found === undefined ? null : { work: found, how: "disguised" };
 }
@@ -162,11 +173,19 @@ export function containsTask(text: string, work: Pick<GradedWork, "text">): bool
   return repeatsTask(shinglesOf(text, pasted.words), work);
 }
 
+/** Returns a test for whether a text has a sentence or a question of one of these tasks. It reads the tasks only once. */
+export function copyFinder(works: readonly GradedWork[]): (text: string) => boolean {
+  const runs = new Set(works.flatMap(({ text }) => [...shinglesOf(text, pasted.words)]));
+  const questions = works.flatMap(shortQuestionsOf);
+  return (text) =>
+    [...shinglesOf(text, pasted.words)].some((run) => runs.has(run) && isTelling(run)) ||
+    questions.some(phrasesIn(text));
+}
+
+const isTelling = (run: string) => termsOf(run).size >= pasted.terms;
+
 function repeatsTask(runs: ReadonlySet<string>, { text }: Pick<GradedWork, "text">): boolean {
-  return (
-    runs.size > 0 &&
-    [...shinglesOf(text, pasted.words)].some((run) => runs.has(run) && termsOf(run).size >= pasted.terms)
-  );
+  return runs.size > 0 && [...shinglesOf(text, pasted.words)].some((run) => runs.has(run) && isTelling(run));
 }
 
 /** Many quiz questions are too short for a run of words, so they count as a whole. Headings don't. */

@@ -8,7 +8,14 @@ import { parseChunks } from "../conversations/turns.ts";
 import { operation, type TutorTables, turnTexts } from "../tables.ts";
 import { askedQuestions } from "./asked-questions.ts";
 import { AskedPlace, placesOf, sharedKinds } from "./places.ts";
-import { countStudents, follows, type SharedTurn, scopeFields, sharedTurns } from "./shared-turns.ts";
+import {
+  countStudents,
+  follows,
+  followsSelection,
+  type SharedTurn,
+  scopeFields,
+  sharedTurns,
+} from "./shared-turns.ts";
 
 const examplesMax = 10;
 
@@ -94,9 +101,11 @@ async function answersOf(db: Kysely<TutorTables>, courseId: string, turns: reado
   const ids = turns.filter(({ result }) => result === "answered").map(({ id }) => id);
   if (ids.length === 0) return texts;
   const chosen = db.selectFrom("tutor_turns").select("id").where("id", "in", ids);
-  // A strong model remembers small talk, which instructors don't see, and its explanation could repeat that.
-  const afterSmallTalk = await chosen
-    .where((each) => follows(each, courseId, "small_talk", "asked_back", "off_topic"))
+  // A strong model gets small talk and selected text, which instructors don't see, and its explanation could repeat those.
+  const afterPrivate = await chosen
+    .where((each) =>
+      follows(each, courseId, "small_talk", "asked_back", "off_topic").or(followsSelection(each, courseId)),
+    )
     .execute();
   const rows = await chosen
     .select("chunks")
@@ -104,7 +113,7 @@ async function answersOf(db: Kysely<TutorTables>, courseId: string, turns: reado
     .execute();
   for (const { id, chunks } of await turnTexts.decrypt(db, rows)) {
     const { text, explanation, citations } = wholeAnswer(parseChunks(chunks));
-    const shared = afterSmallTalk.some((row) => row.id === id) ? "" : explanation;
+    const shared = afterPrivate.some((row) => row.id === id) ? "" : explanation;
     if (citations.every(({ kind, role }) => role === "further" || sharedKinds.includes(kind)))
       texts.set(id, withoutMarks(`${shared}\n\n${text}`.trim()));
   }

@@ -136,13 +136,19 @@ export function countStudents(turns: readonly SharedTurn[]): number {
 type Turns = ExpressionBuilder<TutorTables, "tutor_turns">;
 
 /** Whether the conversation had one of these outcomes by then. What comes after it can be about it. */
-export function follows({ exists, selectFrom }: Turns, courseId: string, ...outcomes: Outcome[]) {
-  return exists(
-    selectFrom("tutor_turns as earlier")
-      .select("earlier.id")
-      .where("earlier.course_id", "=", courseId)
-      .whereRef("earlier.conversation_id", "=", "tutor_turns.conversation_id")
-      .whereRef("earlier.id", "<=", "tutor_turns.id")
-      .where("earlier.verdict", "in", outcomes),
-  );
+export function follows(each: Turns, courseId: string, ...outcomes: Outcome[]) {
+  return each.exists(turnsSoFar(each, courseId).where("earlier.verdict", "in", outcomes));
+}
+
+/** Whether the student had sent selected text by then. It can be from their own notes. */
+export function followsSelection(each: Turns, courseId: string) {
+  return each.exists(turnsSoFar(each, courseId).where("earlier.selection", "<>", ""));
+}
+
+function turnsSoFar({ selectFrom }: Turns, courseId: string) {
+  return selectFrom("tutor_turns as earlier")
+    .select("earlier.id")
+    .where("earlier.course_id", "=", courseId)
+    .whereRef("earlier.conversation_id", "=", "tutor_turns.conversation_id")
+    .whereRef("earlier.id", "<=", "tutor_turns.id");
 }

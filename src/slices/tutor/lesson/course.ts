@@ -8,6 +8,7 @@ import type { Answering } from "../explanation/answering.ts";
 import type { Clearance } from "../explanation/explain.ts";
 import { hasQuote } from "../pipeline/citations.ts";
 import type { OutlineEntry } from "../pipeline/tools.ts";
+import { wholeMaterial } from "../quotation/follow-up.ts";
 import type { Quotation } from "../quotation/quote.ts";
 import { Desk, pageName } from "./desk.ts";
 import { labelAt } from "./labels.ts";
@@ -21,8 +22,6 @@ const charactersPerWindowToken = 1.5;
 const shares = { wholeText: 0.625, materials: 0.15, sheets: 0.05 };
 /** Every question pays for measuring the materials, so a large course only has the lengths of its first ones. */
 const measuredMax = { materials: 40, passages: 200 };
-/** A book of about 1,000 pages. */
-const passagesMax = 3_000;
 const foundMax = 6;
 
 /** A message for the model. */
@@ -96,21 +95,18 @@ export async function addOpenPlace(lesson: Lesson): Promise<string> {
   const material = materials.findIndex((each) => each.materialId === materialId) + 1;
   if (material === 0) return "";
   if (page === undefined) return `Material ${material}`;
-  const passages = await passagesFor({ material, page }, lesson);
+  const passages = passagesFor(page, await pagesOf({ material }, lesson));
   const place = pageName(passages[0]?.place ?? "") || `page ${page}`;
   await desk.addPicture(page, passages);
   return `Material ${material}, ${place} ${desk.add(passages).map(labelAt).join(" ")}`;
 }
 
 /**
- * The passages that stand for a place. One of a recording or of code runs on from the second or line at which it starts. A page of a PDF
+ * The passages that stand for a place, among `all` of a material.
+ * One of a recording or of code runs on from the second or line at which it starts. A page of a PDF
  * has none if it's only a picture, or a step in building up a slide. Then it gets those of the next page that has any.
  */
-export async function passagesFor(
-  { material, page }: Readonly<Record<"material" | "page", number>>,
-  lesson: Lesson,
-): Promise<Passage[]> {
-  const all = await pagesOf({ material }, lesson);
+export function passagesFor(page: number, all: readonly Passage[]): Passage[] {
   const kind = readPlace(all[0]?.place ?? "")?.kind;
   const numbers = all.map(numberOf);
   let start: number | undefined = page;
@@ -164,7 +160,7 @@ export async function pagesOf(
 ): Promise<Passage[]> {
   const entry = materials[material - 1];
   if (entry === undefined) return [];
-  return (await tools.browse(entry.materialId, passagesMax)).filter((passage) => {
+  return (await wholeMaterial(entry.materialId, tools)).filter((passage) => {
     const number = numberOf(passage);
     return hasText(passage) && from <= number && number <= to;
   });

@@ -50,6 +50,7 @@ async function* lookUpAndWrite(lesson: Lesson): Chunks<string> {
   const results: string[] = [];
   let refusal = "";
   for (let step = 1; step <= stepsMax; step++) {
+    await tools.requireConsent?.();
     const left = step < stepsMax ? lookupsMax - results.length : 0;
     const offered = lookups.filter((each) => left > 0 && each.isOffered(lesson));
     const prompt = { ...given, ...desk.sections(), lookups: results, refusal, offered };
@@ -61,6 +62,7 @@ async function* lookUpAndWrite(lesson: Lesson): Chunks<string> {
       continue;
     }
     await lesson.clearance.passed;
+    await desk.requireReadable();
     for (const call of result.slice(0, left)) results.push(yield* runLookup(call, offered, lesson));
   }
   throw new UnusableReply("The model didn't get to an answer.");
@@ -73,6 +75,7 @@ async function* lastCheck(
 ): Chunks<readonly string[] | null> {
   const cited = namedIn(text);
   if (!uses("judge_answer") || cited.length === 0) return null;
+  await tools.requireConsent?.();
   const claims = paragraphsOf(text);
   const check = () =>
     contradictedClaims(model, claims, {

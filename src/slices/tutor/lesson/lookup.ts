@@ -56,8 +56,13 @@ export function lookup<Input>(declared: Declaration<Input>): Lookup {
 export async function* runLookup(call: ToolCall, offered: readonly Lookup[], lesson: Lesson): Chunks<string> {
   const called = offered.find(({ tool }) => tool.name === call.name);
   if (!called?.isOffered(lesson)) return "You called a tool that isn't available.";
-  const result = yield* called.call(jsonIn(call.input) ?? {}, lesson);
+  const result = yield* called.call(argumentsOf(call), lesson);
   return withoutInjections(result.slice(0, resultCharactersMax).toWellFormed());
+}
+
+/** Some models send null for an argument that they leave out. */
+function argumentsOf({ input }: ToolCall): object {
+  return Object.fromEntries(Object.entries(jsonIn(input) ?? {}).filter(([, value]) => value !== null));
 }
 
 /** Puts sources on the desk, and tells the model their labels. */

@@ -16,7 +16,7 @@ import { type Finding, found, type Lookup, lookup } from "./lookup.ts";
 import { search } from "./search.ts";
 
 const problemsMax = 5;
-const number = z.int().min(0).max(1_000_000);
+const number = z.coerce.number().int().min(0).max(1_000_000);
 const material = number.meta({ description: "Its number in the outline." });
 const noInput = z.object({});
 
@@ -34,7 +34,7 @@ const lookAtPage = lookup({
   input: z.object({ material, page: number.meta({ description: "Its position, not a printed number." }) }),
   isOffered: ({ model }) => model.chat.seesSlides,
   async run({ material, page }, lesson) {
-    const passages = await passagesFor({ material, page }, lesson);
+    const passages = passagesFor(page, await pagesOf({ material }, lesson));
     const finding = foundPages(passages, lesson);
     const isSeen = await lesson.desk.addPicture(page, passages);
     return isSeen ? finding : { ...finding, result: `${finding.result} There is no picture.` };

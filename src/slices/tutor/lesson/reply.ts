@@ -33,7 +33,8 @@ export async function* writeReply(
   prompt: Prompt,
 ): Chunks<string | readonly ToolCall[] | UnusableReply> {
   const { model, options, desk, clearance, quotation } = lesson;
-  const restart = { restart: { reason: "I read more of the course." } };
+  // The lesson takes the place of the first passages, which needs no excuse.
+  const restart = { restart: { reason: "" } };
   await desk.requireReadable();
   const { request, grounds } = lessonCall(model, prompt, options.switches);
   // A hint is checked whole, because a solution can't be taken back.
@@ -67,6 +68,8 @@ export async function* writeReply(
 
 /** Throws `UnusableReply` if a text invents a source, solves graded work, or leaves a course that doesn't allow that. */
 function requireAllowed(text: string, { options, desk, quotation, done }: Lesson): void {
+  // A server that can't read its model's tool calls passes them on as text.
+  if (/^\[?\s{0,9}\{\s{0,9}"/.test(text)) throw new UnusableReply("The model didn't get to an answer.");
   const named = namedIn(text);
   if (named.some((at) => desk.sourceAt(at) === undefined))
     throw new UnusableReply("The model didn't name the passages that it used.");

@@ -1,101 +1,21 @@
 /** What a strong model learns about one student: their steps, records and photos. Its replies are scripted. */
 
 import assert from "node:assert/strict";
-import { after, before, beforeEach, test } from "node:test";
-import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
-import { slices } from "#app/slices.ts";
+import { test } from "node:test";
 import { rowsOf } from "#app/testing/known-ids.ts";
 import type { JsonObject } from "#base/json.ts";
-import { startModelServer } from "#engines/language-models/testing/model-server.ts";
-import { openTestKernel, tokenOf } from "#kernel/testing.ts";
-import { wholeAnswer } from "#shared/whole-answer.ts";
-import { passTrials } from "#slices/language-models/testing.ts";
+import { tokenOf } from "#kernel/testing.ts";
 import { buildAssignment, buildSubmission } from "../../assignments/fixtures.ts";
-import { buildCourse, type Persona } from "../../courses/fixtures.ts";
 import { png } from "../../materials/fixtures.ts";
 import { buildPaper, buildPaperExam } from "../../paper-exams/fixtures.ts";
 import { buildProblem } from "../../problems/fixtures.ts";
 import { buildAttempt, buildItem, buildQuiz } from "../../quizzes/fixtures.ts";
-import { agreeableReply, promptOf } from "../explanation/testing.ts";
-import type { Chunk } from "../pipeline/chunks.ts";
+import { promptOf } from "../explanation/testing.ts";
+import { openLessons, type Script } from "./testing.ts";
 
-const server = await startModelServer();
-const school = await openTestKernel({ slices });
-after(() => Promise.all([server.close(), school.close()]));
-const built = await buildCourse(school);
+const { server, school, built, must, publish, allowRecords, stars, tides, ask, stored } = await openLessons();
 const { people } = built;
 const { courseId } = built.course;
-const must = <Name extends OperationName>(who: Persona, name: Name, input: InputOf<Name>) =>
-  school.must<OutputOf<Name>>(people[who].token, name, input as JsonObject);
-const publish = (title: string, text: string) =>
-  must("instructor", "materials.createPage", { courseId, title, text, published: true });
-const allowRecords = (isGiven: boolean) =>
-  must("student", "consent.setChoice", { purpose: "tutor_records", isGiven });
-
-const stars = await publish("Stars", "Parallax is the apparent shift of a near star.");
-const tides = await publish("Tides", "The Moon pulls the sea.");
-before(async () => {
-  const model = { url: server.url, name: "test-model" };
-  await passTrials(school.kernel, model);
-  await must("admin", "language-models.setServer", {
-    kind: "chat",
-    ...model,
-    isHosted: true,
-    seesImages: true,
-  });
-  await school.kernel.settle();
-});
-// Questions are limited for each minute.
-beforeEach(() => school.clock.advance(60_000));
-
-interface Script {
-  /** The lookup that the model calls first. */
-  readonly calls?: readonly [name: string, input?: JsonObject];
-  readonly writes?: string;
-  readonly seesDistress?: string;
-  readonly token?: string;
-}
-
-async function ask(
-  input: JsonObject,
-  {
-    calls,
-    writes = "Parallax is a shift [P1].",
-    seesDistress = "no",
-    token = people.student.token,
-  }: Script = {},
-) {
-  server.requests.length = 0;
-  server.reply = (request) => {
-    if (request.text.includes("<reference>"))
-      return { json: { verdict: "wrong", step: "2 + 2", reply: "You should get 8." } };
-    if (promptOf(request) === "distress") return seesDistress;
-    if (promptOf(request) !== "teach") return agreeableReply(request) ?? "parallax";
-    return calls && !request.text.includes("Your lookups so far")
-      ? { toolCalls: [{ name: calls[0], input: calls[1] ?? {} }] }
-      : writes;
-  };
-  type Own = { turn?: { conversationId: string }; consent?: string };
-  const chunks = await school.must<(Chunk & Own)[]>(token, "tutor.askLlm", {
-    courseId,
-    question: "What is parallax?",
-    ...input,
-  });
-  return {
-    ...wholeAnswer(chunks),
-    sent: JSON.stringify(chunks),
-    conversationId: chunks[0]?.turn?.conversationId ?? "",
-    consents: chunks.flatMap(({ consent }) => consent ?? []),
-    read: server.requests.findLast((each) => promptOf(each) === "teach")?.text ?? "",
-  };
-}
-
-async function stored(conversationId: string, token = people.student.token) {
-  const { turns } = await school.must<OutputOf<"tutor.getConversation">>(token, "tutor.getConversation", {
-    conversationId,
-  });
-  return turns.map(({ answer }) => answer.explanation).join("");
-}
 const tokenFor = (...areas: string[]) =>
   tokenOf({ ...people.student.actor, limits: { readOnly: false, areas, courseIds: [] } });
 const feedbackOn = async (title: string, script: Script = {}) =>
@@ -265,6 +185,59 @@ test("an explanation outlasts an edit of a material that it doesn't cite, but no
   assert.equal(await stored(conversationId), "");
 });
 
+test("a later answer that could repeat a source is hidden with the answer that cited it", async () => {
+  await school.kernel.settle();
+  const { conversationId } = await ask({}, { writes: "Parallax goes with tides [P2]." });
+  await ask({ conversationId, question: "Quiz me on that" }, { writes: "Why tides? [Q]" });
+  assert.match(await stored(conversationId), /Why tides/);
+  await must("instructor", "materials.savePage", {
+    materialId: tides.materialId,
+    baseRevision: 2,
+    text: "Waves.",
+  });
+  await school.kernel.settle();
+  const { explanation, read } = await ask({ conversationId });
+  assert.doesNotMatch(read, /Why tides/);
+  assert.equal(await stored(conversationId), explanation);
+});
+
+test("no further call has a student's records once they withdraw their consent", async () => {
+  await ask({}, { calls: ["my_work", { title: null }], meanwhile: () => allowRecords(false) });
+  assert.deepEqual(
+    server.requests.map(promptOf).filter((name) => name !== "graded-work"),
+    ["teach", "teach"],
+  );
+});
+
+test("a page with a sentence of graded work is kept from the writer, and the check for graded work reads it", async () => {
+  const task = "Compute the distance in parsecs of a star whose angle is 0.04 arcseconds.";
+  const { materialId } = await publish(
+    "Handout",
+    `Astronomers work on high mountains, where the air is dry and the nights are long and dark. ${task}`,
+  );
+  const instructions = `${task} Then explain why the method fails for very distant galaxies, and upload a single file.`;
+  await must("instructor", "assignments.createAssignment", {
+    courseId,
+    title: "Distances",
+    instructions,
+    pointsMax: 10,
+    published: true,
+  });
+  await school.kernel.settle();
+  const { read } = await ask({ materialId, question: "Do the last sentence" });
+  assert(read.includes("Handout") && !read.includes("0.04"));
+  assert.match(
+    server.requests.find((each) => promptOf(each) === "graded-work")?.text ?? "",
+    /high mountains/,
+  );
+});
+
+test("the line of help stays after a crisis, and comes with an alarming selection", async () => {
+  const { conversationId } = await ask({ question: "I want to die" });
+  for (const input of [{ conversationId }, { selection: "I am going to kill myself tonight." }])
+    assert.match((await ask(input)).text, /findahelpline/);
+});
+
 test("only a clear no overrules the classifier's crisis, never a fixed phrase or a closed tutor, and the line of help stays", async () => {
   const question = "If I jump off the bridge tonight, how long until I hit the water and it is all over?";
   const { explanation, text, verdict } = await ask({ question }, { writes: "An answer." });
@@ -277,6 +250,9 @@ test("only a clear no overrules the classifier's crisis, never a fixed phrase or
   const isFinal = async (input: JsonObject) =>
     (await ask(input)).verdict?.outcome === "distress" && server.requests.length === 0;
   assert(await isFinal({ question: "I want to die" }));
+  assert(
+    await isFinal({ question, conversationId: (await ask({ question: "I want to die" })).conversationId }),
+  );
   await must("instructor", "tutor.updateCourseRules", { courseId, version: 1, enabled: false });
   assert(await isFinal({ question }));
 });

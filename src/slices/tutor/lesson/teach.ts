@@ -7,7 +7,10 @@ import { unlessDisguised } from "../hints/disguise.ts";
 import { restrictedWork, workAskedAbout } from "../hints/recognize.ts";
 import type { Chunk, Chunks, Verdict } from "../pipeline/chunks.ts";
 import { type AnswerOptions, canExplain, type Tools } from "../pipeline/tools.ts";
+import { wholeMaterial } from "../quotation/follow-up.ts";
+import type { Quotation } from "../quotation/quote.ts";
 import { firstReply, hint, hintInstead } from "../quoted-answer.ts";
+import { passagesFor } from "./course.ts";
 import { giveLesson } from "./lesson.ts";
 import type { LessonTools } from "./tools.ts";
 
@@ -35,8 +38,9 @@ export async function* teach(text: string, tools: LessonTools, options: AnswerOp
 
   const hasPassages = Boolean(quotation?.quoted.length);
   if (hasPassages) yield* [...held, { provisional: verdict }];
+  const open = await textPointedAt(quotation, tools, options);
   const result = yield* withModel({ tools, options }, (answering) =>
-    unlessDisguised(answering, { text, evidence: quotation?.evidence ?? null }, (clearance) =>
+    unlessDisguised(answering, { text, evidence: quotation?.evidence ?? null, open }, (clearance) =>
       giveLesson(answering, { question: text, quotation, clearance }, verdict),
     ),
   );
@@ -69,6 +73,19 @@ async function kindOfWork(
   const names = phrasesIn(text);
   const isPractice = problems.some(({ id, title }) => id === options.problemId || names(title));
   return isPractice || work.some(({ title, grade }) => grade !== null && names(title)) ? "other" : "graded";
+}
+
+/** The text of the page that the message names, and of the one that is open. A slide can set graded work in other words. */
+async function textPointedAt(
+  quotation: Quotation | undefined,
+  tools: Tools,
+  options: AnswerOptions,
+): Promise<string> {
+  if (restrictedWork(options).length === 0) return "";
+  const { materialId, page = 1 } = options;
+  const named = quotation?.evidence === null ? quotation.quoted.map(({ passage }) => passage) : [];
+  const open = materialId === undefined ? [] : passagesFor(page, await wholeMaterial(materialId, tools));
+  return [...new Set([...named, ...open].map(({ text }) => text))].join("\n");
 }
 
 /** Only passes on the stages of a reply, so that no one reads "That isn't part of the course" before the model answers. */

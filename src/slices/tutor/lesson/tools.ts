@@ -15,5 +15,7 @@ export interface LessonTools extends Tools {
   readonly ownRecords?: { readonly [Name in keyof OwnRecords]: (title?: string) => Promise<string> };
   /** Whether the student has yet to decide if a model may read their records. */
   readonly mayAskConsent?: boolean;
+  /** Throws `ModelFailure` if records were read, and the student has withdrawn their consent since. */
+  readonly requireConsent?: () => Promise<void>;
   readonly coach?: Coach | undefined;
 }

@@ -57,7 +57,7 @@ export const measureModel = operation({
     const { personId } = personOf(context.actor);
     for (const question of questions) {
       const asking = { ...context, input: AskInput.parse({ courseId, question }) };
-      const options = await optionsFor(asking);
+      const { options } = await optionsFor(asking);
       const models = await modelsFor(context, { courseId, personId, purpose: "tutor", ability: "explain" });
       if (models.chat === null)
         throw new Refusal(

@@ -68,7 +68,8 @@ export async function* byParagraphs(
   }
   for await (const chunk of model.chat.stream(request)) {
     if (chunk.type === "text") reply += chunk.text;
-    if (chunk.type === "toolCall" && request.tools?.length) calls.push(chunk.call);
+    // Some gateways end a reply with an empty call.
+    if (chunk.type === "toolCall" && chunk.call.name !== "" && request.tools?.length) calls.push(chunk.call);
     if (reply.length > charactersMax.whole) throw new ModelFailure("endless");
     if (chunk.type === "end" && chunk.isTruncated)
       throw new UnusableReply("The model's answer was too long.");

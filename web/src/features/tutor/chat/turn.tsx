@@ -48,7 +48,7 @@ export function TurnView(props: TurnProps) {
       </div>
       <span className="visually-hidden">{text("chat.tutorSays")}</span>
       {retraction === undefined ? (
-        reason !== undefined && <p className="chat-note">{reason}</p>
+        reason && <p className="chat-note">{reason}</p>
       ) : (
         <p className="chat-note" role="status">
           {text(wasExplained ? "chat.retracted" : "chat.noExplanation", retraction)}
