@@ -93,11 +93,9 @@ export const getSubmission = operation({
           description:
             "For group work: each member's points before late deductions. Empty while names are hidden.",
         }),
-      needsRegrading: z
-        .boolean()
-        .meta({
-          description: "Whether the rubric has changed, and this attempt's grade doesn't cover all of it.",
-        }),
+      needsRegrading: z.boolean().meta({
+        description: "Whether the rubric has changed, and this attempt's grade doesn't cover all of it.",
+      }),
       hasMoreToRegrade: z.boolean().meta({ description: "Whether that is so for another attempt." }),
       membersToGrade: z.array(z.object({ name: z.string(), attempt: z.int() })).meta({
         description:

@@ -50,12 +50,10 @@ export const Grade = z
       .meta({ description: "The part of `startPoints` that is from tests. Null for none." }),
     lateDays: z.int().meta({ description: "The late days that this work has taken." }),
     isLateWaived: z.boolean(),
-    isAdjusted: z
-      .boolean()
-      .meta({
-        description:
-          "Whether this member got other points than their group, whose levels and deductions these are.",
-      }),
+    isAdjusted: z.boolean().meta({
+      description:
+        "Whether this member got other points than their group, whose levels and deductions these are.",
+    }),
     countedAttempt: z.int(),
     isChosen: z.boolean().meta({ description: "Whether staff have chosen the attempt that counts." }),
     attempts: z
