@@ -42,10 +42,13 @@ export async function addSamplePackage(
     readonly title: string;
     readonly isPublished: boolean;
     readonly number: number;
+    /** Work is ordered by the time in its id. Default: before all other work. */
+    readonly createdAt?: number | undefined;
     readonly parts?: readonly Part[];
   },
 ): Promise<string> {
-  const id = `01900000-0000-7000-8000-${String(sample.number).padStart(12, "0")}`;
+  const time = sample.createdAt?.toString(16).padStart(12, "0") ?? "019000000000";
+  const id = `${time.slice(0, 8)}-${time.slice(8)}-7000-8000-${String(sample.number).padStart(12, "0")}`;
   const { sha256, bytes } = await storeBytes(services, "system:test", Buffer.from("[]"));
   const row = newActivity(
     { actor: { kind: "system", name: "test" }, now: 0 },

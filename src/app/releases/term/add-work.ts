@@ -62,8 +62,8 @@ export function adding({ term, courseId, itemId, addQuestion, threads, note, idO
       );
       for (const column of columns) if (column.title === title) note("column", title, column.columnId);
     },
-    async scorm(title: string, settings: JsonObject = {}) {
-      const sample = { courseId, title, isPublished: false, number: term.names.size };
+    async scorm(title: string, settings: JsonObject = {}, createdAt?: number) {
+      const sample = { courseId, title, isPublished: false, number: term.names.size, createdAt };
       const packageId = note("scorm", title, await addSamplePackage(term.school().kernel, sample));
       await teach("scorm.updateScormPackage", { packageId, version: 1, published: true, ...settings });
     },

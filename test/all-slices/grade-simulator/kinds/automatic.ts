@@ -41,7 +41,7 @@ export async function addGame(play: Play, title: string): Promise<Piece> {
 
 export async function addLesson(play: Play, title: string): Promise<Piece> {
   const dueAt = play.someDueDate();
-  await play.add.scorm(title, { pointsMax: 10 });
+  await play.add.scorm(title, { pointsMax: 10 }, play.now() + 1);
   const packageId = play.course.idOf(title);
   await play.teach("activities.updateActivity", { activityId: packageId, dueAt });
   const work = recordWork(play, { title, maximum: 10, dueAt });

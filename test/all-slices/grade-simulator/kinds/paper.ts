@@ -103,8 +103,10 @@ export async function addPaper(play: Play, title: string, isHomework: boolean): 
   async function pagesOf(student: Player): Promise<Shown[]> {
     const { paper } = await play.read(student.name, "paper-exams.getMyPaper", { examId });
     const { papers } = await play.read("grace", "paper-exams.listPapers", { examId });
+    const own = { page: "getMyPaper", reader: "student", points: paper?.points } as const;
+    if (work.isHidden) play.compare(`${title}, ${student.name}, hidden paper`, own.points ?? null, null);
     return [
-      { page: "getMyPaper", reader: "student", points: paper?.points },
+      ...(work.isHidden ? [] : [own]),
       {
         page: "listPapers",
         reader: "staff",
