@@ -409,4 +409,14 @@ test("a rubric that is added to applied scores sends their work back to the grad
   assert.equal(await queue(), "to_grade");
   await inAssignments("instructor", "setRubric", { assignmentId, version, criteria: [] });
   assert.notEqual(await queue(), "to_grade");
+
+  await buildGrade(built, { submissionId }, { points: 7 });
+  await inAssignments("instructor", "setRubric", {
+    assignmentId,
+    version: version + 1,
+    criteria,
+    testPoints: 7,
+  });
+  const { regrades } = await inAssignments("instructor", "previewRubric", { assignmentId });
+  assert.equal(regrades, 1, "a grader who only confirmed the score hasn't filled in the rubric either");
 });

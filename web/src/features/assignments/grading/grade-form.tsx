@@ -147,7 +147,7 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
       reply.settle();
       setTold(true);
       // Another attempt then takes the place of this form.
-      if (found.hasMoreToRegrade) toast(text("grading.saved"));
+      if (found.hasMoreToRegrade) toast(text("grading.savedAttempt"));
       if (goOn) onNext?.();
     } catch (error) {
       if (error instanceof CallError && error.code === "stale_version") await onStale();

@@ -62,6 +62,7 @@ export function MyGrade({ override, submission, lateDays, timeZone, isReadOnly }
       <p className="grade-points">
         <Points points={override ?? grade.points} pointsMax={grade.pointsMax} />
         {override !== undefined && <span className="soft">{text("grade.changedInGradebook")}</span>}
+        {grade.isAdjusted && <span className="soft">{text("grading.adjusted")}</span>}
         {isDeducted && grade.attempt === grade.countedAttempt && (
           <span className="soft">
             {text("grade.late", {
@@ -116,7 +117,6 @@ export function MyGrade({ override, submission, lateDays, timeZone, isReadOnly }
             <DeductionList {...(grade.isAdjusted ? { deductions: grade.deductions } : grade)} />
           </div>
         )}
-        {grade.isAdjusted && <p className="soft">{text("grading.adjusted")}</p>}
         <MyRegradeRequests
           id={submissionId}
           requests={regradeRequests}

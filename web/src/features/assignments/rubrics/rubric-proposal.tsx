@@ -74,7 +74,8 @@ function Preview({ assignmentId, proposal }: ProposalProps) {
             {text("rubric.regrades", { count: head.regrades })}{" "}
             {head.pointsMax === head.pointsMaxBefore
               ? text("rubric.stays", { count: head.stays })
-              : text("rubric.keepsPoints", { count: head.stays, max: pointsText(head.pointsMax) })}
+              : head.stays > 0 &&
+                text("rubric.keepsPoints", { count: head.stays, max: pointsText(head.pointsMax) })}
           </p>
           {head.releasedMoves > 0 && (
             <Notice tone="warm" title={text("rubric.releasedMoves", { count: head.releasedMoves })} />
