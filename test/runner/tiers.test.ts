@@ -12,7 +12,11 @@ const runsOf = (file: string) =>
       .map(({ postgres }) => `${tier} ${postgres} postgres`),
   );
 
-const withLongForms = ["test/all-slices/anonymous-grading.test.ts", "test/all-slices/who-reads-what.test.ts"];
+const withLongForms = [
+  "src/engines/reranker/reranker.test.ts",
+  "test/all-slices/anonymous-grading.test.ts",
+  "test/all-slices/who-reads-what.test.ts",
+];
 
 test("every test file is in exactly one tier, apart from its PostgreSQL half and its long form", () => {
   const { postgres: _halves, ...others } = byTier;
