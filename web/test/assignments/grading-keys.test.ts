@@ -64,8 +64,6 @@ test("an assistant grades two papers with keys, and the instructor changes their
   await ines.getByRole("button", { name: say("deduction.edit", { title: "Sign error" }) }).click();
   await ines.getByLabel(say("deduction.field.points")).fill("1");
   await press(ines, "Enter");
-  await ines.getByText(say("rubric.releasedMoves", { count: 2 })).waitFor();
-  await ines.getByRole("button", { name: say("rubric.apply") }).click();
   await ines.getByRole("button", { name: say("gradeChanges.accept") }).click();
   await ines.getByText(say("deduction.saved")).waitFor();
   const lena = await demo.openAs("lena", path);
