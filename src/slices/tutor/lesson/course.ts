@@ -104,7 +104,8 @@ export async function addOpenPlace(lesson: Lesson): Promise<string> {
 /**
  * The passages that stand for a place, among `all` of a material.
  * One of a recording or of code runs on from the second or line at which it starts. A page of a PDF
- * has none if it's only a picture, or a step in building up a slide. Then it gets those of the next page that has any.
+ * has none if it's only a picture, or a step in building up a slide. The next page with text then stands for it. After the last
+ * such page, the result is empty.
  */
 export function passagesFor(page: number, all: readonly Passage[]): Passage[] {
   const kind = readPlace(all[0]?.place ?? "")?.kind;
