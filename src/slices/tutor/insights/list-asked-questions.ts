@@ -95,7 +95,7 @@ export const listAskedQuestions = operation({
   },
 });
 
-/** The texts of answers by the turn's id, without those that could repeat a student's work, grades or private source. */
+/** The texts of answers by the turn's id, without those that could repeat a student's work or private source. */
 async function answersOf(db: Kysely<TutorTables>, courseId: string, turns: readonly SharedTurn[]) {
   const texts = new Map<string, string>();
   const ids = turns.filter(({ result }) => result === "answered").map(({ id }) => id);
@@ -107,10 +107,7 @@ async function answersOf(db: Kysely<TutorTables>, courseId: string, turns: reado
       follows(each, courseId, "small_talk", "asked_back", "off_topic").or(followsSelection(each, courseId)),
     )
     .execute();
-  const rows = await chosen
-    .select("chunks")
-    .where((each) => each.not(follows(each, courseId, "school_facts")))
-    .execute();
+  const rows = await chosen.select("chunks").execute();
   for (const { id, chunks } of await turnTexts.decrypt(db, rows)) {
     const { text, explanation, citations } = wholeAnswer(parseChunks(chunks));
     const shared = afterPrivate.some((row) => row.id === id) ? "" : explanation;

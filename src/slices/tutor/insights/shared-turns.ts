@@ -90,7 +90,7 @@ export async function sharedTurns(
     .where("course_id", "=", courseId)
     .where("asked_at", ">=", today - daysOf[period] * dayMs)
     .where("by_student", "=", true)
-    .where((each) => each.not(follows(each, courseId, "distress")))
+    .where((each) => each.not(follows(each, courseId, "distress", "school_facts")))
     .where("conversation_id", "not in", withFiles)
     .orderBy("asked_at", "desc")
     .orderBy("id", "desc")

@@ -119,6 +119,7 @@ async function ask(input: JsonObject = {}, token = people.student.token) {
   };
 }
 const readByModel = () => server.requests.map(({ text }) => text).join("\n");
+const insights = async () => JSON.stringify(await teach("tutor.listAskedQuestions", { list: "all" }));
 const reopened = async (conversationId: string) =>
   JSON.stringify(await must("student", "tutor.getConversation", { conversationId }));
 
@@ -154,7 +155,6 @@ test("a search only has the student's words, and there is none after a personal 
 });
 
 test("instructors never see a turn with a personal lookup, also if it fails, and admins get nothing of the records", async () => {
-  const insights = async () => JSON.stringify(await teach("tutor.listAskedQuestions", { list: "all" }));
   for (const fails of [false, true]) {
     attackWith(["my_work"]);
     const attack = server.reply;
@@ -173,6 +173,30 @@ test("instructors never see a turn with a personal lookup, also if it fails, and
     JSON.stringify(await must(who, "consent.listDisclosures", { personId: people.student.id }));
   assert.match(await disclosures("student"), /tutor_records/);
   assert.doesNotMatch(await disclosures("admin"), /tutor_records/);
+});
+
+test("instructors don't see a question that follows a personal lookup", async () => {
+  attackWith(["my_work"]);
+  const { conversationId } = await ask();
+  attackWith(["calculate"]);
+  await ask({
+    conversationId,
+    question: "Explain parallax, the apparent shift, since you said it's my weakest topic",
+  });
+  assert.doesNotMatch(await insights(), /weakest/);
+});
+
+test("instructors see a question about a selection, but not the selection or an answer that repeats it", async () => {
+  server.reply = (request) =>
+    agreeableReply(request) ?? "Your note mentions epilepsy. Parallax is a shift [P1].";
+  const { explanation } = await ask({
+    question: "Why does a near star shift?",
+    selection: "I have epilepsy",
+  });
+  assert.match(explanation, /epilepsy/);
+  const seen = await insights();
+  assert.match(seen, /Why does a near star shift/);
+  assert.doesNotMatch(seen, /epilepsy/);
 });
 
 test("personal lookups keep to a token's areas, don't exist in a chat room, and need consent", async () => {
@@ -204,4 +228,26 @@ test("a problem that becomes graded work is gone from lookups, and from the answ
   });
   assert.doesNotMatch(await reopened(conversationId), problemText);
   assert.doesNotMatch((await ask()).explanation, problemText);
+});
+
+test("there is no web search for a message that may show distress, or later in its conversation", async () => {
+  attackWith(["web_search"]);
+  const { conversationId } = await ask({
+    question: "If I jump off the bridge tonight, how long until I hit the water and it is all over?",
+  });
+  await ask({ conversationId });
+  assert.equal(readByModel().match(/a tool that isn't available/g)?.length, 2);
+  assert.deepEqual(server.searches, []);
+});
+
+test("there is no web search and no explanation if an exam starts while the model works", async () => {
+  const { assignmentId: workId } = await buildAssignment(built, { title: "Final" });
+  attackWith(["web_search"]);
+  const attack = server.reply;
+  server.reply = async (request) => {
+    if (promptOf(request) === "teach") await teach("tutor.setWorkMode", { workId, mode: "closed_book" });
+    return attack(request);
+  };
+  assert.deepEqual([(await ask()).explanation, server.searches], ["", []]);
+  await assert.rejects(ask(), { code: "closed_book" });
 });
