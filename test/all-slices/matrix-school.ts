@@ -692,6 +692,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
         sources: [],
         durationMs: 1,
       },
+      noteHelp: { courseId, personId: student.id, problemId: courseId, partId: 1 },
       getTutorStatus: { courseId },
       getSchoolRules: {},
       updateSchoolRules: { version: 1 },

@@ -11,6 +11,7 @@ import { conversationRetention, forgetConversations } from "./conversations/conv
 import { deleteConversation } from "./conversations/delete-conversation.ts";
 import { getConversation } from "./conversations/get-conversation.ts";
 import { listConversations } from "./conversations/list-conversations.ts";
+import { noteHelp } from "./conversations/note-help.ts";
 import { tutorRecords } from "./conversations/own-records.ts";
 import { rateAnswer } from "./conversations/rate-answer.ts";
 import { renameConversation } from "./conversations/rename-conversation.ts";
@@ -78,6 +79,7 @@ export const tutorSlice = {
     renameConversation,
     deleteConversation,
     storeTurn,
+    noteHelp,
     getTutorStatus,
     getSchoolRules,
     updateSchoolRules,

@@ -19,6 +19,7 @@ import { operation } from "../tables.ts";
 import { optionsFor } from "./answer-options.ts";
 import { bindCoach } from "./bind-coach.ts";
 import { type AskContext, bindTools } from "./bind-tools.ts";
+import { noteHelp } from "./note-help.ts";
 import { bindOwnRecords } from "./own-records.ts";
 import { asksTutor } from "./policy.ts";
 import { readAttachment } from "./read-attachment.ts";
@@ -60,7 +61,7 @@ export const askLlm = operation({
     }),
     saved: z.boolean().meta({ description: "Comes last. False if the answer couldn't be stored." }),
   },
-  commands: [storeTurn, logDisclosures, ...modelCommands],
+  commands: [storeTurn, noteHelp, logDisclosures, ...modelCommands],
   stopKey: ({ stopKey }) => stopKey,
   tool(chunks) {
     const { trace: _trace, ...whole } = wholeAnswer(chunks as readonly Chunk[]);
@@ -74,7 +75,7 @@ export const askLlm = operation({
     countQuestion(context);
     const { options, remembered } = await optionsFor(context);
     const asker = { courseId: input.courseId, personId: personOf(context.actor).personId };
-    const { tools, sources, helped, attachment, attached, reason } = await toolsFor(context, options);
+    const { tools, sources, attachment, attached, reason } = await toolsFor(context, options);
     // A preview comes while the student types, so it can't wait for the reranker.
     if (input.preview)
       return yield* answer(input.question, { ...tools, reranker: noReranker }, { ...options, ...attached });
@@ -93,7 +94,6 @@ export const askLlm = operation({
         attachment: attachment && { id: attachment.id, text: attachment.text },
         chunks: JSON.stringify(chunksToKeep(chunks)),
         sources: [...sources.values(), ...(chunks.some(({ explanation }) => explanation) ? remembered : [])],
-        helped,
         durationMs: Math.round(clock.monotonic() - began),
       });
     try {
@@ -148,7 +148,6 @@ async function toolsFor(context: AskContext, options: AnswerOptions) {
   return {
     tools: { ...tools, ...records },
     sources,
-    helped: coach?.helped ?? [],
     attachment,
     attached: {
       attachmentText: attachment?.text,

@@ -1,7 +1,6 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
-import { problemCoaching } from "#contributions/coaching.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { denyNotFound, refusalOfDecision, systemOnly } from "#kernel/declare/policy.ts";
 import { isPersonal } from "#shared/tutor-lesson.ts";
@@ -32,19 +31,12 @@ export const storeTurn = operation({
     chunks: z.string().meta({ description: "JSON." }),
     sources: z.array(SourceVersion),
     durationMs: z.int(),
-    helped: z
-      .array(z.object({ problemId: z.string(), partId: z.int() }))
-      .default([])
-      .meta({ description: "The parts of practice problems that the answer helped with." }),
   }),
   output: z.object({}),
   policy: systemOnly,
   refusals: conversationRefusals,
-  async handle(context) {
-    const { input, tx, now, slices } = context;
+  async handle({ input, tx, now }) {
     const { turnId, conversationId, courseId, personId, question, attachment } = input;
-    for (const part of input.helped)
-      await problemCoaching.of(slices)[0]?.noteHelp(context, { ...part, courseId, personId });
     const whose = { course_id: courseId, person_id: personId, asked_at: now };
     const answer = await turnTexts.encrypt(tx, turnId, {
       ...answerColumns(input),
