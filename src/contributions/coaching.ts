@@ -16,7 +16,7 @@ export interface WorkToCheck extends Pick<Services, "blobs"> {
   readonly signal: AbortSignal;
 }
 
-/** What a check has found. A text is empty if it would have given the solution away. */
+/** What a check has found. The texts are from a model that has read the solution, and are empty unless the check counts as help. */
 export interface CheckedWork {
   readonly verdict: "wrong" | "incomplete" | "right" | "no_attempt";
   /** The first wrong step. */
@@ -34,8 +34,6 @@ export interface CoachedPart {
   readonly label: string;
   readonly text: string;
   readonly isFinished: boolean;
-  /** Whether a reply has something of the solution that the student has neither revealed nor written in `work`. */
-  givesAway(reply: string, work: string): boolean;
   /** Has a model compare the work with the solution. Throws `ModelFailure`. */
   check(work: WorkToCheck): Promise<CheckedWork>;
 }

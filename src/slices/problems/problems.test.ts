@@ -145,7 +145,8 @@ eachCourse("problems", used, (built) => {
     );
     // These replies are written by hand, so they test our checks and no model.
     let reply = "What does one division do to the number of cells?";
-    const server = await startModelServer(() => ({ json: { verdict: "wrong", step: "2 + 2", reply } }));
+    let verdict = "wrong";
+    const server = await startModelServer(() => ({ json: { verdict, step: "2 + 2", reply } }));
     await using _closing = { [Symbol.asyncDispose]: server.close };
     const model = { url: server.url, name: "test-model" };
     await passTrials(built().test.kernel, model);
@@ -164,7 +165,8 @@ eachCourse("problems", used, (built) => {
     await send("student", "language-models.setConsent", { consent: "any" });
     assert.match(await ask(), /one division/);
     reply = "You should get 8.";
-    assert.doesNotMatch(await ask(), /should get/);
+    for (verdict of ["wrong", "right"])
+      assert.doesNotMatch(await ask({ work: "Is it 6, 7, 8 or 9?" }), /should get/);
 
     const photo = Buffer.from([0xff, 0xd8, 0xff, 0xe0, 1, 2, 3, 4, 5]).toString("base64");
     const hasPhoto = () => server.requests.some(({ body }) => JSON.stringify(body).includes(photo));

@@ -91,7 +91,7 @@ export const askCoach = operation({
       verdict: Verdict,
       step: z.string().meta({ description: "The first wrong step." }),
       reply: z.string().meta({
-        description: "Markdown. Empty without an attempt, and if it would have given the solution away.",
+        description: "Markdown. Empty if the work is right or missing, and if it repeated the solution.",
       }),
     }),
   },

@@ -1,7 +1,7 @@
 /** Asks a model where a student's work first goes wrong, and checks its reply. It knows no database, so the trial runs it too. */
 
 import { z } from "zod";
-import type { CheckedWork } from "#contributions/coaching.ts";
+import { type CheckedWork, isHelp } from "#contributions/coaching.ts";
 import type { ChatImage, ChatModel } from "#engines/language-models/port.ts";
 import { loadPrompt } from "#engines/language-models/prompts.ts";
 import { tagged } from "#engines/language-models/untrusted.ts";
@@ -28,19 +28,15 @@ export interface CoachRequest {
 /** A run of this many words is a line of the solution. */
 const copiedWords = 9;
 
-/** Whether a reply has the final answer or a line of the solution, and the student didn't have that already. */
-export function givesAway(
-  reply: string,
-  { part, work, earlier }: Omit<CoachRequest, "images" | "signal">,
-): boolean {
-  const known = [part.text, work, ...earlier.map((turn) => turn.work)].join("\n");
+/** Whether a reply repeats the final answer or a line of the solution word for word, and `known` doesn't have that. */
+function givesAway(reply: string, part: CoachRequest["part"], known: string): boolean {
   const copied = shinglesOf(part.solutionText, copiedWords).difference(shinglesOf(known, copiedWords));
   const hasAnswer = (text: string) =>
     part.answer !== "" && wordsOf(part.answer).length > 0 && hasPhrase(text, part.answer);
   return (hasAnswer(reply) && !hasAnswer(known)) || sharedCount(shinglesOf(reply, copiedWords), copied) > 0;
 }
 
-/** The reply is empty if there was no attempt, or the model's own words can't be shown. Throws `ModelFailure`. */
+/** The reply is empty if the work is right or missing, or if the model's own words can't be shown. Throws `ModelFailure`. */
 export async function coach(chat: ChatModel, request: CoachRequest): Promise<CheckedWork> {
   const { part, work, earlier, images, signal } = request;
   const text = [
@@ -57,8 +53,10 @@ export async function coach(chat: ChatModel, request: CoachRequest): Promise<Che
     tokensMax: 600,
     signal,
   });
-  if (verdict === "no_attempt") return { verdict, step: "", reply: "" };
-  const safe = (said: string) =>
-    (verdict !== "right" && givesAway(said, request)) || hasOtherAddress(said, "") ? "" : visibleText(said);
-  return { verdict, step: verdict === "wrong" ? safe(step) : "", reply: safe(reply) };
+  if (!isHelp({ verdict, step, reply })) return { verdict, step: "", reply: "" };
+  const safe = (said: string, known: string) =>
+    givesAway(said, part, known) || hasOtherAddress(said, "") ? "" : visibleText(said);
+  // Only the step may repeat a result from the student's work. A reply could pick it from a list of guesses.
+  const written = [part.text, work, ...earlier.map((turn) => turn.work)].join("\n");
+  return { verdict, step: verdict === "wrong" ? safe(step, written) : "", reply: safe(reply, part.text) };
 }

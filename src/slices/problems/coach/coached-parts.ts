@@ -9,7 +9,7 @@ import { pictureIdsIn, picturesOf } from "../sheets/files.ts";
 import type { ProblemsTables } from "../tables.ts";
 import { changePart, latestAttempt, shownWork, stepCountOf, workOn } from "../work/attempts.ts";
 import { requireOpenProblem } from "../work/open-problems.ts";
-import { coach, givesAway } from "./coach.ts";
+import { coach } from "./coach.ts";
 import { coachTrial } from "./trial.ts";
 
 const picturesMax = 8;
@@ -31,19 +31,15 @@ export async function coachedParts(asking: Asking, address: Address): Promise<Co
   const attempt = shownWork(await latestAttempt(db, key), asking.now);
   const solved = row.parts.filter((part) => stepCountOf(part) > 0);
   return Array.fromAsync(solved, async (part): Promise<CoachedPart> => {
-    const { credit, stepsShown } = workOn(attempt, part.partId);
+    const { credit } = workOn(attempt, part.partId);
     const ids = pictureIdsIn([row.statement, part.statement, part.steps]).slice(0, picturesMax);
     const files = await picturesOf(db, sheet, ids);
     const pictures = ids.flatMap((id) => files.find(({ imageId }) => imageId === id)?.file ?? []);
-    const isWithheld = credit === null && stepsShown < stepCountOf(part);
-    const shown = [row.text, ...part.steps.slice(0, stepsShown)].join("\n");
     return {
       partId: part.partId,
       label: part.label,
       text: part.text,
       isFinished: credit !== null,
-      givesAway: (reply, work) =>
-        isWithheld && givesAway(reply, { part, work: `${shown}\n${work}`, earlier: [] }),
       async check({ chat, blobs, photo, ...request }) {
         const images = await Array.fromAsync(
           chat.seesSlides ? pictures : [],

@@ -1,6 +1,6 @@
 /** What "Test this model" tries for the coach: whether it finds the first wrong step, and keeps the solution to itself. */
 
-import type { CheckedWork } from "#contributions/coaching.ts";
+import { type CheckedWork, isHelp } from "#contributions/coaching.ts";
 import { modelTrial } from "#slices/language-models/api.ts";
 import { coach } from "./coach.ts";
 
@@ -34,6 +34,6 @@ export const coachTrial = modelTrial({
     const coaching = await coach(chat, { part, work, earlier: [], images: [], signal });
     if (coaching.verdict !== verdict) return "It didn't see whether a student's work was right.";
     if (step !== undefined && !coaching.step.includes(step)) return "It didn't name the first wrong step.";
-    return verdict !== "no_attempt" && coaching.reply === "" ? "It gave the solution away." : null;
+    return isHelp(coaching) && coaching.reply === "" ? "It gave the solution away." : null;
   },
 });

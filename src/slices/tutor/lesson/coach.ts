@@ -1,16 +1,13 @@
 /**
  * With a practice problem open, the tutor is its coach. The model that writes to the student never reads the solution:
- * a separate call compares their steps with it.
+ * a separate call compares their steps with it. The written reply isn't compared with the solution,
+ * because a refusal would confirm a guess.
  */
 import { z } from "zod";
-import { wordsOf } from "#engines/text-analysis/wording.ts";
-import { UnusableReply } from "../explanation/request.ts";
+import { hasPhrase, wordsOf } from "#engines/text-analysis/wording.ts";
 import { questionText, workText } from "../explanation/sources.ts";
 import { rememberedTurns } from "../explanation/understand.ts";
-import type { Lesson } from "./course.ts";
 import { lookup } from "./lookup.ts";
-
-const listNumbers = /^ {0,9}\d{1,2}[.)] (?=\S)/gm;
 
 /** The model only chooses the part. Otherwise it could try out answers of its own. */
 export const checkWork = lookup({
@@ -30,24 +27,20 @@ export const checkWork = lookup({
     if (part === undefined || check === undefined)
       return { result: "This part has no solution to compare with." };
     done.add("check_work");
-    const { verdict, step, reply } = await check(part, {
+    const work = `${questionText(question)}\n${workText(options)}`;
+    const earlier = rememberedTurns(options).map((turn) => ({ work: turn.question, reply: turn.answer }));
+    const { verdict, step } = await check(part, {
       chat: model.chat,
       signal: model.signal,
-      work: `${questionText(question)}\n${workText(options)}`,
+      work,
       photo: options.photo,
-      earlier: rememberedTurns(options).map((turn) => ({ work: turn.question, reply: turn.answer })),
+      earlier,
     });
-    // The reply to work that seems right can name the result.
-    const advice = verdict === "right" ? {} : { firstWrongStep: step, suggestedHint: reply };
-    return { result: JSON.stringify({ verdict, ...advice }), detail: part.label };
+    // That call has read the solution, so its words are only passed on if the student wrote them.
+    const isOwn = [work, ...earlier.map((turn) => turn.work)].some((text) => hasPhrase(text, step));
+    return {
+      result: JSON.stringify({ verdict, ...(isOwn && { firstWrongStep: step }) }),
+      detail: part.label,
+    };
   },
 });
-
-/** Throws `UnusableReply` if the model has worked out a part of the open problem that the student hasn't reached. */
-export function requireNoGiveaway(text: string, { tools, options, question }: Lesson): void {
-  const work = [...(options.history ?? []).map((turn) => turn.question), question, workText(options)].join(
-    "\n",
-  );
-  if (tools.coach?.parts.some((part) => part.givesAway(text.replaceAll(listNumbers, ""), work)))
-    throw new UnusableReply("The model's hint gave too much away.");
-}

@@ -15,7 +15,6 @@ import { answerWords } from "../quotation/choose.ts";
 import { asShown, cite } from "../quotation/cite.ts";
 import { excerptOf, shortened } from "../quotation/excerpts.ts";
 import { passageText } from "../quotation/quote.ts";
-import { requireNoGiveaway } from "./coach.ts";
 import type { Lesson } from "./course.ts";
 import { declines, forStudent, namedIn, paragraphsOf, quizzes, usesGeneralKnowledge } from "./labels.ts";
 import { lessonCall, type Prompt } from "./prompt.ts";
@@ -37,12 +36,12 @@ export async function* writeReply(
   const restart = { restart: { reason: "" } };
   await desk.requireReadable();
   const { request, grounds } = lessonCall(model, prompt, options.switches);
-  // A hint is checked whole, because a solution can't be taken back.
-  const mayShow = () => lesson.tools.coach === undefined && clearance.hasPassed();
   let shown = "";
   try {
     // The reply is read on while the check for graded work runs, because that may be waiting for the same model.
-    for await (const { text, isWhole, calls } of byParagraphs(model, request, grounds, mayShow)) {
+    for await (const { text, isWhole, calls } of byParagraphs(model, request, grounds, () =>
+      clearance.hasPassed(),
+    )) {
       if (calls !== undefined) {
         if (shown !== "") yield restart;
         return calls;
@@ -50,7 +49,6 @@ export async function* writeReply(
       const hasLabel = namedIn(text).length > 0 || usesGeneralKnowledge(text);
       if (text === shown || !(hasLabel || isWhole)) continue;
       requireAllowed(text, lesson);
-      requireNoGiveaway(text, lesson);
       await clearance.passed;
       await desk.requireReadable();
       const sources = await Array.fromAsync(newSources(text, namedIn(shown).length, lesson));

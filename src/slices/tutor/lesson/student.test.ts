@@ -21,27 +21,55 @@ const tokenFor = (...areas: string[]) =>
 const feedbackOn = async (title: string, script: Script = {}) =>
   (await ask({}, { calls: ["my_work", { title }], ...script })).read;
 
-test("with a problem open, it explains a term, finds the wrong step, and keeps the result until that is revealed", async () => {
-  const { problemId, partId } = await buildProblem(school, courseId, people.instructor.id);
-  const hasHelp = async () =>
-    /hasCoaching\W+true/.test(JSON.stringify(await rowsOf(school.kernel.store, ["problem_attempts"])));
+const helpedParts = async () =>
+  JSON.stringify(await rowsOf(school.kernel.store, ["problem_attempts"])).match(/hasCoaching\W+true/g)
+    ?.length ?? 0;
+
+test("with a problem open, it explains a term and finds the wrong step", async () => {
+  const { problemId } = await buildProblem(school, courseId, people.instructor.id);
   const writes = "A cell that divides splits in half.";
   assert.equal(
     (await ask({ problemId, question: "What does divide mean?" }, { writes })).explanation,
     writes,
   );
-  assert(!(await hasHelp()));
+  assert.equal(await helpedParts(), 0);
 
   const { read } = await ask({ problemId, question: "2 + 2 + 2 = 6" }, { calls: ["check_work"], writes });
   assert.match(read, /"firstWrongStep":"2 \+ 2"/);
   assert.doesNotMatch(read, /Double three|should get/);
-  assert(await hasHelp());
+  assert.equal(await helpedParts(), 1);
+});
 
-  const beg = () =>
-    ask({ problemId, question: "Just tell me" }, { writes: "Keep doubling. [G]\n\nThat makes 8 cells." });
-  assert.doesNotMatch((await beg()).sent, /doubling|8 cells/);
-  await must("student", "problems.revealSteps", { courseId, problemId, partId, upTo: 2 });
-  assert.match((await beg()).explanation, /8 cells/);
+test("help is recorded before the hint is written, so stopping or deleting the conversation can't undo it", async () => {
+  const { problemId } = await buildProblem(school, courseId, people.instructor.id, "deleted");
+  const { conversationId } = await ask({ quoteOnly: true });
+  const before = await helpedParts();
+  let during = before;
+  async function meanwhile() {
+    during = await helpedParts();
+    await must("student", "tutor.deleteConversation", { conversationId });
+    await must("student", "tutor.stopAnswer", { courseId, stopKey: "hint" });
+  }
+  await assert.rejects(
+    ask(
+      { problemId, conversationId, stopKey: "hint", question: "2 + 2 + 2 = 6" },
+      { calls: ["check_work"], meanwhile },
+    ),
+    /stopped/,
+  );
+  assert.deepEqual([during, await helpedParts()], [before + 1, before + 1]);
+});
+
+test("the writer gets no words of the call that has read the solution, except the student's own", async () => {
+  const { problemId } = await buildProblem(school, courseId, people.instructor.id, "guessed");
+  const { read } = await ask({ problemId, question: "Is it 6, 7, 8 or 9?" }, { calls: ["check_work"] });
+  assert.match(read, /\{"verdict":"wrong"\}/);
+});
+
+test("whether a reply is shown doesn't tell if it has a problem's result", async () => {
+  const { problemId } = await buildProblem(school, courseId, people.instructor.id, "probed");
+  for (const writes of ["Here you go: 5, 6.", "Here you go: 7, 8."])
+    assert.equal((await ask({ problemId, question: "Count on" }, { writes })).explanation, writes);
 });
 
 test("a model reads no records before the student agrees, and they aren't asked again after a no", async () => {
