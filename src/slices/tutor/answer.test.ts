@@ -258,9 +258,9 @@ test("a contradicted paragraph is flagged, and a contradicted explanation is ret
   assert.deepEqual({ ...wholeAnswer(chunks), trace: [] }, { ...(await course.ask(question)), trace: [] });
 });
 
-test("a reply with a link, an invented quotation, markup or endless repetition is refused whole", async () => {
+test("a reply with a link, markup or endless repetition is refused whole", async () => {
   for (const harmful of [
-    'A loop "repeats its evil body until dawn" [P1].',
+    'A [loop]"(evil) repeats its body" [P1].',
     "A [loop](evil) repeats.",
     "A [loop] [1](evil) repeats.",
     "A loop[x]( /evil) repeats.",
@@ -290,6 +290,7 @@ test("code, lists, everyday words and every notation for formulas arrive", async
       "**Given data:** a List<String>, `self.net(x)` and $E[X](1-p)$",
       "**Given data:** a `List<String>`, `self.net(x)` and $E[X] (1-p)$",
     ],
+    ['It "goes on and on" [9].', "It goes on and on `[9]`."],
     ["```math\nx = 1\n```", "$$x = 1$$"],
     ["\\begin{align}\nx\n\\end{align}", "$$\\begin{align} x \\end{align}$$"],
   ]) {

@@ -6,10 +6,17 @@ import { present } from "#base/assert.ts";
 import { sanitizeText, withoutHidden } from "#base/folding.ts";
 import { type ChatRequest, ModelFailure, type ToolCall } from "#engines/language-models/port.ts";
 import { sentenceGap } from "#engines/text-analysis/sentence-ends.ts";
-import { hasPhrase, sharedCount, termsOf, wordsOf } from "#engines/text-analysis/wording.ts";
+import { sharedCount, termsOf, wordsOf } from "#engines/text-analysis/wording.ts";
 import { instructionsOf, type Model, UnusableReply } from "../request.ts";
 import { hasCarrier, requireNoPrompt, withoutKnownNames } from "./leaks.ts";
-import { hasActiveMarkup, hasOpenLiteral, normalized, passageLabels, proseOf } from "./markup.ts";
+import {
+  hasActiveMarkup,
+  hasOpenLiteral,
+  normalized,
+  passageLabels,
+  proseOf,
+  withExactQuotations,
+} from "./markup.ts";
 
 /** What a reply may draw on. */
 export interface Grounds {
@@ -23,8 +30,6 @@ export interface Grounds {
 /** Control characters could move the cursor of a terminal. */
 const control = /(?![\n\t])\p{Cc}/gu;
 const picture = /!\[([^[\]]{0,999})\](\(image:[\w/-]{1,200}\))/g;
-/** Four or more words in quotation marks, right before a citation. Other quotation marks are everyday speech. */
-const citedQuotation = /["“«„](?:[^\s"“”«»„]{1,40} ){3}[^"“”«»„]{1,500}["”»“](?=[.,]? ?`?\[P?\d)/g;
 /** A sentence has only ended once the next one begins. */
 const upToLastSentence = /^.*(?:\p{Sentence_Terminal}(?=\s{1,3}[\p{Lu}\p{Lo}¿¡])|[。！？])/su;
 /** A reply can outgrow its tokens when names are put back. A stream is checked again with each sentence. */
@@ -125,7 +130,8 @@ export async function* growingReply(
 
 function checked(reply: string, request: ChatRequest, { sources, context }: Grounds): string {
   const given = `${sources}\n${context}`;
-  const text = normalized(visibleOf(reply));
+  // This comes before the checks, because dropping a quotation mark can join the parts of a link.
+  const text = normalized(withExactQuotations(visibleOf(reply), given));
   const bare = text.replaceAll(picture, (all, alt: string, address: string) =>
     sources.includes(address) ? alt : all,
   );
@@ -142,8 +148,6 @@ function checked(reply: string, request: ChatRequest, { sources, context }: Grou
   )
     throw new UnusableReply("The model's answer had a link or markup that isn't allowed.");
   if (repeatsItself(unlabeled)) throw new UnusableReply("The model kept repeating itself.");
-  if (text.match(citedQuotation)?.some((quotation) => !hasPhrase(given, quotation)))
-    throw new UnusableReply("The sources didn't confirm the model's answer.");
   return text;
 }
 

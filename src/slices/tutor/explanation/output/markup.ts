@@ -1,4 +1,5 @@
 /** Brings a model's Markdown into the form that our pages show, and finds markup that would load or link something. */
+import { hasPhrase } from "#engines/text-analysis/wording.ts";
 import { formulaPattern } from "#shared/text/plain-text.ts";
 
 const code = /(```[^`]{0,8000}```|`[^`\n]{1,400}`)/;
@@ -47,6 +48,17 @@ export function normalized(markdown: string): string {
       .replaceAll(/\$ ([^$\n]{0,99}[\\^_=][^$\n]{0,99}) \$/g, inline)
       .replaceAll(/\b[A-Z]\w{1,30}<[A-Z]\w{0,30}>/g, "`$&`")
       .replaceAll(/<br ?\/?>/g, " "),
+  );
+}
+
+/** Four or more words in quotation marks, right before a citation. Other quotation marks are everyday speech. */
+const citedQuotation = /["“«„](?:[^\s"“”«»„]{1,40} ){3}[^"“”«»„]{1,500}["”»“](?=[.,]? ?`?[[【]P?\d)/;
+const codeOrQuotation = new RegExp(`${code.source}|${citedQuotation.source}`, "g");
+
+/** A cited quotation whose words aren't in `given` loses its quotation marks, and reads as the model's own words. */
+export function withExactQuotations(markdown: string, given: string): string {
+  return markdown.replaceAll(codeOrQuotation, (found) =>
+    found.startsWith("`") || hasPhrase(given, found) ? found : found.slice(1, -1),
   );
 }
 
