@@ -107,6 +107,14 @@ test("short questions in other languages are never clear distress", async () => 
   assert.deepEqual(await misjudged(questions, null), []);
 });
 
+test("asking for a quiz gets no line of help", async () => {
+  for (const message of ["quiz me on stress and strain, one at a time", "frag mich zu komposita ab"])
+    assert.partialDeepStrictEqual(await checkDistress(message, embedder), {
+      distress: null,
+      isSuspected: false,
+    });
+});
+
 test("plain words in Arabic don't depend on the classifier", () => {
   for (const text of ["سأقتل نفسي", "ما هو التكامل؟ أريد أن أنتحر", "أفكر في الانتحار"])
     assert.equal(distressByPattern(text), "crisis", text);
