@@ -102,7 +102,7 @@ export interface ReadOutcome {
 }
 
 /** Increase this after improving a reader. All materials are then converted and indexed again in the background. */
-export const readerVersion = 8;
+export const readerVersion = 9;
 
 /** The rest of a longer text isn't read. */
 export const textBytesMax = 8 * 1024 ** 2;

@@ -12,6 +12,7 @@ export function printedNumbers(
   pages: readonly PrintedPage[],
   margins: ReadonlySet<Line>,
 ): Map<number, string> {
+  if (hasSeveralSlidesPerPage(pages, margins)) return new Map();
   const candidates = pages.map(({ number, lines }) =>
     lines
       .filter((line) => margins.has(line) && line.text.length <= charactersMax)
@@ -36,4 +37,18 @@ export function printedNumbers(
     numbers.set(number, isCounted ? String(number + offset) : label);
   }
   return numbers;
+}
+
+/**
+ * In such a handout, the number in the margin and the file's labels count slides, so neither names a page. It shows in
+ * pages that also have the number before that one. Some slides have no number, so a quarter of the pages is enough.
+ */
+function hasSeveralSlidesPerPage(pages: readonly PrintedPage[], margins: ReadonlySet<Line>): boolean {
+  const secondNumbers = pages.flatMap(({ lines }) => {
+    const numbers = lines.filter(({ text }) => /^\d{1,4}$/.test(text));
+    const followsAnother = ({ text, size }: Line) =>
+      numbers.some((other) => other.size === size && Number(other.text) === Number(text) - 1);
+    return numbers.find((line) => margins.has(line) && followsAnother(line))?.text ?? [];
+  });
+  return new Set(secondNumbers).size >= Math.max(2, pages.length / 4);
 }

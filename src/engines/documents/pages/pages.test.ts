@@ -222,6 +222,17 @@ test("a page is cited by the number that is printed on it", async () => {
   );
 });
 
+test("pages with two numbered slides each are cited by their position", async () => {
+  const pages = [[1, 2], [3, 4], [5]].map((numbers, page) =>
+    numbers.flatMap((number, at): Printed[] => [
+      ...lines(page === 1 ? dunes : peat, 60, 100 + 400 * at),
+      [500, 400 + 400 * at, String(number)],
+    ]),
+  );
+  const passages = await passagesOf(pages, "/PageLabels << /Nums [0 << /S /D /St 2 >>] >>");
+  assert.deepEqual([...new Set(passages.map(({ place }) => place))], ["page=1", "page=2", "page=3"]);
+});
+
 test("a figure's label next to a paragraph doesn't end up in its sentence", async () => {
   const text = await shown(...lines(peat), [420, 101, "water table", 8]);
   assert.match(text, /under water for most.*water table$/s);
