@@ -82,7 +82,6 @@ export async function workAskedAbout(
   const as = (how: Recognized["how"], work: GradedWork | undefined) =>
     work === undefined ? null : { work, how };
 
-  const runs = shinglesOf(all, pasted.words);
   const copied = works.find((work) => copyFinder([work])(all));
   if (copied !== undefined) return as("pasted", copied);
   const isNamed = namedIn(message);
@@ -98,7 +97,7 @@ export async function workAskedAbout(
 
   // What follows are only guesses, so work with full help goes first.
   const free = options.gradedWork?.filter(({ mode }) => mode === "full") ?? [];
-  if (free.some((work) => work.id === options.workId || isNamed(work) || repeatsTask(runs, work)))
+  if (free.some((work) => work.id === options.workId || isNamed(work) || containsTask(all, work)))
     return null;
   const last = options.history?.findLast(
     ({ verdict }) => verdict !== null && verdict.outcome !== "small_talk",
@@ -170,22 +169,20 @@ export function taskText({ title, text }: GradedWork, message: string): string {
 
 /** Whether a text has a sentence of the task in it, or a long part of one. */
 export function containsTask(text: string, work: Pick<GradedWork, "text">): boolean {
-  return repeatsTask(shinglesOf(text, pasted.words), work);
+  return runFinder([work])(text);
 }
 
 /** Returns a test for whether a text has a sentence or a question of one of these tasks. It reads the tasks only once. */
 export function copyFinder(works: readonly GradedWork[]): (text: string) => boolean {
-  const runs = new Set(works.flatMap(({ text }) => [...shinglesOf(text, pasted.words)]));
+  const hasRun = runFinder(works);
   const questions = works.flatMap(shortQuestionsOf);
-  return (text) =>
-    [...shinglesOf(text, pasted.words)].some((run) => runs.has(run) && isTelling(run)) ||
-    questions.some(phrasesIn(text));
+  return (text) => hasRun(text) || questions.some(phrasesIn(text));
 }
 
-const isTelling = (run: string) => termsOf(run).size >= pasted.terms;
-
-function repeatsTask(runs: ReadonlySet<string>, { text }: Pick<GradedWork, "text">): boolean {
-  return runs.size > 0 && [...shinglesOf(text, pasted.words)].some((run) => runs.has(run) && isTelling(run));
+function runFinder(works: readonly Pick<GradedWork, "text">[]): (text: string) => boolean {
+  const runs = new Set(works.flatMap(({ text }) => [...shinglesOf(text, pasted.words)]));
+  return (text) =>
+    [...shinglesOf(text, pasted.words)].some((run) => runs.has(run) && termsOf(run).size >= pasted.terms);
 }
 
 /** Many quiz questions are too short for a run of words, so they count as a whole. Headings don't. */
