@@ -242,7 +242,7 @@ test("a quiz question shows no passage with its answer, and is remembered", asyn
   assert(JSON.stringify(calls[0]).includes(quiz));
 });
 
-test("a page without text is seen as a picture, with the text of the next page", async () => {
+test("a page without text is seen as a picture, before and after the last page with text", async () => {
   const [passage] = await course.tools().browse("lecture", 1);
   assert(passage);
   const tools: Partial<Tools> = {
@@ -250,11 +250,35 @@ test("a page without text is seen as a picture, with the text of the next page",
     picturesOf: async (pages) =>
       pages.map(({ place }) => ({ mediaType: "image/png", base64: btoa(place), isSlide: true })),
   };
-  const lookups = calling("look_at_page", { material: 1, page: 2 });
-  for (const script of [{ options: { materialId: "lecture", page: 2 } }, { lookups }]) {
-    const { calls } = await ask({ ...script, tools, seesSlides: true, contextTokens: 32_000 });
-    assert.partialDeepStrictEqual(calls, [{ messages: [{ images: [{ base64: btoa("page=2") }] }] }]);
+  for (const page of [2, 4]) {
+    const lookups = calling("look_at_page", { material: 1, page });
+    for (const script of [{ options: { materialId: "lecture", page } }, { lookups }]) {
+      const { calls } = await ask({ ...script, tools, seesSlides: true, contextTokens: 32_000 });
+      assert.partialDeepStrictEqual(calls, [{ messages: [{ images: [{ base64: btoa(`page=${page}`) }] }] }]);
+    }
   }
+});
+
+test("an answer doesn't repeat a read of the open material", async (t) => {
+  const browse = t.mock.fn(course.tools().browse);
+  const options = { materialId: "lecture", page: 1, gradedWork };
+  await ask({ tools: { browse }, options, lookups: calling("read_pages", { material: 1 }) });
+  const reads = browse.mock.calls.map((call) => call.arguments.join());
+  assert.deepEqual(reads, [...new Set(reads)]);
+});
+
+test("null counts as no argument, a call without a name is ignored, and one in plain text isn't shown", async () => {
+  const { calls } = await ask({ lookups: calling("read_pages", { material: 1, from: 42, to: null }) });
+  assert.match(JSON.stringify(calls), /Herons wade/);
+  assert.doesNotMatch(JSON.stringify((await ask({ lookups: calling("", {}) })).calls), /Your lookups/);
+  const { parts, verdict } = await ask({ replies: { teach: ['{"name":"search","parameters":{}}'] } });
+  assert.deepEqual([parts, verdict?.outcome], [[], "quoted"]);
+});
+
+test("an inexact quotation only loses its quotation marks", async () => {
+  const rest = '\n\nIt "repeats its body as long" [P1], as in `"a b c d"[0]`.';
+  const { explanation } = await ask({ replies: { teach: ["A loop “runs its body again” [P1].", rest] } });
+  assert.equal(explanation, `A loop runs its body again [1].${rest.replace("P1", "1")}`);
 });
 
 test("the model still has what its last reply cited, whatever search finds for the next message", async () => {

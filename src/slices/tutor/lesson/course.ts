@@ -96,7 +96,10 @@ export async function addOpenPlace(lesson: Lesson): Promise<string> {
   if (material === 0) return "";
   if (page === undefined) return `Material ${material}`;
   const passages = passagesFor(page, await pagesOf({ material }, lesson));
-  const place = pageName(passages[0]?.place ?? "") || `page ${page}`;
+  const nearest = passages[0]?.place ?? "";
+  const found = readPlace(nearest);
+  const isOtherPage = found?.kind === "page" && found.number !== page;
+  const place = isOtherPage ? `page ${page}, near` : pageName(nearest) || `page ${page}`;
   await desk.addPicture(page, passages);
   return `Material ${material}, ${place} ${desk.add(passages).map(labelAt).join(" ")}`;
 }
@@ -104,15 +107,15 @@ export async function addOpenPlace(lesson: Lesson): Promise<string> {
 /**
  * The passages that stand for a place, among `all` of a material.
  * One of a recording or of code runs on from the second or line at which it starts. A page of a PDF
- * has none if it's only a picture, or a step in building up a slide. The next page with text then stands for it. After the last
- * such page, the result is empty.
+ * has none if it's only a picture, or a step in building up a slide. The next page with text then stands for it, or else
+ * the last one.
  */
 export function passagesFor(page: number, all: readonly Passage[]): Passage[] {
   const kind = readPlace(all[0]?.place ?? "")?.kind;
   const numbers = all.map(numberOf);
   let start: number | undefined = page;
   if (kind === "time" || kind === "line") start = numbers.findLast((number) => number <= page);
-  if (kind === "page") start = numbers.find((number) => number >= page);
+  if (kind === "page") start = numbers.find((number) => number >= page) ?? numbers.at(-1);
   return all.filter((passage) => numberOf(passage) === start);
 }
 

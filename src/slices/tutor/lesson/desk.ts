@@ -71,7 +71,7 @@ export class Desk {
     const most = Math.min(pictures.most, Math.floor(model.chat.contextTokens / pictures.windowTokensEach));
     const [image] = (this.#pictures.size < most && (await tools.picturesOf?.([{ ...first, place }]))) || [];
     const labels = positions.map(labelAt).join(" ");
-    const caption = place === first.place ? labels : `Page ${page}, which leads up to ${labels}`;
+    const caption = place === first.place ? labels : `Page ${page}, near ${labels}`;
     const key = `${first.sourceId} ${page}`;
     if (image) this.#pictures.set(key, { image, caption, positions });
     return this.#pictures.has(key);

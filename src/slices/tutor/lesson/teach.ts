@@ -23,7 +23,8 @@ export function canTeach(tools: Tools, options: AnswerOptions): boolean {
 }
 
 /** Shows the passages that search finds, and then the model's lesson. If that fails, the reply without a model counts. */
-export async function* teach(text: string, tools: LessonTools, options: AnswerOptions): Chunks<Verdict> {
+export async function* teach(text: string, given: LessonTools, options: AnswerOptions): Chunks<Verdict> {
+  const tools = { ...given, browse: cachedBrowse(given) };
   const kind = await kindOfWork(text, tools, options);
   const known = kind === "other" ? { ...options, gradedWork: [] } : options;
   const { held, result: first } = yield* heldBack(firstReply(text, tools, known));
@@ -53,6 +54,17 @@ export async function* teach(text: string, tools: LessonTools, options: AnswerOp
   // The model can't link to a round of practice or to the grades.
   yield* held.filter(({ link }) => link);
   return result;
+}
+
+/** Several parts of an answer need the same material. Before each step, the desk checks that its passages are still readable. */
+function cachedBrowse(tools: Tools): Tools["browse"] {
+  const reads = new Map<string, ReturnType<Tools["browse"]>>();
+  return (materialId, limit) => {
+    const key = `${materialId} ${limit}`;
+    const read = reads.get(key) ?? tools.browse(materialId, limit);
+    reads.set(key, read);
+    return read;
+  };
 }
 
 /**
