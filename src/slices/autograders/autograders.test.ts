@@ -6,9 +6,11 @@ import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
+import { workFeedback } from "#contributions/feedback.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { packFiles, UnusableFiles, unzip } from "#engines/sandbox/pack-files.ts";
 import type { Runner, RunnerStatus } from "#engines/sandbox/port.ts";
+import type { CallRead } from "#kernel/declare/stream.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { activitiesSlice } from "#slices/activities/slice.ts";
 import { buildAssignment, buildGrade, buildSubmission } from "#slices/assignments/fixtures.ts";
@@ -419,4 +421,26 @@ test("a rubric that is added to applied scores sends their work back to the grad
   });
   const { regrades } = await inAssignments("instructor", "previewRubric", { assignmentId });
   assert.equal(regrades, 1, "a grader who only confirmed the score hasn't filled in the rubric either");
+});
+
+test("the tutor gets the failed tests of a released grade, but no hidden test", async () => {
+  const { assignmentId, submit } = await tested();
+  const secret = { name: "Secret", input: "3", expected: "3", points: 1, visibility: "hidden" as const };
+  await send("instructor", "setTests", {
+    assignmentId,
+    version: 1,
+    program: { ...program(), tests: [...program().tests, secret] },
+  });
+  const work = await submit("oops");
+  await settle();
+  await buildGrade(built, work);
+  const callRead: CallRead = ({ name }, input) =>
+    built.test.must(built.people.student.token, name, input as JsonObject);
+  const { lines } = present(workFeedback.of([autogradersSlice])[0], "the feedback for `my_work`");
+  assert.deepEqual(await lines(callRead, assignmentId), []);
+  await built.test.must(built.people.instructor.token, "assignments.releaseGrades", { assignmentId });
+  await built.test.kernel.settle();
+  const feedback = (await lines(callRead, assignmentId)).join("\n");
+  assert.match(feedback, /Failed test: Early.*0 of 3.*Expected: 1.*Output: oops/s);
+  assert.doesNotMatch(feedback, /Secret/);
 });
