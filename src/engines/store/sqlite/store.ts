@@ -128,7 +128,8 @@ export class SqliteStore implements Store {
     });
     this.departure = new SqliteDeparture({
       clock,
-      connection: () => this.#writer.generation.connection,
+      // Any other connection would parse the whole schema again after each migration.
+      connection: () => this.#writer.generation.applyConnection,
       submit: (work) => this.#writer.submit(work),
     });
     this.#readers = new Readers({

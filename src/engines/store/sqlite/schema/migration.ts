@@ -7,6 +7,7 @@ import type { DatabaseSync } from "node:sqlite";
 import { DummyDriver, Kysely, SqliteAdapter, SqliteIntrospector, SqliteQueryCompiler } from "kysely";
 import { assert } from "#base/assert.ts";
 import type { Migration } from "../../port.ts";
+import { runStatement } from "./alter-table.ts";
 import { lintChange } from "./lint.ts";
 
 /** A migration as it is in the log. */
@@ -55,7 +56,7 @@ export function decodeMigration(payload: Uint8Array): CompiledMigration {
 /** Runs the statements in the open transaction and records them as migration `number`. The same on every replica. */
 export function runMigration(database: DatabaseSync, migration: CompiledMigration, number: number): void {
   lintChange(database, migration.name, () => {
-    for (const statement of migration.statements) database.exec(statement);
+    for (const statement of migration.statements) runStatement(database, statement);
   });
   database
     .prepare("INSERT INTO _migrations (number, name, statements_sha256) VALUES (?, ?, ?)")
