@@ -1,11 +1,10 @@
 /** Compares the schemas of tests, so that they can share databases. Names aren't enough: several have their own `notes`. */
 import type { Migration } from "../port.ts";
-import { type CompiledMigration, compileMigration, hashOf } from "../sqlite/schema/migration.ts";
+import { compileMigration, hashOf } from "../sqlite/schema/migration.ts";
 
 /** The slices, tables and indexes of a schema by name, each with a text that differs if they do. */
 export type SchemaParts = ReadonlyMap<string, string>;
 
-const compiled = new WeakMap<Migration, CompiledMigration>();
 const created = /^create (?:table|index|unique index) "(\w+)"/;
 
 /** The part of a schema that this migration belongs to. */
@@ -16,8 +15,7 @@ export function sliceOf({ name }: Migration): string {
 export function partsOf(migrations: readonly Migration[]): SchemaParts {
   const parts = new Map<string, string>();
   for (const migration of migrations) {
-    const known = compiled.get(migration) ?? compileMigration(migration);
-    compiled.set(migration, known);
+    const known = compileMigration(migration);
     const slice = sliceOf(migration);
     parts.set(slice, `${parts.get(slice) ?? ""} ${known.name} ${hashOf(known)}`);
     for (const [, name] of known.statements.map((statement) => created.exec(statement) ?? []))

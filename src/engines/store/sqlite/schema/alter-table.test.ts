@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { contentOf } from "../rows.ts";
-import { runStatement } from "./alter-table.ts";
+import { runStatements } from "./alter-table.ts";
 
 const tables = `
   create table "notes" ("id" text primary key, "title" text unique, "text" text, "stars" integer, "old" text) strict;
@@ -21,6 +21,13 @@ const statements = [
   `alter table "notes" drop column "id"`,
   `alter table "notes" rename column "id" to "key"`,
   `alter table "missing" drop column "old"`,
+];
+const together = [
+  `alter table "notes" add column "new" text`,
+  `update "notes" set "new" = "old"`,
+  `alter table "notes" drop column "old"`,
+  `alter table "notes" add column "old" integer`,
+  `alter table "tags" add column "tag" text`,
 ];
 
 function outcomeOf(rows: string, change: (database: DatabaseSync) => void) {
@@ -41,10 +48,10 @@ for (const [kind, rows] of [
   ["a table with rows", "insert into notes values ('a', 'Title', 'Text', 3, 'Old')"],
 ] as const)
   test(`altering ${kind} gives the same schema, rows and errors as in SQLite`, () => {
-    for (const statement of statements)
+    for (const migration of [together, ...statements.map((statement) => [statement])])
       assert.deepEqual(
-        outcomeOf(rows, (database) => runStatement(database, statement)),
-        outcomeOf(rows, (database) => database.exec(statement)),
-        statement,
+        outcomeOf(rows, (database) => runStatements(database, migration)),
+        outcomeOf(rows, (database) => database.exec(migration.join(";"))),
+        migration.join(),
       );
   });

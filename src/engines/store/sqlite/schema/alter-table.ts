@@ -7,15 +7,25 @@ import { DatabaseSync } from "node:sqlite";
 /** Renaming is left out, because it also changes the foreign keys of other tables. */
 const changesOneTable = /^alter table "(\w+)" (?:add|drop) column /;
 
-/** Runs one statement of a migration, with the same result as `database.exec`. Foreign keys must be off. */
-export function runStatement(database: DatabaseSync, statement: string): void {
-  const table = changesOneTable.exec(statement)?.[1];
-  if (table === undefined || database.prepare(`SELECT 1 FROM "${table}"`).get() !== undefined) {
-    database.exec(statement);
+/** Runs a migration's statements, with the same result as `database.exec`. Foreign keys must be off. Roll back if it throws. */
+export function runStatements(database: DatabaseSync, statements: readonly string[]): void {
+  const tables = statements.map((statement) => changesOneTable.exec(statement)?.[1]);
+  const waiting: string[] = [];
+  for (const [at, statement] of statements.entries()) {
+    const table = tables[at];
+    if (table === undefined) database.exec(statement);
+    else if (table === tables[at + 1]) waiting.push(statement);
+    else alterTable(database, table, [...waiting.splice(0), statement].join(";"));
+  }
+}
+
+function alterTable(database: DatabaseSync, table: string, changes: string): void {
+  if (database.prepare(`SELECT 1 FROM "${table}"`).get() !== undefined) {
+    database.exec(changes);
     return;
   }
   using alone = new DatabaseSync(":memory:", { enableForeignKeyConstraints: false });
-  alone.exec(`${definitionOf(database, table)}; ${statement}`);
+  alone.exec(`${definitionOf(database, table)}; ${changes}`);
   database.exec(`DROP TABLE "${table}"; ${definitionOf(alone, table)}`);
 }
 

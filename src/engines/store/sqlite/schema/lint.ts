@@ -57,7 +57,7 @@ const ownTables = new Set(["_meta", "_migrations", "_event_position"]);
 
 function* findingsInTable(database: DatabaseSync, table: string, sql: string): Generator<string> {
   const facts = database
-    .prepare("SELECT type, strict FROM pragma_table_list WHERE schema = 'main' AND name = ?")
+    .prepare("SELECT type, strict FROM pragma_table_list(?) WHERE schema = 'main'")
     .get(table) as {
     type: string;
     strict: number;

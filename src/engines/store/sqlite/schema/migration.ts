@@ -7,7 +7,7 @@ import type { DatabaseSync } from "node:sqlite";
 import { DummyDriver, Kysely, SqliteAdapter, SqliteIntrospector, SqliteQueryCompiler } from "kysely";
 import { assert } from "#base/assert.ts";
 import type { Migration } from "../../port.ts";
-import { runStatement } from "./alter-table.ts";
+import { runStatements } from "./alter-table.ts";
 import { lintChange } from "./lint.ts";
 
 /** A migration as it is in the log. */
@@ -29,8 +29,17 @@ const namePattern = /^[a-z0-9-]+\/\d{4}-[a-z0-9-]+$/;
 const allowed =
   /^(create table|create (unique )?index|alter table|drop table|drop index|insert into|update|delete from) /i;
 
+/** A process can open many stores with the same migrations. */
+const compiled = new WeakMap<Migration, CompiledMigration>();
+
 /** Creates the SQL text of a migration for SQLite: STRICT tables, no parameters, and nothing that changesets can't carry. */
 export function compileMigration(migration: Migration): CompiledMigration {
+  const result = compiled.get(migration) ?? compile(migration);
+  compiled.set(migration, result);
+  return result;
+}
+
+function compile(migration: Migration): CompiledMigration {
   const { name } = migration;
   assert(namePattern.test(name), `a migration is named <slice>/<4 digits>-<what>, not ${name}`);
   const statements = migration.up(builder.schema).map((statement) => {
@@ -55,9 +64,7 @@ export function decodeMigration(payload: Uint8Array): CompiledMigration {
 
 /** Runs the statements in the open transaction and records them as migration `number`. The same on every replica. */
 export function runMigration(database: DatabaseSync, migration: CompiledMigration, number: number): void {
-  lintChange(database, migration.name, () => {
-    for (const statement of migration.statements) runStatement(database, statement);
-  });
+  lintChange(database, migration.name, () => runStatements(database, migration.statements));
   database
     .prepare("INSERT INTO _migrations (number, name, statements_sha256) VALUES (?, ?, ?)")
     .run(number, migration.name, hashOf(migration));
