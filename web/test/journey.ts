@@ -12,6 +12,7 @@ import { join } from "node:path";
 import type { Browser, Page } from "playwright-core";
 import { beginningOf, say } from "./app-text.ts";
 import { bigPdf } from "./content/big-pdf.ts";
+import { follow } from "./navigation/follow.ts";
 import { chooseNew } from "./navigation/work-menus.ts";
 import { soon } from "./soon.ts";
 import { type Wait, waitsOf } from "./waits.ts";
@@ -96,7 +97,7 @@ async function walk({
   let joinCode = "";
 
   await step("the instructor creates a course", async () => {
-    await teacher.goto("/courses");
+    await follow(teacher, "/courses");
     await teacher
       .getByRole("button", { name: say("courses.create") })
       .first()
@@ -120,7 +121,7 @@ async function walk({
   });
 
   await step("sets an assignment that students see", async () => {
-    await teacher.goto(`${courseAt}/work`);
+    await follow(teacher, `${courseAt}/work`);
     await chooseNew(teacher, "assignment");
     await teacher.getByLabel(say("title"), { exact: true }).fill("One page, slowly");
     await teacher.getByLabel(say("assignments.instructions")).fill("Read one page.");
@@ -128,13 +129,13 @@ async function walk({
     await teacher.getByLabel(say("assignments.due")).first().fill("2030-05-04T17:00");
     await teacher.getByRole("button", { name: say("assignments.publish"), exact: true }).click();
     await teacher.getByRole("heading", { name: "One page, slowly" }).waitFor();
-    await teacher.goto(`${courseAt}/people`);
+    await follow(teacher, `${courseAt}/people`);
     joinCode = (await teacher.getByText(/^[A-Z0-9]{4}-[A-Z0-9]{4}$/).textContent())?.trim() ?? "";
     assert.notEqual(joinCode, "");
   });
 
   await step("the student joins by the code and reads page 30 in the page", async () => {
-    await student.goto("/join");
+    await follow(student, "/join");
     await student.getByLabel(say("join.code")).fill(joinCode.toLowerCase());
     await student.getByRole("button", { name: say("join.submit"), exact: true }).click();
     await student.getByRole("heading", { level: 1, name: "Slow Reading" }).waitFor();
@@ -163,7 +164,7 @@ async function walk({
   });
 
   await step("submits a large file and gets a receipt with the file's fingerprint", async () => {
-    await student.goto(`${courseAt}/work`);
+    await follow(student, `${courseAt}/work`);
     await student.getByRole("link", { name: "One page, slowly" }).click();
     await student.getByText(/Sat, 4 May 2030, 19:00 CEST/).waitFor();
     await student.getByLabel(say("submit.answer")).fill("Read slowly.");
@@ -183,7 +184,7 @@ async function walk({
   });
 
   await step("the instructor answers the query from home", async () => {
-    await teacher.goto("/");
+    await follow(teacher, "/");
     // What has waited longest comes first, so the newest question is at the end.
     const waiting = teacher.getByRole("region", { name: say("today.waiting") });
     const showAll = waiting.getByRole("button", { name: beginningOf("today.newsAll") });
@@ -197,13 +198,13 @@ async function walk({
     // Until it is sent, the form holds the same words.
     const answers = { name: say("thread.answersTitle") };
     await teacher.getByRole("region", answers).getByText("Because it is worth it.").waitFor();
-    await student.goto("/forum");
+    await follow(student, "/forum");
     await student.getByRole("link", { name: question }).click();
     await student.getByRole("region", answers).getByText("Because it is worth it.").waitFor();
   });
 
   await step("opens the work beside the form, grades it and releases the grade", async () => {
-    await teacher.goto(`${courseAt}/work`);
+    await follow(teacher, `${courseAt}/work`);
     await teacher.getByRole("link", { name: "One page, slowly" }).click();
     await teacher.getByRole("link", { name: say("assignments.grade") }).click();
     await teacher
@@ -240,7 +241,7 @@ async function walk({
   });
 
   await step("the student sees the grade and the feedback", async () => {
-    await student.goto(`${courseAt}/grades`);
+    await follow(student, `${courseAt}/grades`);
     await student.getByRole("link", { name: "One page, slowly" }).click();
     await student.getByText(say("grade.of", { pointsMax: 10 })).waitFor();
     await student.getByText("well done").waitFor();

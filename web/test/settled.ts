@@ -1,9 +1,8 @@
 /** When a page has come to rest: told by the page itself rather than by half a second in which nothing happened. */
 import type { Page, Request } from "playwright-core";
-import { say } from "./app-text.ts";
+import { follow, nowhere } from "./navigation/follow.ts";
 
 const quietMs = 100;
-const nowhere = "/nowhere";
 
 /**
  * Opens `path` and waits until the page has its title, shows no placeholders, and has been idle for a moment without any
@@ -13,20 +12,10 @@ export function openSettled(page: Page, path: string): Promise<void> {
   return settledAfter(page, () => page.goto(path));
 }
 
-/**
- * The same, but as a link inside the app would, which saves starting the app again. It goes through "Page not found",
- * so that nothing of the previous page is left.
- */
+/** The same, but inside the app if it's running. */
 export async function visitSettled(page: Page, path: string): Promise<void> {
   if (path === nowhere || (await page.locator("nav").count()) === 0) return openSettled(page, path);
-  const follow = (to: string) => page.evaluate((to) => history.pushState(null, "", to), to);
-  const notFound = page.locator("h1", { hasText: say("lost.title") });
-  await settledAfter(page, async () => {
-    await follow(nowhere);
-    await notFound.waitFor({ state: "attached" });
-    await follow(path);
-    await notFound.waitFor({ state: "detached" });
-  });
+  await settledAfter(page, () => follow(page, path));
 }
 
 async function settledAfter(page: Page, navigate: () => Promise<unknown>): Promise<void> {
