@@ -8,7 +8,12 @@ export interface Place {
   readonly number: number;
   /** The number that is printed on a page, such as "942" or "xii", if it differs. */
   readonly label?: string;
+  /** Only in a handout with several slides on each page. */
+  readonly slides?: SlideRange;
 }
+
+/** The numbers that are printed on the slides of one page. */
+export type SlideRange = Readonly<Record<"first" | "last", number>>;
 
 /** Places are stored with at most 40 characters. */
 const labelCharactersMax = 17;
@@ -19,6 +24,10 @@ export function pagePlace(number: number, label = ""): string {
   const isUseful = encoded !== "" && encoded !== String(number) && encoded.length <= labelCharactersMax;
   return isUseful ? `page=${number}&label=${encoded}` : `page=${number}`;
 }
+
+/** The place of a page with several slides, such as `page=5&slides=8-9`. */
+export const handoutPlace = (number: number, { first, last }: SlideRange) =>
+  `${pagePlace(number)}&slides=${first}-${last}`;
 
 /** Marks a page of a PDF, or a heading of a web page, as a slide. */
 export const asSlide = (place: string) => `${place}&slide`;
@@ -79,7 +88,13 @@ export function readPlace(fragment: string): Place | null {
   const kind = placeKinds.find((each) => each === name);
   if (kind === undefined) return null;
   const label = new URLSearchParams(fragment).get("label");
-  return { kind, number: Number(number), ...(label ? { label } : {}) };
+  const [, first, last] = /&slides=(\d{1,4})-(\d{1,4})/.exec(fragment) ?? [];
+  return {
+    kind,
+    number: Number(number),
+    ...(label ? { label } : {}),
+    ...(first ? { slides: { first: Number(first), last: Number(last) } } : {}),
+  };
 }
 
 /** The quote in the fragment of an address, or an empty text. */

@@ -1,5 +1,5 @@
 /** A PDF whose pages are slides. Students see each slide as a picture, so its text only has to find it. */
-import { asSlide, pagePlace } from "#shared/place-address.ts";
+import { asSlide } from "#shared/place-address.ts";
 import { wordsOf } from "../../text-analysis/wording.ts";
 import { asMarkdown, type Block } from "../passages/blocks.ts";
 import { asPicture } from "./formulas.ts";
@@ -59,7 +59,7 @@ function blocksOfDeck(pages: readonly PrintedPage[]): Block[] {
   const repeated = new Set([...alike.values()].filter(({ length }) => length >= footer.repeatsMin).flat());
   return slides.flatMap((slide): Block[] => {
     const { number, size } = slide;
-    const place = asSlide(pagePlace(number, layout.labels.get(number)));
+    const place = asSlide(layout.placeOf(slide));
     const lines = slide.lines.flatMap((line) => (repeated.has(line) ? [] : withoutAxes(line, slide.lines)));
     const blocks = layout.blocksOf({ ...slide, lines }, { place, hasHeadings: false });
     // A diagram or photo has only its title to be found by.

@@ -1,8 +1,7 @@
 /** Finds headings, paragraphs and code in printed pages, which only say where each line is. */
-import { pagePlace } from "#shared/place-address.ts";
 import { type Block, rowBlocks } from "../passages/blocks.ts";
 import { type JoinLines, lineJoiner } from "./hyphens.ts";
-import { printedNumbers } from "./page-numbers.ts";
+import { placeFinder } from "./page-numbers.ts";
 
 /** Positions are in points from the top left corner. */
 export interface Line {
@@ -60,10 +59,8 @@ export function usualSize(texts: readonly Pick<Line, "text" | "size">[]): number
 
 /** The blocks of all pages of a file, without running headers and page numbers. */
 export function blocksOfPages(pages: readonly PrintedPage[]): Block[] {
-  const { labels, blocksOf } = layoutOf(pages);
-  return pages.flatMap((page) =>
-    blocksOf(page, { place: pagePlace(page.number, labels.get(page.number)), hasHeadings: true }),
-  );
+  const { placeOf, blocksOf } = layoutOf(pages);
+  return pages.flatMap((page) => blocksOf(page, { place: placeOf(page), hasHeadings: true }));
 }
 
 /** What all pages of a file show together: their printed numbers, and how the lines of one page make blocks. */
@@ -75,7 +72,7 @@ export function layoutOf(pages: readonly PrintedPage[]) {
   const join = lineJoiner(prose.map(({ text }) => text));
   const spacing = usualSpacing(prose);
   return {
-    labels: printedNumbers(pages, margins),
+    placeOf: placeFinder(pages, margins),
     blocksOf(page: PrintedPage, where: Where): Block[] {
       const lines = page.lines.filter((line) => !running.has(line));
       const setting = { ...where, page, bodySize, join };

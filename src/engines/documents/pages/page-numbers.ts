@@ -1,18 +1,26 @@
 /** The numbers that are printed on pages. An excerpt may start at 942, and a book at 1 after its preface. */
+import { handoutPlace, pagePlace } from "#shared/place-address.ts";
 import type { Line, PrintedPage } from "./layout.ts";
 
 /** Longer lines are footnotes. */
 const charactersMax = 100;
 
+/** Returns a function for the place of a page, with its printed number or with those of its slides. */
+export function placeFinder(
+  pages: readonly PrintedPage[],
+  margins: ReadonlySet<Line>,
+): (page: PrintedPage) => string {
+  const samples = sampleSlideNumbers(pages, margins);
+  if (samples !== undefined) return (page) => placeInHandout(page, samples);
+  const labels = printedNumbers(pages, margins);
+  return ({ number }) => pagePlace(number, labels.get(number));
+}
+
 /**
  * The printed number of each page, by the page's position. That is a number in `margins` that
  * counts up from page to page, or else the file's label. Labels are often out of date, but they know "xii" and "A-3".
  */
-export function printedNumbers(
-  pages: readonly PrintedPage[],
-  margins: ReadonlySet<Line>,
-): Map<number, string> {
-  if (hasSeveralSlidesPerPage(pages, margins)) return new Map();
+function printedNumbers(pages: readonly PrintedPage[], margins: ReadonlySet<Line>): Map<number, string> {
   const candidates = pages.map(({ number, lines }) =>
     lines
       .filter((line) => margins.has(line) && line.text.length <= charactersMax)
@@ -40,15 +48,35 @@ export function printedNumbers(
 }
 
 /**
- * In such a handout, the number in the margin and the file's labels count slides, so neither names a page. It shows in
- * pages that also have the number before that one. Some slides have no number, so a quarter of the pages is enough.
+ * Two slide numbers from one page, if the file has several slides on each. That shows in pages that have a number in the
+ * margin and also the number before it. Some slides have no number, so a quarter of the pages is enough.
  */
-function hasSeveralSlidesPerPage(pages: readonly PrintedPage[], margins: ReadonlySet<Line>): boolean {
-  const secondNumbers = pages.flatMap(({ lines }) => {
-    const numbers = lines.filter(({ text }) => /^\d{1,4}$/.test(text));
-    const followsAnother = ({ text, size }: Line) =>
-      numbers.some((other) => other.size === size && Number(other.text) === Number(text) - 1);
-    return numbers.find((line) => margins.has(line) && followsAnother(line))?.text ?? [];
-  });
-  return new Set(secondNumbers).size >= Math.max(2, pages.length / 4);
+function sampleSlideNumbers(pages: readonly PrintedPage[], margins: ReadonlySet<Line>): Line[] | undefined {
+  const pairs = new Map<string, Line[]>();
+  for (const numbers of pages.map(numberLines))
+    for (const line of numbers.filter((each) => margins.has(each))) {
+      const before = numbers.find(
+        ({ size, text }) => size === line.size && Number(text) === Number(line.text) - 1,
+      );
+      if (before === undefined) continue;
+      pairs.set(line.text, [before, line]);
+      break;
+    }
+  return pairs.size >= Math.max(2, pages.length / 4) ? [...pairs.values()].at(-1) : undefined;
 }
+
+/** Slide numbers have the size and the column of a sample. They are only trusted if they count up without a gap. */
+function placeInHandout(page: PrintedPage, samples: readonly Line[]): string {
+  const numbers = numberLines(page)
+    .filter(({ size, left }) =>
+      samples.some((each) => each.size === size && Math.abs(each.left - left) < 2 * size),
+    )
+    .map(({ text }) => Number(text))
+    .sort((one, other) => one - other);
+  const [first] = numbers;
+  return first !== undefined && numbers.every((number, at) => number === first + at)
+    ? handoutPlace(page.number, { first, last: first + numbers.length - 1 })
+    : pagePlace(page.number);
+}
+
+const numberLines = ({ lines }: PrintedPage) => lines.filter(({ text }) => /^\d{1,4}$/.test(text));

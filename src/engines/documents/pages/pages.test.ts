@@ -222,7 +222,7 @@ test("a page is cited by the number that is printed on it", async () => {
   );
 });
 
-test("pages with two numbered slides each are cited by their position", async () => {
+test("pages with two numbered slides each have their position and the numbers of their slides", async () => {
   const pages = [[1, 2], [3, 4], [5]].map((numbers, page) =>
     numbers.flatMap((number, at): Printed[] => [
       ...lines(page === 1 ? dunes : peat, 60, 100 + 400 * at),
@@ -230,7 +230,10 @@ test("pages with two numbered slides each are cited by their position", async ()
     ]),
   );
   const passages = await passagesOf(pages, "/PageLabels << /Nums [0 << /S /D /St 2 >>] >>");
-  assert.deepEqual([...new Set(passages.map(({ place }) => place))], ["page=1", "page=2", "page=3"]);
+  assert.deepEqual(
+    [...new Set(passages.map(({ place }) => place))],
+    ["page=1&slides=1-2", "page=2&slides=3-4", "page=3&slides=5-5"],
+  );
 });
 
 test("a figure's label next to a paragraph doesn't end up in its sentence", async () => {
