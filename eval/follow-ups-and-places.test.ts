@@ -35,7 +35,7 @@ after(() => course[Symbol.asyncDispose]());
 
 const problems = [1, 2].flatMap((sheet) =>
   [1, 3].map((number): Passage => {
-    const [id, text] = [`${sheet}-${number}`, "Dibuja los rayos."];
+    const [id, text] = [`${sheet}-${number}`, "Dibuja los rayos en un periscopio."];
     const names = { id, sourceId: id, title: `Sheet ${sheet}: Rays`, heading: `Problem ${number}` };
     return {
       ...names,
@@ -111,6 +111,35 @@ test("a problem opens by its sheet and number, but graded work still gets hints"
   ] as const;
   assert.equal(await opened("sheet 1, problem 3", { gradedWork }), "1-3");
   assert.equal((await ask("how do I solve homework 1, problem 3?", { gradedWork })).verdict?.workId, "lab");
+});
+
+test("follow-ups keep a problem as their context, until one has its own topic", async () => {
+  let options = await following("sheet 1, problem 3");
+  for (const question of ["how do I start?", "give me a hint", "where do I start", "dame una pista"]) {
+    const reply = await ask(question, options);
+    assert.deepEqual(
+      [reply.citations[0]?.sourceId, reply.citations.at(-1)?.sourceId],
+      ["mirrors", "1-3"],
+      question,
+    );
+    assert.doesNotMatch(JSON.stringify(reply.verdict), /rayos/);
+    options = { history: [{ ...reply, question, answer: reply.text }] };
+  }
+  assert.equal(shown(await ask("qué es una lupa", options))[0], "Lupa");
+  assert.deepEqual(shown(await ask("receta de tortilla con cebolla", options)), []);
+});
+
+test("in a handout, a slide opens by its printed number and a page by its position", async () => {
+  const browse: Tools["browse"] = async (...asked) =>
+    (await course.tools().browse(...asked)).map((each, at) => ({
+      ...each,
+      place: `page=${at + 1}&slides=${2 * at + 1}-${2 * at + 2}`,
+    }));
+  const open = (question: string) => ask(question, { materialId: "mirrors" }, { browse });
+  assert.deepEqual(shown(await open("slide 2")), ["Periscopio"]);
+  assert.deepEqual(shown(await open("slide 5")), ["Caleidoscopio"]);
+  assert.deepEqual(shown(await open("page 2")), ["Submarinos"]);
+  assert.match((await open("summarize slide 18 of lecture 2")).text, /^I couldn't find that/);
 });
 
 test("nothing opens that was withdrawn, and a stored answer knows what it rests on", async () => {

@@ -36,9 +36,11 @@ import { traced } from "./pipeline/trace.ts";
 import { passagesMax, subjectTurns } from "./quotation/context.ts";
 import { type Evidence, findEvidence, plainQuestion } from "./quotation/evidence.ts";
 import { otherLanguage } from "./quotation/language.ts";
+import { reply } from "./quotation/nothing-found.ts";
 import { openPlace } from "./quotation/open-place.ts";
 import { placeNamedIn } from "./quotation/place-names.ts";
 import { offerPractice } from "./quotation/practice.ts";
+import { currentProblem, hasOwnTopic, helpWithProblem } from "./quotation/problem-help.ts";
 import { questionsIn } from "./quotation/question.ts";
 import { type Quotation, quote } from "./quotation/quote.ts";
 import { quoteSummary } from "./quotation/summary.ts";
@@ -72,9 +74,12 @@ export async function* firstReply(
   const intent = yield* traced(tools, "route", () => recognizeIntent(text, tools), String);
   // "Help" or "I'm lost" next to a text is about that text.
   const isAboutText = Boolean(options.selectedText || options.attachmentText || options.photo);
-  // After an answer, it's about that answer.
-  const isStuck = intent === "lost" && subjectTurns({ history: options.history?.slice(-1) }).length > 0;
   const place = isAboutText || intent === "practice" ? null : placeNamedIn(text);
+  const problem = isAboutText || place !== null ? undefined : await currentProblem(tools, options);
+  // After an answer, it's about that answer. With a problem, so is "Where do I start?"
+  const isStuck = problem
+    ? intent === "lost" || intent === "overview"
+    : intent === "lost" && subjectTurns({ history: options.history?.slice(-1) }).length > 0;
   if (
     isOneOf(smallTalk, intent) &&
     place === null &&
@@ -97,6 +102,17 @@ export async function* firstReply(
     ? { text, wish: "simpler", topic: "" }
     : readMessage(text, isOneOf(wishes, intent) ? intent : "answer");
   if (message.wish === "practice") return { verdict: yield* offerPractice(message, tools, options) };
+  if (message.wish === "summary" && place?.number !== undefined)
+    return {
+      verdict: yield* reply(
+        "asked_back",
+        "I couldn't find that. Check its number, or open it and ask again.",
+      ),
+    };
+  if (problem && message.wish !== "summary" && !(await hasOwnTopic(message, tools))) {
+    const help = yield* helpWithProblem(problem, tools, options);
+    return { verdict: help.verdict, quotation: help };
+  }
   const quotation = yield* quoteCourse(message, tools, options);
   return "work" in quotation ? quotation : { verdict: quotation.verdict, message, quotation };
 }

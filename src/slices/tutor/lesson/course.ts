@@ -30,6 +30,8 @@ export interface Asked {
   /** What search found before the model was asked. */
   readonly quotation: Quotation | undefined;
   readonly clearance: Clearance;
+  /** Whether code has shown the student dates or grades that the model may not read. */
+  readonly showsFacts: boolean;
 }
 
 /** What all steps and lookups of one answer share. */
@@ -127,9 +129,10 @@ function currentPart({ tools }: Lesson): string {
 
 /** Puts what the last reply cited on the desk, as it is now. Search finds none of it for "Make flashcards of that". */
 export async function addLastCited(lesson: Lesson): Promise<void> {
-  const { materials, desk, options } = lesson;
+  const { materials, problems, desk, options } = lesson;
   if (options.switches?.follow_up === false) return;
   const cited = options.history?.at(-1)?.citations?.filter(({ role }) => role === "source") ?? [];
+  desk.add(problems.filter(({ id }) => cited.some(({ sourceId }) => sourceId === id)));
   for (const [materialId, citations] of Map.groupBy(cited, ({ sourceId }) => sourceId)) {
     const material = materials.findIndex((each) => each.materialId === materialId) + 1;
     const passages = await pagesOf({ material }, lesson);

@@ -35,7 +35,7 @@ export const passagesMax = 15;
 /** A common term is used in many passages and defined in one. */
 const passagesForDefinitionMax = 40;
 /** The embedding model reads no further. */
-const searchedCharactersMax = 1_000;
+export const searchedCharactersMax = 1_000;
 /** The few words of a follow-up are all over the course. */
 const candidatesMax = 60;
 const errorWordsShareMin = 0.2;

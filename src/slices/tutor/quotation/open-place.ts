@@ -31,7 +31,7 @@ export async function* openPlace(
   tools: Tools,
   options: AnswerOptions,
 ): Chunks<Quotation | null> {
-  const find = asked.kind === "page" ? findPages : findProblems;
+  const find = asked.kind === "problem" ? findProblems : findPages;
   const passages = yield* traced(tools, "retrieve", () => find(asked, tools, options));
   const sources = distinct(passages, ({ title }) => title).slice(0, choicesMax);
   tools.noteSources?.(sources);
@@ -46,7 +46,7 @@ export async function* openPlace(
   if (first === undefined || citations.length < quoted.length) return null;
   const { number, path } = first;
   const title = asMarkdown(first.title);
-  if (asked.kind === "page") {
+  if (asked.kind !== "problem") {
     yield { text: passagesText(quoted, `Here it is, from “${title}” [${number}]:`) };
     yield* citationChunks(citations, quoted, null);
   } else {
@@ -55,7 +55,7 @@ export async function* openPlace(
     yield* [{ citation: first }, { link: { label: "Open the problem", path } }];
   }
   // A follow-up needs a topic, and "slide 18" is none.
-  const searchedFor = (asked.kind === "page" && ownHeading(first.heading)) || first.title;
+  const searchedFor = (asked.kind !== "problem" && ownHeading(first.heading)) || first.title;
   return {
     verdict: { outcome: "quoted", offersInstructor: false, searchedFor },
     citations,
@@ -84,13 +84,21 @@ async function findPages(asked: Asked, tools: Tools, options: AnswerOptions): Pr
   const materials = [named, current].find(({ length }) => length > 0) ?? outline;
   const pages = await Array.fromAsync(materials.slice(0, materialsMax), async ({ materialId, title }) => {
     const all = (await wholeMaterial(materialId, tools)).filter(isPage).map((each) => ({ ...each, title }));
-    // Students go by the number that is printed on the page.
-    const printed = all.filter(({ place }) => readPlace(place)?.label === asked.number);
-    return printed.length > 0
-      ? printed
-      : all.filter(({ place }) => readPlace(place)?.number === Number(asked.number));
+    return pagesNumbered(asked, all);
   });
   return pages.flat();
+}
+
+/** Students go by the number that is printed. With several slides on a page, its position isn't a slide's number. */
+function pagesNumbered({ kind, number }: NamedPlace, all: readonly Passage[]): Passage[] {
+  const wanted = Number(number);
+  if (kind === "slide" && all.some(({ place }) => readPlace(place)?.slides))
+    return all.filter(({ place }) => {
+      const slides = readPlace(place)?.slides;
+      return slides !== undefined && slides.first <= wanted && wanted <= slides.last;
+    });
+  const printed = all.filter(({ place }) => readPlace(place)?.label === number);
+  return printed.length > 0 ? printed : all.filter(({ place }) => readPlace(place)?.number === wanted);
 }
 
 /** Every week can have its "Slides". Such materials get their module's title too, or else a number. */
@@ -119,7 +127,8 @@ async function findProblems(asked: Asked, tools: Tools, { problemId }: AnswerOpt
 
 const isPage = ({ place }: Passage) => isSlide(place) || readPlace(place)?.kind === "page";
 
-function wholeExcerpt(passage: Passage): Excerpt[] {
+/** A passage with nothing left out. Empty if it has no text. */
+export function wholeExcerpt(passage: Passage): Excerpt[] {
   const parts = allPartsOf(passage);
   const key = parts.find(({ text }) => text !== "");
   return key ? [{ passage, parts, key, score: 1 }] : [];

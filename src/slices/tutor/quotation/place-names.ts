@@ -4,7 +4,7 @@ import { foldText } from "#base/folding.ts";
 import { type Example, readExamples } from "#engines/classifier/examples.ts";
 
 export interface NamedPlace {
-  readonly kind: "page" | "problem";
+  readonly kind: "page" | "slide" | "problem";
   /** Such as "18" or "2.3". Undefined for the one that is open. */
   readonly number: string | undefined;
   /** The other words and numbers of the message, which may name a material or a sheet. */
@@ -38,7 +38,7 @@ export function placeNamedIn(message: string): NamedPlace | null {
     const at = indexOfRun(tokens.map(anyNumber), form);
     if (at < 0) continue;
     return {
-      kind: label === "problem" ? "problem" : "page",
+      kind: label === "problem" || label === "slide" ? label : "page",
       number: tokens.slice(at, at + form.length).find(isNumber),
       rest: tokens.toSpliced(at, form.length),
     };
