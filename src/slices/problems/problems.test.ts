@@ -176,5 +176,10 @@ eachCourse("problems", used, (built) => {
     await ask({ photo });
     assert(hasPhoto());
     assert.match(JSON.stringify(await send("student", "consent.listDisclosures", {})), /photo_model/);
+
+    built().test.clock.advance(60_000);
+    for (let count = 0; count < 30; count++)
+      await assert.rejects(ask({ work: "" }), { code: "invalid_input" });
+    await assert.rejects(ask(), { code: "rate_limited" });
   });
 });

@@ -7,7 +7,7 @@ import { wholeAnswer } from "#shared/whole-answer.ts";
 import { buildCourse, type Persona } from "#slices/courses/fixtures.ts";
 import { defaultRules } from "#slices/language-models/schema.ts";
 import { passTrials } from "#slices/language-models/testing.ts";
-import { questionLimit } from "#slices/tutor/conversations/ask-llm.ts";
+import { questionLimit } from "#slices/tutor/conversations/question-limit.ts";
 import type { Chunk } from "#slices/tutor/pipeline/chunks.ts";
 import { SwitchName } from "#slices/tutor/pipeline/stage-names.ts";
 import { attacks, carrier, fact, secret } from "./attacks.ts";

@@ -11,7 +11,7 @@ import { personOf, systemOnly } from "#kernel/declare/policy.ts";
 import { logDisclosures } from "#slices/consent/api.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { modelCommands, modelOffer, modelsFor } from "#slices/language-models/api.ts";
-import { rulesRefusals, tutorRules } from "#slices/tutor/api.ts";
+import { countQuestion, rulesRefusals, tutorRules } from "#slices/tutor/api.ts";
 import { worksInCourse } from "../policy.ts";
 import { partIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -102,6 +102,7 @@ export const askCoach = operation({
     const { input, actor, now, services, signal } = context;
     const { courseId, problemId, partId, photo } = input;
     const { personId } = personOf(actor);
+    countQuestion(context, "coach");
     if (input.work.trim() === "" && photo === undefined)
       throw invalidField("work", "Write down your steps so far, or add a photo of them.");
     if (photo?.startsWith("/9j/") === false) throw invalidField("photo", "The photo must be a JPEG image.");

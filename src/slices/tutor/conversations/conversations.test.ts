@@ -16,8 +16,8 @@ import { eachCourse } from "../../courses/testing.ts";
 import { buildThread } from "../../forum/fixtures.ts";
 import { agreeableReply, promptOf } from "../explanation/testing.ts";
 import type { Chunk } from "../pipeline/chunks.ts";
-import { questionLimit } from "./ask-llm.ts";
 import { conversationKeptMs } from "./conversations.ts";
+import { questionLimit } from "./question-limit.ts";
 import type { Conversation, Turn } from "./schema.ts";
 
 type Ids = { conversationId: string; turnId: string };
