@@ -132,7 +132,7 @@ const failureMessages = {
   slow: "The server took too long.",
   rate_limited: "The server has too many requests.",
   unauthorized: "The server didn't accept the key.",
-  rejected: "The server rejected the request.",
+  rejected: "The server couldn't handle the request.",
   cut_off: "The answer was cut off.",
   too_long: "The request is too long for the model.",
   endless: "The model didn't stop writing.",

@@ -4,7 +4,7 @@ import { logDisclosure } from "#slices/consent/api.ts";
 import { sentFields } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { blurredTime, isPrivateRequest } from "./private-requests.ts";
-import { addUsage, Charge, obstacleTo } from "./usage.ts";
+import { addUsage, Charge, exceedsOwnBudget, obstacleTo } from "./usage.ts";
 
 /** Checks and charges in one transaction, before anything is sent, so that parallel and canceled calls count too. */
 export const beginCall = operation({
@@ -18,10 +18,13 @@ export const beginCall = operation({
       .optional()
       .meta({ description: "Only for calls that leave the school." }),
   }),
-  output: z.object({ isAllowed: z.boolean() }),
+  output: z.object({ isAllowed: z.boolean(), isOwnBudgetSpent: z.boolean().optional() }),
   policy: systemOnly,
   async handle({ tx, now, newId, random, input: { sent, ...charge } }) {
-    if ((await obstacleTo(tx, charge, sent !== undefined)) !== null) return { isAllowed: false };
+    const obstacle = await obstacleTo(tx, charge, sent !== undefined);
+    if (obstacle === "limit_reached" && (await exceedsOwnBudget(tx, charge)))
+      return { isAllowed: false, isOwnBudgetSpent: true };
+    if (obstacle !== null) return { isAllowed: false };
     await addUsage(tx, charge);
     if (sent !== undefined) {
       const when = isPrivateRequest(sent)

@@ -29,7 +29,7 @@ import { createMeter } from "./meter.ts";
 import { photosFor } from "./model-offer.ts";
 import { redacted } from "./redacted.ts";
 import { countPlaceholders, Redactor, withoutPlaceholders } from "./redactor.ts";
-import { obstacleTo, smallCall } from "./usage.ts";
+import { exceedsOwnBudget, obstacleTo, ownBudgetSpent, smallCall } from "./usage.ts";
 
 export interface ModelUse {
   readonly personId: string;
@@ -50,6 +50,8 @@ export interface ModelsInUse {
   readonly webSearch: WebSearch | null;
   /** Why there is no chat model. Then there is no web search either. */
   readonly reason: NoModelReason | null;
+  /** What to tell the person, if the limit that was reached is their own budget. */
+  readonly budgetNote?: string;
   /** Whether the chat model has passed the trial of this ability. An untested model can do nothing. */
   can(ability: string): boolean;
   /** The people of the course who don't allow this chat model now. Their words must not be sent. */
@@ -90,7 +92,8 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
     return {
       chat: null,
       webSearch: null,
-      reason: plan,
+      reason: plan === "own_budget" ? "limit_reached" : plan,
+      ...(plan === "own_budget" && { budgetNote: ownBudgetSpent }),
       can: () => false,
       refusing,
       quoting: () => null,
@@ -195,6 +198,7 @@ async function planFor(
   };
   const charge = { ...account, answers: 1, cost: costOf(chat, smallCall) };
   const obstacle = await obstacleTo(db, charge, chat.isHosted);
+  if (obstacle === "limit_reached" && (await exceedsOwnBudget(db, charge))) return "own_budget";
   if (obstacle !== null) return obstacle;
   const results = await trialResults(db, modelKey(chat));
   const unable = whyUnable(results, ability) ?? (quotesOthers ? whyUnable(results, "resist") : null);

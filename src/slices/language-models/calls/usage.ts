@@ -47,8 +47,8 @@ export async function obstacleTo(
   const hasAskedTooOften =
     charge.answers > 0 &&
     (person.day_answers > rules.studentAnswers || course.day_answers > rules.courseAnswers);
-  const hasSpentOwn = charge.cost > 0 && person.cost > rules.studentBudget * million;
-  if (!charge.isBatch && (hasAskedTooOften || hasSpentOwn)) return "limit_reached";
+  if ((!charge.isBatch && hasAskedTooOften) || isOverOwn(charge, person, rules.studentBudget))
+    return "limit_reached";
   async function exceeds(row: ModelUsageTable, budget: number): Promise<boolean> {
     const isOver = (amount: number) =>
       charge.cost > 0 && row.cost > (charge.isBatch ? batchShare : 1) * amount * million;
@@ -59,6 +59,18 @@ export async function obstacleTo(
     ? "limit_reached"
     : null;
 }
+
+/** What a person is told if `exceedsOwnBudget`. */
+export const ownBudgetSpent =
+  "You've used up your AI budget for this month. It renews on the first of next month.";
+
+/** Whether a call costs more than is left of the person's own budget. */
+export async function exceedsOwnBudget(db: Kysely<LanguageModelsTables>, charge: Charge): Promise<boolean> {
+  return isOverOwn(charge, (await usageAfter(db, charge)).person, (await rulesOf(db)).studentBudget);
+}
+
+const isOverOwn = ({ isBatch, cost }: Charge, person: ModelUsageTable, budget: number) =>
+  !isBatch && cost > 0 && person.cost > budget * million;
 
 /** How many budgets of students are added: for a course all of its students, and for the school everyone who asks this month. */
 async function countStudents(
