@@ -8,6 +8,7 @@ import { personOf } from "#kernel/declare/policy.ts";
 import { isPersonal } from "#shared/tutor-lesson.ts";
 import { courseName } from "#slices/courses/api.ts";
 import type { MessageOptions } from "../answer.ts";
+import { memory } from "../explanation/understand.ts";
 import type { AnswerOptions, GradedWork } from "../pipeline/tools.ts";
 import { withTaskFiles } from "../rules/task-files.ts";
 import { type OpenWork, tutorRules } from "../rules/tutor-rules.ts";
@@ -16,8 +17,6 @@ import { type AskContext, readAs } from "./bind-tools.ts";
 import type { SourceVersion } from "./schema.ts";
 import { whyNoRoom } from "./store-turn.ts";
 import { type Reading, restsOn, turnRows, turnsOf } from "./turns.ts";
-
-const rememberedTurns = 8;
 
 /**
  * The options, and the sources of the earlier answers in them. Refuses if the tutor is closed, or if the conversation isn't the
@@ -69,7 +68,7 @@ async function historyOf(
   conversationId: string,
 ): Promise<Pick<AnswerOptions, "history" | "followsPersonalTurn"> & { remembered: SourceVersion[] }> {
   const rows = await turnRows(reading.database, conversationId);
-  const recent = rows.slice(-rememberedTurns);
+  const recent = rows.slice(-memory.turnsMax);
   const turns = await turnsOf(reading, recent);
   const sources = turns.flatMap(
     ({ answer }, at) => recent[at]?.sources.filter((source) => restsOn(answer, source)) ?? [],

@@ -12,17 +12,18 @@ import { withModel } from "./answering.ts";
 import { checkedQuestion, hasCarrier, requireNoPrompt } from "./output/leaks.ts";
 import { type Call, type Model, requestFor } from "./request.ts";
 
-const turnsMax = 4;
+/** How many turns a model gets, by the size of its context window. */
+export const memory = { turnsMin: 4, turnsMax: 20, windowTokensEach: 2_000 };
 /** "I don't get it" is about the last explanation, so the model gets all of that. */
 const charactersMax = { question: 300, answer: 350, lastAnswer: 1_800 };
 
 type Remembering = Pick<AnswerOptions, "history" | "switches">;
 
 /** What a model gets to know of the conversation: the last few turns about the subject, and its own small talk. */
-export function rememberedTurns({
-  history = [],
-  switches,
-}: Remembering): Pick<Turn, "question" | "answer">[] {
+export function rememberedTurns(
+  { history = [], switches }: Remembering,
+  turnsMax = memory.turnsMin,
+): Pick<Turn, "question" | "answer">[] {
   if (switches?.follow_up === false) return [];
   const aboutSubject = subjectTurns({ history });
   // Only a lesson says whether it was checked.
@@ -30,16 +31,23 @@ export function rememberedTurns({
   const turns = history.filter((turn) => aboutSubject.includes(turn) || isFromLesson(turn)).slice(-turnsMax);
   return turns.map(({ question, answer, explanation }, at) => ({
     question: question.slice(0, charactersMax.question),
-    answer: asWritten(explanation || answer || "(left out)").slice(
-      0,
+    answer: withoutMiddle(
+      asWritten(explanation || answer || "(left out)"),
       charactersMax[at === turns.length - 1 ? "lastAnswer" : "answer"],
     ),
   }));
 }
 
-/** The same turns as a section of a prompt. */
-export function memoryOf(options: Remembering): string {
-  const turns = rememberedTurns(options).map(
+/** The end of an answer stays, because that is where a quiz asks its question. */
+function withoutMiddle(text: string, lengthMax: number): string {
+  if (text.length <= lengthMax) return text;
+  return `${text.slice(0, lengthMax / 2)} … ${text.slice(-lengthMax / 2)}`.toWellFormed();
+}
+
+/** As many of those turns as this model has room for, as a section of a prompt. */
+export function memoryOf(options: Remembering, { chat }: Model): string {
+  const room = Math.floor(chat.contextTokens / memory.windowTokensEach);
+  const turns = rememberedTurns(options, Math.min(memory.turnsMax, Math.max(memory.turnsMin, room))).map(
     ({ question, answer }) => `Student: ${question}\nTutor: ${answer}`,
   );
   return withoutInjections(turns.join("\n"));

@@ -118,7 +118,7 @@ export async function* disguisedWork(
   { text: asked, evidence, open = "" }: Searched,
 ): Chunks<Recognized | null> {
   // This check must see all that the writer will see, or the task could wait in an earlier message.
-  const [conversation, work] = [memoryOf(options), workText(options)];
+  const [conversation, work] = [memoryOf(options, model), workText(options)];
   const question = [evidence?.question ?? asked, ...subjectTurns(options).map((turn) => turn.question)].join(
     "\n",
   );

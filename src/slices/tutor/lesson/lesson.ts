@@ -14,6 +14,8 @@ import { writeReply } from "./reply.ts";
 /** Calls in which the model can write. The last one has no tools. */
 export const stepsMax = 4;
 const lookupsMax = 8;
+const factsNote =
+  "(The dates or grades that they ask about. They see those below your answer, and you can't.)\n";
 const scanNote = "(Recognized from a photo that you can't see. Lines and symbols can be missing or wrong.)\n";
 
 /**
@@ -21,7 +23,8 @@ const scanNote = "(Recognized from a photo that you can't see. Lines and symbols
  * to be withdrawn.
  */
 export async function* giveLesson(answering: Answering, asked: Asked, first: Verdict): Chunks<Verdict> {
-  const lesson: Lesson = { ...answering, ...asked, ...(await readCourse(answering)), done: new Set() };
+  const done: Lesson["done"] = new Set(asked.showsFacts ? ["own_records"] : []);
+  const lesson: Lesson = { ...answering, ...asked, ...(await readCourse(answering)), done };
   const text = yield* lookUpAndWrite(lesson);
   yield* attachmentNote(lesson.options);
   const contradicted = yield* lastCheck(text, lesson);
@@ -39,10 +42,10 @@ async function* lookUpAndWrite(lesson: Lesson): Chunks<string> {
   const { model, tools, options, desk } = lesson;
   const given = {
     outline: lesson.outline,
-    open: await addOpenPlace(lesson),
+    open: (lesson.showsFacts ? factsNote : "") + (await addOpenPlace(lesson)),
     photo: options.photo,
     work: (options.scan ? scanNote : "") + workText(options),
-    conversation: memoryOf(options),
+    conversation: memoryOf(options, model),
     question: questionText(lesson.question),
   };
   addFound(lesson);
@@ -80,7 +83,7 @@ async function* lastCheck(
   const check = () =>
     contradictedClaims(model, claims, {
       ...desk.sectionsFor(cited),
-      conversation: memoryOf(options),
+      conversation: memoryOf(options, model),
       work: workText(options),
       question: questionText(question),
     });
