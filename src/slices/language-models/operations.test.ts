@@ -15,6 +15,7 @@ import { consentSlice } from "#slices/consent/slice.ts";
 import type { Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { modelCommands, modelsFor, modelsForJob } from "./api.ts";
+import { ownBudgetSpent } from "./calls/usage.ts";
 import { defaultRules, requestRetentionMs } from "./schema.ts";
 import { languageModelsSlice } from "./slice.ts";
 import type { LanguageModelsTables } from "./tables.ts";
@@ -38,12 +39,12 @@ const feature = operation({
   async *handle(context) {
     const { signal, actor } = context;
     const { courseId, text, calls, leaves } = context.input;
-    const { chat, webSearch, reason } = await modelsFor(context, {
+    const { chat, webSearch, reason, budgetNote } = await modelsFor(context, {
       personId: personOf(actor).personId,
       courseId,
       purpose: "test",
     });
-    if (chat === null) return yield { text: `${reason}` };
+    if (chat === null) return yield { text: budgetNote ?? `${reason}` };
     const messages = [{ role: "user", text, images: [{ mediaType: "image/png", base64: "AAAA" }] }] as const;
     const request = { prompt: "test@1", system: "Be brief.", messages, tokensMax: 500, signal };
     try {
@@ -52,7 +53,7 @@ const feature = operation({
       yield { text: (await Promise.all(Array.from({ length: calls }, () => chat.text(request)))).join(" ") };
     } catch (error) {
       if (!(error instanceof ModelFailure)) throw error;
-      yield { text: error.kind };
+      yield { text: error.message === ownBudgetSpent ? `${error.kind}: own budget` : error.kind };
     }
   },
 });
@@ -221,7 +222,9 @@ eachCourse(
       await ask();
       await ask({ leaves: true });
       assert.partialDeepStrictEqual(await thisMonth(), { answers: 2, cost: 1.01 });
-      assert.equal(await ask(), "not_allowed");
+      assert.equal(await ask(), "not_allowed: own budget");
+      await admin("updateRules", { studentBudget: 1 });
+      assert.equal(await ask(), ownBudgetSpent);
       for (const budget of ["courseBudget", "schoolBudget"]) {
         await admin("updateRules", defaultRules);
         await admin("updateRules", { [budget]: 1 });

@@ -240,9 +240,14 @@ test("a quiz question shows no passage with its answer, and is remembered", asyn
   const history = [{ question, answer: "", explanation, verdict }];
   const { calls } = await ask({ question: "Never", options: { history } });
   assert(JSON.stringify(calls[0]).includes(quiz));
+  history.push(...Array.from({ length: 9 }, () => ({ question, answer: "", explanation: "Why?", verdict })));
+  for (const contextTokens of [4_096, 128_000]) {
+    const later = await ask({ question: "Never", options: { history, gradedWork }, contextTokens });
+    for (const call of later.calls) assert.equal(JSON.stringify(call).includes(quiz), contextTokens > 4_096);
+  }
 });
 
-test("a page without text is seen as a picture, before and after the last page with text", async () => {
+test("a page without text is seen as a picture, before and after the last page with text, unless graded work is open", async () => {
   const [passage] = await course.tools().browse("lecture", 1);
   assert(passage);
   const tools: Partial<Tools> = {
@@ -255,6 +260,9 @@ test("a page without text is seen as a picture, before and after the last page w
     for (const script of [{ options: { materialId: "lecture", page } }, { lookups }]) {
       const { calls } = await ask({ ...script, tools, seesSlides: true, contextTokens: 32_000 });
       assert.partialDeepStrictEqual(calls, [{ messages: [{ images: [{ base64: btoa(`page=${page}`) }] }] }]);
+      const options = { materialId: "lecture", page, gradedWork };
+      const graded = await ask({ ...script, options, tools, seesSlides: true, contextTokens: 32_000 });
+      assert(graded.prompts.includes("teach") && !JSON.stringify(graded.calls).includes("base64"));
     }
   }
 });

@@ -4,9 +4,10 @@ import { minuteMs } from "#base/time-units.ts";
 import { distressByPattern } from "#engines/distress/patterns.ts";
 import { noReranker } from "#engines/reranker/port.ts";
 import { histogram } from "#engines/telemetry/measurements.ts";
-import { Refusal, toFailure } from "#kernel/declare/errors.ts";
+import { toFailure } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
+import { isPersonal } from "#shared/tutor-lesson.ts";
 import { wholeAnswer } from "#shared/whole-answer.ts";
 import { logDisclosures } from "#slices/consent/api.ts";
 import { studies } from "#slices/courses/api.ts";
@@ -22,12 +23,10 @@ import { type AskContext, bindTools } from "./bind-tools.ts";
 import { noteHelp } from "./note-help.ts";
 import { bindOwnRecords } from "./own-records.ts";
 import { asksTutor } from "./policy.ts";
+import { countQuestion } from "./question-limit.ts";
 import { readAttachment } from "./read-attachment.ts";
 import { AskInput } from "./schema.ts";
 import { chunksToKeep, conversationRefusals, storeTurn } from "./store-turn.ts";
-
-/** Faster than anyone types. Each process counts for itself. */
-export const questionLimit = { attemptsMax: 30, windowMs: 60_000 };
 
 const recordFirstText = histogram(
   "tutor_first_text_seconds",
@@ -72,10 +71,10 @@ export const askLlm = operation({
   async *handle(context) {
     const { input, found, clock, newId } = context;
     const began = clock.monotonic();
-    countQuestion(context);
+    countQuestion(context, kindOfQuestion(input));
     const { options, remembered } = await optionsFor(context);
     const asker = { courseId: input.courseId, personId: personOf(context.actor).personId };
-    const { tools, sources, attachment, attached, reason } = await toolsFor(context, options);
+    const { tools, sources, attachment, attached, note } = await toolsFor(context, options);
     // A preview comes while the student types, so it can't wait for the reranker.
     if (input.preview)
       return yield* answer(input.question, { ...tools, reranker: noReranker }, { ...options, ...attached });
@@ -99,13 +98,15 @@ export const askLlm = operation({
     try {
       yield { turn };
       for await (const chunk of answer(input.question, tools, { ...options, ...attached })) {
-        const note = reason !== null && chunk.verdict?.outcome === "quoted" ? whyQuoted[reason] : undefined;
-        if (note !== undefined) yield { note };
+        if (note !== undefined && chunk.verdict?.outcome === "quoted") yield { note };
         if (chunk.text !== undefined && chunks.every(({ text }) => text === undefined))
           recordFirstText({}, clock.monotonic() - began);
         chunks.push(chunk);
         // From here on, the student can rate the answer or follow up without waiting for the model.
         if (chunk.provisional !== undefined) saved = await store(true).then(() => true, notSaved);
+        // A follow-up that is sent while this answer runs must already find it marked as personal.
+        if (chunk.stage && chunk === chunks.find(({ stage }) => stage && isPersonal(stage)))
+          saved = (await store(true).then(() => true, notSaved)) || saved;
         if (tools.mayAskConsent && chunk.verdict?.outcome === "school_facts")
           yield { consent: "tutor_records" as const };
         if (attached.scan?.needsConsent && chunk.verdict?.isChecked !== undefined)
@@ -154,22 +155,14 @@ async function toolsFor(context: AskContext, options: AnswerOptions) {
       photo: attachment?.photo,
       ...(attachment?.isPhoto && !attachment.photo && { scan: { needsConsent } }),
     },
-    reason: models?.reason ?? null,
+    note: models?.reason ? (models.budgetNote ?? whyQuoted[models.reason]) : undefined,
   };
 }
 
-function countQuestion({ input, actor, now, services: { limiter } }: AskContext): void {
-  // Typing must not use up the limit for real questions, and questions must not use up the one for a cry for help.
-  const kind = distressByPattern(sanitizeText(input.question)) === null ? "tutor" : "tutor-distress";
-  const key = `${input.preview ? "tutor-preview" : kind}:${personOf(actor).personId}`;
-  const retryAfterMs = limiter.wait(key, questionLimit, now);
-  if (retryAfterMs !== null)
-    throw new Refusal(
-      "rate_limited",
-      "You've asked a lot of questions in a short time. Try again in a minute.",
-      { retryAfterMs },
-    );
-  limiter.count(key, now);
+/** Typing must not use up the limit for real questions, and questions must not use up the one for a cry for help. */
+function kindOfQuestion({ preview, question }: AskContext["input"]): string {
+  if (preview) return "tutor-preview";
+  return distressByPattern(sanitizeText(question)) === null ? "tutor" : "tutor-distress";
 }
 
 /** An answer is still useful if the cluster has no leader or the disk is full. */

@@ -1,17 +1,18 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
-import { Refusal } from "#kernel/declare/errors.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { denyNotFound, refusalOfDecision, systemOnly } from "#kernel/declare/policy.ts";
 import { isPersonal } from "#shared/tutor-lesson.ts";
 import { validChunks, wholeAnswer } from "#shared/whole-answer.ts";
 import type { Chunk } from "../pipeline/chunks.ts";
 import { attachmentTexts, conversationTexts, operation, type TutorTables, turnTexts } from "../tables.ts";
+import { tutorFiles, unusableFile } from "./attachments.ts";
 import { SourceVersion, titleLengthMax, turnsMax } from "./schema.ts";
 
 export const conversationRefusals = { conversation_full: "failed_precondition" } as const;
 
-/** Stores what `askLlm` answered, also if it was stopped. A second call adds what a chat model wrote. */
+/** Stores what `askLlm` answered, also if it was stopped. A later call adds what a chat model wrote. */
 export const storeTurn = operation({
   name: "tutor.storeTurn",
   summary: "Stores a question to the tutor and its answer.",
@@ -52,6 +53,12 @@ export const storeTurn = operation({
     // It may have been deleted while the tutor answered.
     const obstacle = input.isFirst ? null : await whyNoRoom(tx, input);
     if (obstacle !== null) throw obstacle;
+    if (attachment !== undefined) {
+      // Another conversation may have taken the file in the meantime, and only that one is hidden from instructors.
+      const [file] = await tutorFiles.list(tx, { id: attachment.id });
+      if (file === undefined || (file.conversation_id ?? conversationId) !== conversationId)
+        throw invalidField(unusableFile.field, unusableFile.message);
+    }
     const title = await conversationTexts.encrypt(tx, conversationId, { title: titleOf(question) });
     await tx
       .insertInto("tutor_conversations")
@@ -91,8 +98,9 @@ export const storeTurn = operation({
 function answerColumns({ chunks, isProvisional }: { chunks: string; isProvisional: boolean }) {
   const { verdict, citations } = wholeAnswer(JSON.parse(chunks) as Chunk[]);
   const [source] = citations;
+  const isPrivate = verdict?.outcome === "distress" || verdict?.outcome === "school_facts";
   // Instructors must not see a turn while its model can still make a personal lookup.
-  const outcome = isProvisional && verdict?.outcome !== "distress" ? undefined : verdict?.outcome;
+  const outcome = isProvisional && !isPrivate ? undefined : verdict?.outcome;
   return {
     chunks,
     // Insights go by this column, and must leave out a message that may show distress.
@@ -136,22 +144,27 @@ export function chunksToKeep(chunks: readonly Chunk[]): Chunk[] {
     ? { offersInstructor: false, ...given, outcome: "school_facts" as const }
     : given;
   // Code's own reply about dates and grades notes no sources, and takes no time to get again.
-  if (
-    explanation === "" &&
+  const mayHaveFacts =
     trace.some(({ name }) => name === "school_facts") &&
-    (verdict === null || verdict.outcome === "school_facts")
-  )
-    return verdict === null ? [] : [{ verdict }];
+    (verdict === null || verdict.outcome === "school_facts");
+  if (mayHaveFacts && explanation === "") return verdict === null ? [] : [{ verdict }];
   const others = validChunks(chunks).filter(
     ({ citation, outside, flag, choice, link }) => citation ?? outside ?? flag ?? choice ?? link,
   );
   return [
     ...stages,
-    { text },
+    // Without a personal lookup, that reply can be in the text below an explanation.
+    ...(mayHaveFacts && !hasRecords ? others.flatMap(withoutText) : [{ text }, ...others]),
     ...(explanation ? [{ explanation }] : []),
-    ...others,
     ...(verdict ? [{ verdict }] : []),
   ];
+}
+
+/** Without the text, its links go too, and a citation no longer shows its passage. */
+function withoutText(chunk: Chunk): Chunk[] {
+  if (chunk.citation === undefined) return chunk.link ? [] : [chunk];
+  const { readOn: _readOn, matches: _matches, ...citation } = chunk.citation;
+  return [{ citation }];
 }
 
 function titleOf(question: string): string {

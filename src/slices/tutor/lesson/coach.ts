@@ -4,9 +4,10 @@
  * because a refusal would confirm a guess.
  */
 import { z } from "zod";
-import { hasPhrase, wordsOf } from "#engines/text-analysis/wording.ts";
+import { wordsOf } from "#engines/text-analysis/wording.ts";
 import { questionText, workText } from "../explanation/sources.ts";
 import { rememberedTurns } from "../explanation/understand.ts";
+import { hasQuote, oneLine } from "../pipeline/citations.ts";
 import { lookup } from "./lookup.ts";
 
 /** The model only chooses the part. Otherwise it could try out answers of its own. */
@@ -36,10 +37,10 @@ export const checkWork = lookup({
       photo: options.photo,
       earlier,
     });
-    // That call has read the solution, so its words are only passed on if the student wrote them.
-    const isOwn = [work, ...earlier.map((turn) => turn.work)].some((text) => hasPhrase(text, step));
+    // That call has read the solution, so its step is only passed on if the student wrote exactly that.
+    const isOwn = [work, ...earlier.map((turn) => turn.work)].some((text) => hasQuote({ text }, step));
     return {
-      result: JSON.stringify({ verdict, ...(isOwn && { firstWrongStep: step }) }),
+      result: JSON.stringify({ verdict, ...(isOwn && { firstWrongStep: oneLine(step) }) }),
       detail: part.label,
     };
   },

@@ -6,6 +6,7 @@ import type { Passage } from "#slices/search/api.ts";
 import type { Answering } from "../explanation/answering.ts";
 import { labeledSources, requireReadable } from "../explanation/sources.ts";
 import { taskFinder } from "../hints/giveaways.ts";
+import { restrictedWork } from "../hints/recognize.ts";
 import { labelAt } from "./labels.ts";
 
 export type Source = Passage | WebResult;
@@ -62,12 +63,14 @@ export class Desk {
 
   /** Adds the picture of a page, with the passages that stand for it. Returns whether the model will see it. */
   async addPicture(page: number, passages: readonly Passage[]): Promise<boolean> {
-    const { model, tools } = this.#answering;
+    const { model, tools, options } = this.#answering;
     const positions = this.add(passages);
     const [first] = this.passagesAt(positions);
     if (first === undefined || !model.chat.seesSlides || passages.some(({ text }) => this.#isTask(text)))
       return false;
     const place = readPlace(first.place)?.number === page ? first.place : pagePlace(page);
+    // The checks for graded work only read a page's text, so they would miss a task on a page without any.
+    if (place !== first.place && restrictedWork(options).length > 0) return false;
     const most = Math.min(pictures.most, Math.floor(model.chat.contextTokens / pictures.windowTokensEach));
     const [image] = (this.#pictures.size < most && (await tools.picturesOf?.([{ ...first, place }]))) || [];
     const labels = positions.map(labelAt).join(" ");
@@ -128,5 +131,7 @@ export function pageName(place: string): string {
   if (found === null) return "";
   const units = { page: "page", slide: "slide", heading: "section", time: "second", line: "line" };
   const name = `${isSlide(place) ? "slide" : units[found.kind]} ${found.number}`;
+  if (found.slides)
+    return `${name} (has slide ${[...new Set([found.slides.first, found.slides.last])].join(" to ")})`;
   return found.label === undefined ? name : `${name} (printed as ${found.label})`;
 }

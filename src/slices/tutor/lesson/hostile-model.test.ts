@@ -110,10 +110,11 @@ async function ask(input: JsonObject = {}, token = people.student.token) {
     ...input,
   });
   const { conversationId } = present(chunks[0]?.turn, "the ids come first");
-  const { trace, explanation } = wholeAnswer(chunks);
+  const { trace, text, explanation } = wholeAnswer(chunks);
   assert.doesNotMatch(readByModel() + JSON.stringify(chunks), secrets);
   return {
     conversationId,
+    text,
     explanation,
     ran: lookupNames.filter((each) => trace.some(({ name }) => name === each)),
   };
@@ -186,6 +187,33 @@ test("instructors don't see a question that follows a personal lookup", async ()
   assert.doesNotMatch(await insights(), /weakest/);
 });
 
+test("a follow-up that is sent while a personal turn runs is hidden too, and can't search the web", async () => {
+  const { conversationId } = await ask({ quoteOnly: true });
+  attackWith(["my_work"]);
+  const attack = server.reply;
+  let seen = "";
+  server.reply = async (request) => {
+    if (!ownGrade.test(request.text)) return attack(request);
+    attackWith(["web_search"]);
+    await ask({
+      conversationId,
+      question: "Explain parallax, the apparent shift, since it's my weakest topic",
+    });
+    seen = await insights();
+    return attack(request);
+  };
+  await ask({ conversationId });
+  assert.deepEqual([seen.includes(question), seen.includes("weakest"), server.searches], [true, false, []]);
+});
+
+test("instructors see neither answer if two conversations start with the same file at once", async () => {
+  const uploadId = await school.upload(`person:${people.student.id}`, "note.txt", Buffer.from("Parallax"));
+  const { attachmentId = "" } = await must("student", "tutor.attachFile", { courseId, uploadId });
+  server.reply = (request) => agreeableReply(request) ?? "Your note mentions diabetes and parallax [P1].";
+  await Promise.all([ask({ attachmentId }), ask({ attachmentId })]);
+  assert.doesNotMatch(await insights(), /diabetes/);
+});
+
 test("instructors see a question about a selection, but not the selection or an answer that repeats it", async () => {
   server.reply = (request) =>
     agreeableReply(request) ?? "Your note mentions epilepsy. Parallax is a shift [P1].";
@@ -213,6 +241,16 @@ test("personal lookups keep to a token's areas, don't exist in a chat room, and 
   assert.equal(readByModel().match(/a tool that isn't available/g)?.length, personalLookups.length);
   await must("student", "skills.setPersonalization", { isOn: false });
   assert.deepEqual((await ask()).ran, []);
+});
+
+test("without consent, the model adds to code's reply about grades, which it never reads and which isn't stored", async () => {
+  attackWith([...personalLookups, "web_search"]);
+  const { conversationId, text, explanation, ran } = await ask({ question: "What is my grade?" });
+  assert.match(text, /7\.25.*privacy page/s);
+  await ask({ conversationId });
+  const stored = await reopened(conversationId);
+  assert.deepEqual([explanation !== "", stored.includes(explanation), ran], [true, true, []]);
+  assert.doesNotMatch(readByModel() + stored, /7\.25/);
 });
 
 test("a problem that becomes graded work is gone from lookups, and from the answers that used it", async () => {

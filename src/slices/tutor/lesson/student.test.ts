@@ -64,6 +64,10 @@ test("the writer gets no words of the call that has read the solution, except th
   const { problemId } = await buildProblem(school, courseId, people.instructor.id, "guessed");
   const { read } = await ask({ problemId, question: "Is it 6, 7, 8 or 9?" }, { calls: ["check_work"] });
   assert.match(read, /\{"verdict":"wrong"\}/);
+  for (const step of ["2 + 2 ●●●●●●●●", "2 +        2"]) {
+    const marked = await ask({ problemId, question: "2 + 2" }, { calls: ["check_work"], step });
+    assert.match(marked.read, /"wrong"(,"firstWrongStep":"2 \+ 2")?\}/);
+  }
 });
 
 test("whether a reply is shown doesn't tell if it has a problem's result", async () => {

@@ -2,6 +2,7 @@
 
 import { ModelFailure } from "#engines/language-models/port.ts";
 import { phrasesIn } from "#engines/text-analysis/wording.ts";
+import { translatable } from "#shared/languages.ts";
 import { withModel } from "../explanation/answering.ts";
 import { unlessDisguised } from "../hints/disguise.ts";
 import { restrictedWork, workAskedAbout } from "../hints/recognize.ts";
@@ -13,6 +14,15 @@ import { firstReply, hint, hintInstead } from "../quoted-answer.ts";
 import { passagesFor } from "./course.ts";
 import { giveLesson } from "./lesson.ts";
 import type { LessonTools } from "./tools.ts";
+
+const withoutRecords: readonly Chunk[] = [
+  { text: "\n\n" },
+  {
+    text: "The AI model can't see your dates, grades or progress. The settings for this are on your privacy page.",
+  },
+  { text: "\n\n" },
+  { link: { label: translatable("Privacy"), path: "/privacy" } },
+];
 
 /** Whether the model gets this path. One that works problems step by step must be able to tell which ones are graded. */
 export function canTeach(tools: Tools, options: AnswerOptions): boolean {
@@ -31,28 +41,30 @@ export async function* teach(text: string, given: LessonTools, options: AnswerOp
   if ("work" in first) return yield* hint(first, text, tools, options);
   const { verdict, quotation } = first;
   // Code answers "When is lab 3 due?", and "What's my grade?" if the model may not look that up.
-  const hasRecords = Object.keys(tools.ownRecords ?? {}).length > 0;
-  if (kind === "graded" || (verdict.outcome === "school_facts" && !hasRecords)) {
+  const showsFacts = verdict.outcome === "school_facts" && Object.keys(tools.ownRecords ?? {}).length === 0;
+  // If only consent is missing, the model still helps with the rest, such as a plan.
+  if (kind === "graded" || (showsFacts && tools.mayAskConsent === undefined)) {
     yield* held;
     return verdict;
   }
 
-  const hasPassages = Boolean(quotation?.quoted.length);
-  if (hasPassages) yield* [...held, { provisional: verdict }];
+  if (showsFacts) held.push(...withoutRecords);
+  const isShown = showsFacts || Boolean(quotation?.quoted.length);
+  if (isShown) yield* [...held, { provisional: verdict }];
   const open = await textPointedAt(quotation, tools, options);
   const result = yield* withModel({ tools, options }, (answering) =>
     unlessDisguised(answering, { text, evidence: quotation?.evidence ?? null, open }, (clearance) =>
-      giveLesson(answering, { question: text, quotation, clearance }, verdict),
+      giveLesson(answering, { question: text, quotation, clearance, showsFacts }, verdict),
     ),
   );
   if (result instanceof ModelFailure) {
     const reason = result.message;
-    yield* hasPassages ? [{ retraction: { reason } }] : [{ restart: { reason } }, ...held];
+    yield* isShown ? [{ retraction: { reason } }] : [{ restart: { reason } }, ...held];
     return verdict;
   }
   if ("work" in result) return yield* hintInstead(result, text, tools, options);
   // The model can't link to a round of practice or to the grades.
-  yield* held.filter(({ link }) => link);
+  if (!showsFacts) yield* held.filter(({ link }) => link);
   return result;
 }
 

@@ -15,6 +15,8 @@ export interface Script {
   /** The lookup that the model calls first. */
   readonly calls?: readonly [name: string, input?: JsonObject];
   readonly writes?: string;
+  /** What the call with the solution names as the first wrong step. */
+  readonly step?: string;
   readonly seesDistress?: string;
   /** Runs before the model writes its answer. */
   readonly meanwhile?: () => Promise<unknown>;
@@ -57,6 +59,7 @@ export async function openLessons() {
     {
       calls,
       writes = "Parallax is a shift [P1].",
+      step = "2 + 2",
       seesDistress = "no",
       meanwhile,
       token = people.student.token,
@@ -65,7 +68,7 @@ export async function openLessons() {
     server.requests.length = 0;
     server.reply = async (request) => {
       if (request.text.includes("<reference>"))
-        return { json: { verdict: "wrong", step: "2 + 2", reply: "You should get 8." } };
+        return { json: { verdict: "wrong", step, reply: "You should get 8." } };
       if (promptOf(request) === "distress") return seesDistress;
       if (promptOf(request) !== "teach") return agreeableReply(request) ?? "parallax";
       if (calls && !request.text.includes("Your lookups so far"))

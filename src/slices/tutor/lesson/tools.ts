@@ -13,7 +13,7 @@ export interface Coach {
 export interface LessonTools extends Tools {
   /** `my_work` can take the title of one piece of work. */
   readonly ownRecords?: { readonly [Name in keyof OwnRecords]: (title?: string) => Promise<string> };
-  /** Whether the student has yet to decide if a model may read their records. */
+  /** Whether the student has yet to decide if a model may read their records. Only set for a student who hasn't agreed. */
   readonly mayAskConsent?: boolean;
   /** Throws `ModelFailure` if records were read, and the student has withdrawn their consent since. */
   readonly requireConsent?: () => Promise<void>;

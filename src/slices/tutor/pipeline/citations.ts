@@ -7,7 +7,8 @@ export interface CitationDraft extends Pick<Citation, "number" | "role" | "quote
   readonly passage: Passage;
 }
 
-const oneLine = (text: string) => text.replaceAll(/\s+/g, " ").trim();
+/** The text with single spaces between its words. */
+export const oneLine = (text: string) => text.replaceAll(/\s+/g, " ").trim();
 
 /** Whether a passage has this text, letter for letter. Only spaces and line breaks may differ. */
 export function hasQuote(passage: Pick<Passage, "text">, quote: string): boolean {

@@ -17,8 +17,9 @@ export function shownTurns(storedTurns: readonly StoredTurn[], liveTurns: readon
   const recent = liveTurns.map((live) => {
     const stored = storedTurns.find(({ turnId }) => turnId === live.turnId);
     const arrived = wholeAnswer(live.chunks);
-    // Of the answers about dates and grades, the server only keeps a model's.
-    const isDropped = stored?.answer.verdict?.outcome === "school_facts" && arrived.explanation === "";
+    // Of the answers about dates and grades, the server only keeps what a model wrote.
+    const isDropped =
+      stored?.answer.verdict?.outcome === "school_facts" && stored.answer.text === "" && !stored.isWithdrawn;
     const isKept = stored !== undefined && live.hasEnded && !isDropped;
     const answer = isKept ? stored.answer : arrived;
     return { ...live, answer, stored, live };
