@@ -207,6 +207,7 @@ test("the quotation doesn't wait for the model, and a second student sees their 
   });
   await third.getByRole("button", { name: say("chat.stop") }).click();
   await soon(async () => assert(isClosed, "Stop frees the model"));
+  await third.getByText(say("chat.stopped")).waitFor();
 
   server.reply = () => "Ice takes up more room than water.";
   const admin = await demo.openAs("rowan", "/language-models");

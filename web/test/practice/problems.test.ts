@@ -70,6 +70,10 @@ test("a confirmed sheet is checked by its final answer, or coached and rated aga
   await page.getByRole("textbox", { name: "Your question" }).fill("It is warmest at noon.");
   await button("Send question").click();
   await page.locator(".chat-explanation").getByText(reply).waitFor();
+  assert.equal(await page.getByText("Not checked").count(), 0);
+  await button("Close the tutor").click();
+  await button("Ask the tutor").click();
+  await page.locator(".chat-explanation").getByText(reply).waitFor();
   await button("Close the tutor").click();
   await button("Reveal the first step").waitFor();
 

@@ -123,7 +123,7 @@ const askConsent = lookup({
   async run(_input, { done }) {
     done.add("own_records");
     return {
-      result: "They can allow it below your answer. Say so, and briefly help as far as you can without it.",
+      result: "They can allow it above your answer. Say so, and briefly help as far as you can without it.",
     };
   },
 });

@@ -37,6 +37,7 @@ export function AnswerView({
   // Each of those has a block quote in the text, after the words that introduce it.
   const texts = shown.length === 0 ? [answer.text] : answer.text.split(/((?:^>.*\n?)+)/m);
   const closing = texts.slice(2 * shown.length).join("");
+  const isOutside = verdict?.outcome === "outside";
   const rows = (some: Answer["citations"]) =>
     some.map((citation) => (
       <li key={citation.number}>
@@ -71,10 +72,8 @@ export function AnswerView({
           <p className="chat-explanation-title">
             <Icon name="tutor" />
             {text("chat.explanation")}
-            {explanation !== "" && !verdict?.isChecked && (
-              <Badge tone="warm">
-                {text(verdict?.outcome === "outside" ? "chat.outside" : "chat.unchecked")}
-              </Badge>
+            {explanation !== "" && !verdict?.isChecked && (isOutside || citations.length > 0) && (
+              <Badge tone="warm">{text(isOutside ? "chat.outside" : "chat.unchecked")}</Badge>
             )}
           </p>
           <Lookups trace={answer.trace} />
@@ -158,7 +157,7 @@ function Lookups({ trace }: Pick<Answer, "trace">) {
   const lines = trace.flatMap(({ name, detail }) => {
     const lookup = lookupNames.find((each) => each === name);
     if (lookup === undefined) return [];
-    const action = text(`chat.stage.${lookup}`);
+    const action = text(`chat.looked.${lookup}`);
     return detail === "" ? action : text("chat.lookup", { action, detail });
   });
   if (lines.length === 0) return null;

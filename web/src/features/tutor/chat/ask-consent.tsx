@@ -1,4 +1,4 @@
-/** Asks for consent below the answer that needed it. */
+/** Asks for consent above the answer that needed it. */
 import { useState } from "react";
 import type { StreamChunk } from "../../../client/contract.ts";
 import { runCommand, useRead } from "../../../client/data.ts";

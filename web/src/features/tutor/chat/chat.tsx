@@ -1,6 +1,7 @@
 /** A conversation with the tutor: its turns, and the field for the next question. */
 
 import { useEffect, useLayoutEffect, useRef } from "react";
+import { cellsOf, markdownBlocks } from "../../../../../src/shared/text/markdown-blocks.ts";
 import { plainText } from "../../../../../src/shared/text/plain-text.ts";
 import { isNotFound } from "../../../client/client.ts";
 import { usePages, useRead } from "../../../client/data.ts";
@@ -100,7 +101,7 @@ export function Chat({ courseId, about, opening }: ChatProps) {
       <p className="visually-hidden" role="status">
         {last?.live !== undefined &&
           (mayAsk
-            ? plainText((!isRunning && last.answer.explanation) || last.answer.text)
+            ? spokenText((!isRunning && last.answer.explanation) || last.answer.text)
             : text("chat.thinking"))}
       </p>
       <div className="chat-foot">
@@ -126,6 +127,18 @@ export function Chat({ courseId, about, opening }: ChatProps) {
       </div>
     </div>
   );
+}
+
+/** Plain text in which each row of a table is a list of its cells. */
+function spokenText(markdown: string): string {
+  const spokenRow = (row: string) =>
+    cellsOf(row)
+      .map((cell) => cell.trim())
+      .join(", ");
+  const blocks = Array.from(markdownBlocks(plainText(markdown)), ({ kind, source }) =>
+    kind === "table" ? source.split("\n").toSpliced(1, 1).map(spokenRow).join(".\n") : source,
+  );
+  return blocks.join("\n\n");
 }
 
 /** While the tutor is closed, students can't tell it how they are. So everyone gets the line of help. */

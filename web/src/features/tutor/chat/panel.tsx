@@ -1,6 +1,6 @@
 /** The tutor next to a page, or in a sheet over it where there is no room. */
 import { useParams } from "@tanstack/react-router";
-import { type KeyboardEvent, useEffect, useState } from "react";
+import { type KeyboardEvent, useEffect, useLayoutEffect, useState } from "react";
 import { Dialog } from "react-aria-components/Dialog";
 import { Modal, ModalOverlay } from "react-aria-components/Modal";
 import { IconButton } from "../../../ui/button.tsx";
@@ -18,6 +18,10 @@ export function Panel({ opening }: { readonly opening: Opening }) {
   const hasRoom = useMedia(roomForPanel);
   const [showsHistory, setShowsHistory] = useState(false);
   useEffect(() => setShowsHistory(false), [opening]);
+  // Only a panel that a button has opened starts over. A link from the Tutor tab keeps its conversation.
+  useLayoutEffect(() => {
+    if (problemId !== undefined && opening.openerId !== undefined) session.openProblem(problemId);
+  }, [session, opening, problemId]);
   const backToChat = () => showPanel({ courseId, selection: "" });
 
   const content = (

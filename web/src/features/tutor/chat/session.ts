@@ -30,6 +30,7 @@ export interface LiveTurn extends Question {
   readonly turnId: string | null;
   readonly chunks: readonly StreamChunk<"tutor.askLlm">[];
   readonly isRunning: boolean;
+  readonly isStopped: boolean;
   /** Storing the turn takes a moment longer than answering. */
   readonly hasEnded: boolean;
   readonly error: unknown;
@@ -49,6 +50,8 @@ async function readToEnd(chunks: AsyncIterator<unknown>): Promise<void> {
 class ChatSession {
   readonly #courseId: string;
   readonly #storageKey: string;
+  /** Where the problem that was open for the last question is stored. */
+  readonly #problemKey: string;
   readonly #listeners = new Listeners();
   #state: State;
   #life = new AbortController();
@@ -57,6 +60,7 @@ class ChatSession {
   constructor(courseId: string, storageKey: string) {
     this.#courseId = courseId;
     this.#storageKey = storageKey;
+    this.#problemKey = `${storageKey}:problem`;
     this.#state = { conversationId: sessionStorage.getItem(storageKey), turns: [] };
   }
 
@@ -67,6 +71,12 @@ class ChatSession {
   open(conversationId: string | null): void {
     this.stop();
     this.#set({ conversationId, turns: [] });
+    sessionStorage.removeItem(this.#problemKey);
+  }
+
+  /** Starts a new conversation, unless the last question was asked next to this problem. */
+  openProblem(problemId: string): void {
+    if (sessionStorage.getItem(this.#problemKey) !== problemId) this.open(null);
   }
 
   stop(): void {
@@ -86,6 +96,7 @@ class ChatSession {
   ask({ question, selection, attachment }: Question, about: About): void {
     // The student has moved on, so the model can turn to someone else.
     if (this.#state.turns.some(isExplaining)) this.stop();
+    sessionStorage.setItem(this.#problemKey, about.problemId ?? "");
     const key = crypto.randomUUID();
     const turn = {
       question,
@@ -95,6 +106,7 @@ class ChatSession {
       turnId: null,
       chunks: [],
       isRunning: true,
+      isStopped: false,
       hasEnded: false,
       error: null,
     };
@@ -141,7 +153,7 @@ class ChatSession {
       askIfSignedOut(error);
       if (!signal.aborted) change((turn) => (turn.isRunning && !isExplaining(turn) ? { error } : {}));
     }
-    change(() => ({ isRunning: false, hasEnded: true }));
+    change(({ isRunning }) => ({ isRunning: false, isStopped: isRunning && signal.aborted, hasEnded: true }));
     for (const name of ["tutor.getConversation", "tutor.listConversations"])
       void queryClient.invalidateQueries({ queryKey: [name] });
   }

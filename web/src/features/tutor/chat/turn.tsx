@@ -54,6 +54,9 @@ export function TurnView(props: TurnProps) {
           {text(wasExplained ? "chat.retracted" : "chat.noExplanation", retraction)}
         </p>
       )}
+      {live?.chunks.map(
+        ({ consent }) => consent && <AskConsent key={consent} purpose={consent} onAllowed={retry} />,
+      )}
       {(answer.text !== "" || answer.explanation !== "" || isWriting) && (
         <AnswerView
           courseId={props.courseId}
@@ -71,9 +74,6 @@ export function TurnView(props: TurnProps) {
       ) : (
         <>
           {note !== null && <p className="chat-note">{text(note)}</p>}
-          {live?.chunks.map(
-            ({ consent }) => consent && <AskConsent key={consent} purpose={consent} onAllowed={retry} />,
-          )}
           <NextSteps {...props} />
           {answer.verdict?.outcome !== "distress" && <AnswerActions turn={turn} onRetry={retry} />}
         </>
@@ -84,7 +84,7 @@ export function TurnView(props: TurnProps) {
 
 function noteOf({ answer, stored, live }: ShownTurn): MessageKey | null {
   if (stored?.isWithdrawn) return "chat.withdrawn";
-  if (answer.verdict === null) return "chat.stopped";
+  if (answer.verdict === null || live?.isStopped) return "chat.stopped";
   if (live?.chunks.some(({ saved }) => saved === false)) return "chat.notSaved";
   if (answer.verdict.outcome !== "school_facts" || live !== undefined) return null;
   return answer.text + answer.explanation === "" ? "chat.notKept" : "chat.personal";
