@@ -20,6 +20,7 @@ const slowMs = 50;
 const repeatedLengths = [1, 2, 4, 8];
 
 test("every regular expression reads any text in linear time", () => {
+  const slowTexts = new Map<string, string | null>();
   const slow = ["src", "web/src"]
     .flatMap((folder) =>
       readdirSync(join(root, folder), { recursive: true, encoding: "utf8" }).map((name) =>
@@ -29,7 +30,9 @@ test("every regular expression reads any text in linear time", () => {
     .filter((name) => /\.tsx?$/.test(name) && !/\.test\.ts$|\btesting\b|\bgenerated\b/.test(name))
     .flatMap((name) =>
       expressionsIn(join(root, name)).flatMap((expression) => {
-        const text = slowTextFor(expression);
+        const key = String(expression);
+        if (!slowTexts.has(key)) slowTexts.set(key, slowTextFor(expression));
+        const text = slowTexts.get(key);
         return text === null ? [] : [`${name}: ${expression} is slow on ${text}`];
       }),
     );

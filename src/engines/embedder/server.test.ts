@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
-import { type TestContext, test } from "node:test";
+import { after, type TestContext, test } from "node:test";
 import { ManualClock } from "#base/clock.ts";
 import { builtInModel, unknownModel } from "./built-in.ts";
 import { withCalibration } from "./calibrated.ts";
@@ -16,10 +16,12 @@ import { probeEveryMs } from "./same-model.ts";
 
 const question = "Why is the sea salty?";
 const passage = "Rivers wash salt into the sea.";
+/** All tests share it, so it starts once, and has the texts of the calibration in its cache. */
+const real = openEmbedder(builtInModel, { threads: 1 });
+after(() => real.close());
 
 /** The built-in model behind a server. `server.change` turns its vectors into those of another model. */
 async function embedderOnServer(t: TestContext) {
-  const real = openEmbedder(builtInModel, { threads: 1 });
   const server = { change: (vector: number[]) => vector };
   const http = createServer(async (request, response) => {
     const { input } = (await json(request)) as { input: string[] };
@@ -34,7 +36,7 @@ async function embedderOnServer(t: TestContext) {
   const embedder = withCalibration(openEmbedder(source, { clock }), folder);
   t.after(async () => {
     http.close().closeAllConnections();
-    await Promise.all([embedder.close(), real.close(), rm(folder, { recursive: true })]);
+    await Promise.all([embedder.close(), rm(folder, { recursive: true })]);
   });
   return { embedder, server, clock };
 }

@@ -14,6 +14,8 @@ const school = await openSsoSchool({ after });
 const rules = { domains: ["lindenhof.example"], createsAccounts: true, linksByEmail: true };
 const roles = { roleClaim: "groups", roleRules: [{ value: "staff", role: "instructor" }] };
 const idp = await openOauthProvider({ after });
+// The tests share these, because generating their keys is slow.
+const [real, forged] = [await openSamlProvider(), await openSamlProvider()];
 const as = (email: string, groups = ["staff"]) => idp.as({ sub: email, email, email_verified: true, groups });
 const providerId = await school.connect(
   "oidc",
@@ -94,7 +96,6 @@ test("unlocking doesn't trust an address that the session never used", async () 
 });
 
 test("another certificate for the same issuer is locked, even if it's changed back before the sign-in ends", async () => {
-  const [real, forged] = [await openSamlProvider(), await openSamlProvider()];
   const id = await school.connect(
     "saml",
     { ...real.settings, rules: { ...rules, defaultRole: "student" } },
@@ -109,7 +110,6 @@ test("another certificate for the same issuer is locked, even if it's changed ba
 });
 
 test("unlocking doesn't trust an admin's certificate next to the real one", async () => {
-  const [real, forged] = [await openSamlProvider(), await openSamlProvider()];
   const [added] = /<KeyDescriptor>.*/.exec(forged.settings.connection.metadataXml) ?? [];
   const metadataXml = real.settings.connection.metadataXml.replace("<KeyDescriptor>", `${added}$&`);
   const owner = { nameId: "other", email: school.otherStudent.email };
@@ -122,11 +122,7 @@ test("unlocking doesn't trust an admin's certificate next to the real one", asyn
 });
 
 test("a trusted address can replace its key, but a trusted key doesn't vouch for another address", async () => {
-  const [first, second, forged] = [
-    await openSamlProvider(),
-    await openSamlProvider(),
-    await openSamlProvider(),
-  ];
+  const [first, second] = [real, await openSamlProvider()];
   let served = first;
   await using host = await serveForTest(() => new Response(served.settings.connection.metadataXml));
   const at = (path: string) => ({ connection: { url: host.origin + path } });
