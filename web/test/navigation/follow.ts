@@ -1,4 +1,4 @@
-/** Moving between pages without starting the app again, which costs the browser about two CPU seconds. */
+/** Moving between pages without starting the app again, which is slow. */
 import type { Page } from "playwright-core";
 import { say } from "../app-text.ts";
 
