@@ -1,9 +1,11 @@
 /** Compares a student's final answer with the instructor's key. */
 import { foldText } from "#base/folding.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { isSameResult } from "#slices/question-bank/api.ts";
+import { matchMath } from "#slices/question-bank/api.ts";
 import { isInWords } from "./attempts.ts";
 
+const isSameResult = (key: string, typed: string) =>
+  matchMath({ text: "", answers: [{ text: key, credit: 1, feedback: "" }] }, typed).credit === 1;
 const plain = (typed: string) => foldText(typed).replaceAll(/\s|\.$/g, "");
 const withCarets = (text: string) => text.replaceAll("²", "^2").replaceAll("³", "^3");
 const quantity = /^([-−]?[\d.,/]+)(?: +([\p{L}°€$][\p{L}\d/^]{0,11}))?$/u;

@@ -8,6 +8,11 @@ export const essayLengthMax = 100_000;
 
 const ShownOption = z.object({ id: z.string(), text: z.string() }).meta({ id: "ShownOption" });
 
+const variables = z
+  .array(z.string())
+  .optional()
+  .meta({ description: "The names that a mathematical answer is read with." });
+
 export const ShownItem = z
   .object({
     type: ItemType,
@@ -24,9 +29,11 @@ export const ShownItem = z
         prompt: z.string().optional(),
         hint: z.string().optional(),
         form: MathForm.optional(),
+        variables,
       }),
     ),
     form: MathForm.optional().meta({ description: "What a mathematical answer needs for full points." }),
+    variables,
     unit: z.string().meta({ description: "The unit that is assumed if none is typed." }),
     needsUnit: z.boolean(),
     image: z.object({ imageId: z.string(), alt: z.string() }).nullable(),
@@ -38,6 +45,12 @@ export const ShownItem = z
   })
   .meta({ id: "ShownItem", description: "A question without its key." });
 export type ShownItem = z.output<typeof ShownItem>;
+
+export const answerLanguageField = z
+  .string()
+  .regex(/^[a-z]{2,3}(?:-[A-Z]{2})?$/, "Write it like de or es-MX.")
+  .optional()
+  .meta({ description: "The writer's language, which decides what 2,5 and 1.250 mean." });
 
 const id = z.string().max(40);
 
@@ -52,11 +65,17 @@ export const ItemResponse = z
     parts: listOf(z.strictObject({ id, value: z.string().max(typedLengthMax) })).meta({
       description: "For each prompt or gap, the id of an option or what was typed.",
     }),
+    language: answerLanguageField,
     point: ImagePoint.optional(),
     fileIds: listOf(id, responseFilesMax),
   })
   .meta({ id: "ItemResponse" });
 export type ItemResponse = z.output<typeof ItemResponse>;
+
+const reading = z
+  .string()
+  .optional()
+  .meta({ description: "How typed mathematics was read, in TeX. Empty if it wasn't understood." });
 
 export const ItemScore = z
   .object({
@@ -65,9 +84,18 @@ export const ItemScore = z
       .nullable()
       .meta({ description: "The share of the points, from -1 to 1. Null if a person has to grade it." }),
     parts: z
-      .array(z.object({ id: z.string(), fraction: z.number(), feedback: z.string() }))
+      .array(
+        z.object({
+          id: z.string(),
+          fraction: z.number(),
+          feedback: z.string(),
+          reading,
+          needsPerson: z.boolean().optional(),
+        }),
+      )
       .meta({ description: "For each chosen or ordered option, prompt or gap: 1 if it's correct." }),
     feedback: z.string().meta({ description: "For this answer. The general feedback is in the solution." }),
+    reading,
   })
   .meta({ id: "ItemScore" });
 export type ItemScore = z.output<typeof ItemScore>;

@@ -9,6 +9,7 @@ import {
   ItemUnit,
   keyFields,
   listOf,
+  MathVariable,
   partTextLengthMax,
 } from "./parts.ts";
 
@@ -50,6 +51,9 @@ export const ItemContent = z
     feedbackIfWrong: short.default(""),
     hints: listOf(short, 10).meta({ description: "One after each wrong try." }),
     parameters: listOf(ItemParameter, 20),
+    variables: z.array(MathVariable).max(30).optional().meta({
+      description: "Of mathematical answers. Those that aren't listed are found in the keys.",
+    }),
     ...keyFields,
     scoring: z.enum(["partial", "all_or_nothing", "position"]).default("partial").meta({
       description:
@@ -97,8 +101,8 @@ export const fieldsOfType: Readonly<Record<ItemType, readonly (keyof ItemContent
   matching: [...scored, "prompts", "options", "shuffle", "scoring"],
   ordering: [...scored, "options", "scoring"],
   gap_text: [...scored, "gaps", "scoring"],
-  math: [...scored, "answers"],
-  steps: [...scored, "gaps", "scoring"],
+  math: [...scored, "answers", "variables"],
+  steps: [...scored, "gaps", "scoring", "variables"],
   hotspot: [...scored, "image", "regions"],
   essay: [...byHand, "template", "wordsMin", "wordsMax"],
   file_upload: [...byHand, "filesMax", "extensions"],
@@ -113,7 +117,9 @@ export const blankItem = ItemContent.parse({ type: "essay", text: "" });
 export function tidied(content: ItemContent): ItemContent {
   const used: ItemContent = {
     ...blankItem,
-    ...Object.fromEntries(fieldsOfType[content.type].map((name) => [name, content[name]])),
+    ...Object.fromEntries(
+      fieldsOfType[content.type].filter((name) => name in content).map((name) => [name, content[name]]),
+    ),
   };
   const gaps = used.gaps.map((gap) => ({
     ...gap,

@@ -46,6 +46,45 @@ export const MathForm = z.enum(["any", "factored", "expanded", "simplified"]).me
 });
 export type MathForm = z.output<typeof MathForm>;
 
+export const MathConstant = z.enum(["none", "optional", "required"]).meta({
+  id: "MathConstant",
+  description:
+    "Unless it's `none`, answers may differ from the key by a constant. With `required` they must have + C, which is the default for a key in one variable that ends so.",
+});
+export type MathConstant = z.output<typeof MathConstant>;
+
+export const MathVariable = z
+  .strictObject({
+    name: z
+      .string()
+      .regex(/^\p{L}{1,20}(?:_?\d{1,9}|_[\p{L}\d]{1,20})?'{0,3}$/u, "Write it like x, v0, E_kin or theta."),
+    kind: z.enum(["real", "positive", "whole"]).default("real"),
+    min: z.number().optional(),
+    max: z.number().optional(),
+  })
+  .meta({
+    id: "MathVariable",
+    description: "An answer must equal the key for these values of the variable.",
+  });
+export type MathVariable = z.output<typeof MathVariable>;
+
+export const MathReason = z
+  .enum([
+    "equivalent",
+    "different",
+    "not_factored",
+    "not_expanded",
+    "not_simplified",
+    "no_constant",
+    "rounded",
+    "other_variables",
+    "unreadable",
+    "ambiguous",
+    "undecided",
+  ])
+  .meta({ id: "MathReason", description: "Why an answer is right or wrong. The last three need a person." });
+export type MathReason = z.output<typeof MathReason>;
+
 export const AcceptedText = z
   .strictObject({
     text: z.string().max(typedLengthMax),
@@ -54,6 +93,7 @@ export const AcceptedText = z
         "In a wildcard, * is any text and \\* is a star. A pattern (RE2) must match the whole answer.",
     }),
     form: MathForm.optional(),
+    constant: MathConstant.optional(),
     credit: credit.default(1),
     feedback,
   })

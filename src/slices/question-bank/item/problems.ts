@@ -1,12 +1,13 @@
 /** What must be fixed before an item can be saved. */
 
 import type { Problem } from "#kernel/declare/errors.ts";
+import { variableName } from "#shared/math/names.ts";
 import { imageIdsIn, imageIn } from "#shared/questions/image-ids.ts";
 import { pointIn } from "#shared/questions/regions.ts";
 import { blankItem, type ItemContent, tidied } from "./content.ts";
 import { formulaProblems } from "./formula-problems.ts";
 import { patternSource } from "./match-text.ts";
-import { mathKeyProblem } from "./math/match-math.ts";
+import { mathKeyProblems } from "./math/explain.ts";
 import type { AcceptedText, ItemGap, ItemOption } from "./parts.ts";
 import { compilePattern, costOf, patternCostMax, patternSizeMax } from "./patterns.ts";
 import { variantOf } from "./variant.ts";
@@ -31,6 +32,7 @@ export function problemsOf(given: ItemContent): Problem[] {
     ...content.hints.flatMap((hint, at) =>
       when(isEmpty(hint), `hints.${at}`, "Write the hint, or remove it."),
     ),
+    ...variableProblems(content),
     ...problemsOfType(content),
     ...patternProblems(content),
     ...formulaProblems(content),
@@ -202,9 +204,25 @@ function answerProblems(answers: readonly AcceptedText[], field: string): Proble
   return [...emptyTexts(answers, field), ...keyProblems(answers, field)];
 }
 
-/** Stops at the first key that can't be read, because each may take its whole time limit. */
+function variableProblems({ variables = [] }: ItemContent): Problem[] {
+  return [
+    ...twice(
+      variables.map(({ name }) => variableName(name)),
+      "variables",
+    ),
+    ...variables.flatMap(({ kind, min = -Infinity, max = Infinity }, at) => {
+      const least = { real: min, positive: Math.max(0, min), whole: Math.ceil(min) }[kind];
+      return when(
+        (kind === "whole" ? Math.floor(max) : max) <= least,
+        `variables.${at}.max`,
+        "The range must have more than one value.",
+      );
+    }),
+  ];
+}
+
 function mathProblems(
-  { parameters }: ItemContent,
+  { parameters, variables }: ItemContent,
   answers: readonly AcceptedText[],
   field: string,
 ): Problem[] {
@@ -212,11 +230,10 @@ function mathProblems(
     return [
       { field, message: `List at most ${mathAnswersMax} answers. Equivalent ones are accepted anyway.` },
     ];
-  for (const [at, answer] of answers.entries()) {
-    const { text } = variantOf({ ...blankItem, parameters, text: answer.text }, 1);
-    const message = isEmpty(text) ? null : mathKeyProblem({ ...answer, text });
-    if (message !== null) return [{ field: `${field}.${at}.text`, message }];
-  }
+  const variant = variantOf({ ...blankItem, type: "math", parameters, variables, answers: [...answers] }, 1);
+  for (const [at, message] of mathKeyProblems(variant).entries())
+    if (message !== null && !isEmpty(answers[at]?.text ?? ""))
+      return [{ field: `${field}.${at}.text`, message }];
   return answerProblems(answers, field);
 }
 

@@ -7,25 +7,32 @@ import { isGradedByHand } from "./content.ts";
 import { calculate } from "./formula.ts";
 import { formulasOf, matchNumber } from "./match-number.ts";
 import { matchText } from "./match-text.ts";
-import { isTooSlow, matchMath } from "./math/match-math.ts";
+import { questionOfStep } from "./math/key.ts";
+import { matchMath } from "./math/match-math.ts";
 import { type ItemGap, type ItemOption, typedLengthMax } from "./parts.ts";
 import { isBlank } from "./response.ts";
 import { quantityIn } from "./typed-quantity.ts";
 import type { Variant } from "./variant.ts";
 
-type Scored = ItemScore & { fraction: number };
-type Match = { readonly credit: number; readonly feedback: string } | undefined;
+/** Without a credit, a person has to grade it. */
+type Match =
+  | { readonly credit: number | null; readonly feedback: string; readonly reading?: string }
+  | undefined;
 
 const sum = (numbers: readonly number[]) => numbers.reduce((all, each) => all + each, 0);
-const whole = (match: Match): Scored => ({
-  fraction: match?.credit ?? 0,
+const readingOf = (match: Match) => (match?.reading === undefined ? {} : { reading: match.reading });
+const whole = (match: Match): ItemScore => ({
+  fraction: match === undefined ? 0 : match.credit,
   feedback: match?.feedback ?? "",
   parts: [],
+  ...readingOf(match),
 });
 const part = (id: string, match: Match) => ({
   id,
   fraction: match?.credit ?? 0,
   feedback: match?.feedback ?? "",
+  ...readingOf(match),
+  ...(match?.credit === null && { needsPerson: true }),
 });
 const paragraphs = (...texts: string[]) => texts.filter((text) => text !== "").join("\n\n");
 
@@ -36,14 +43,14 @@ export const bestOf = <Part extends { readonly credit: number }>(parts: readonly
 /** The share of the points and the feedback. A blank answer gets 0, also for an essay. */
 export function score(variant: Variant, response: ItemResponse | null): ItemScore {
   if (response === null || isBlank(response)) return whole(undefined);
-  if (isGradedByHand(variant.type) || lacksKey(variant) || takesTooLong(variant, response))
-    return { fraction: null, parts: [], feedback: "" };
+  if (isGradedByHand(variant.type) || lacksKey(variant)) return { fraction: null, parts: [], feedback: "" };
   const scored = scoreByType(variant, response);
+  if (scored.fraction === null) return scored;
   const share = Math.round(scored.fraction * 1e9) / 1e9;
   const fraction = variant.scoring === "all_or_nothing" && share < 1 ? 0 : share;
   const ifNotCorrect = fraction > 0 ? variant.feedbackIfPartial : variant.feedbackIfWrong;
   const feedback = paragraphs(scored.feedback, fraction === 1 ? variant.feedbackIfCorrect : ifNotCorrect);
-  return { fraction, parts: scored.parts, feedback };
+  return { ...scored, fraction, feedback };
 }
 
 /** A rare draw can divide by zero. That isn't the student's fault, so a person decides. */
@@ -54,14 +61,7 @@ function lacksKey({ numbers, gaps, values }: Variant): boolean {
     .some(([, formula]) => calculate(formula, values).problem !== null);
 }
 
-function takesTooLong({ type, gaps }: Variant, { text, parts }: ItemResponse): boolean {
-  const inSteps = parts.filter(({ id }) => gaps.some((gap) => gap.id === id && gap.kind === "math"));
-  return (type === "math" ? [text.slice(0, typedLengthMax)] : inSteps.map(({ value }) => value)).some(
-    isTooSlow,
-  );
-}
-
-function scoreByType(variant: Variant, response: ItemResponse): Scored {
+function scoreByType(variant: Variant, response: ItemResponse): ItemScore {
   const { optionIds, point } = response;
   const typed = response.text.slice(0, typedLengthMax);
   const given = (id: string) => response.parts.find((each) => each.id === id)?.value ?? "";
@@ -71,7 +71,7 @@ function scoreByType(variant: Variant, response: ItemResponse): Scored {
     case "short_text":
       return whole(matchText(variant, typed));
     case "math":
-      return whole(matchMath(variant.answers, typed));
+      return whole(matchMath(variant, typed, response));
     case "numeric":
       return scoreQuantity(variant, typed);
     case "ordering":
@@ -86,7 +86,7 @@ function scoreByType(variant: Variant, response: ItemResponse): Scored {
     case "gap_text":
     case "steps":
       return mean(
-        variant.gaps.map((gap) => part(gap.id, matchGap(variant, gap, given(gap.id)))),
+        variant.gaps.map((gap) => part(gap.id, matchGap(variant, gap, given(gap.id), response))),
         variant.gaps.map(({ weight }) => weight),
       );
     case "hotspot":
@@ -108,18 +108,20 @@ function alike(options: readonly ItemOption[], id: string | undefined): ItemOpti
   return options.filter(({ text }) => text === chosen?.text);
 }
 
-function mean(parts: Scored["parts"], weights = parts.map(() => 1)): Scored {
+function mean(parts: ItemScore["parts"], weights = parts.map(() => 1)): ItemScore {
+  if (parts.some(({ needsPerson }) => needsPerson)) return { fraction: null, parts, feedback: "" };
   const earned = sum(parts.map(({ fraction }, at) => fraction * (weights[at] ?? 0)));
   return { fraction: Math.max(0, earned / sum(weights)), parts, feedback: "" };
 }
 
-function matchGap({ values }: Variant, gap: ItemGap, given: string): Match {
+function matchGap(variant: Variant, gap: ItemGap, given: string, { language }: ItemResponse): Match {
+  const { values } = variant;
   if (gap.kind === "dropdown") return bestOf(alike(gap.options, given));
-  if (gap.kind === "math") return matchMath(gap.answers, given);
+  if (gap.kind === "math") return matchMath(questionOfStep(variant, gap), given, { language });
   return gap.kind === "text" ? matchText(gap, given) : matchNumber(gap.numbers, exactReadings(given), values);
 }
 
-function scoreChoices({ options, scoring }: Variant, ids: readonly string[]): Scored {
+function scoreChoices({ options, scoring }: Variant, ids: readonly string[]): ItemScore {
   const chosen = options.filter(({ id }) => ids.includes(id));
   const isExact = options.every((option) => option.credit > 0 === chosen.includes(option));
   // Three times 33.3% must be full points.
@@ -133,7 +135,7 @@ function scoreChoices({ options, scoring }: Variant, ids: readonly string[]): Sc
   };
 }
 
-function scoreQuantity({ numbers, units, unitPenalty, values }: Variant, typed: string): Scored {
+function scoreQuantity({ numbers, units, unitPenalty, values }: Variant, typed: string): ItemScore {
   const { readings, hasUnit } = quantityIn(typed, units);
   if (readings.length === 0)
     return whole({
@@ -149,7 +151,7 @@ function scoreQuantity({ numbers, units, unitPenalty, values }: Variant, typed: 
   });
 }
 
-function scoreOrder({ options, scoring }: Variant, ids: readonly string[]): Scored {
+function scoreOrder({ options, scoring }: Variant, ids: readonly string[]): ItemScore {
   const given = [...new Set(ids)].flatMap((id) => options.find((option) => option.id === id) ?? []);
   const inPlace = given.filter(({ text }, at) => text === options[at]?.text);
   const correct = scoring === "position" ? inPlace : longestRun(given, options);

@@ -3,6 +3,7 @@
 import { imageIn } from "#shared/questions/image-ids.ts";
 import { listedRegions } from "#shared/questions/regions.ts";
 import type { ShownItem } from "./answering.ts";
+import { type MathQuestion, namesIn, questionOfStep } from "./math/key.ts";
 import { bestOf } from "./score.ts";
 import { chanceOf, type Variant } from "./variant.ts";
 
@@ -49,9 +50,9 @@ export function show(variant: Variant, { shuffle }: { readonly shuffle: boolean 
       kind: gap.kind,
       options: gap.kind === "dropdown" ? listed(gap.options, gap.shuffle, gap.id) : [],
       ...(type === "steps" && { prompt: gap.prompt ?? "", hint: gap.hint ?? "" }),
-      ...(gap.kind === "math" && formOf(gap)),
+      ...(gap.kind === "math" && mathOf(questionOfStep(variant, gap))),
     })),
-    ...(type === "math" && formOf(variant)),
+    ...(type === "math" && mathOf(variant)),
     unit: needsUnit ? "" : unit,
     needsUnit,
     image: imageIn(variant.image),
@@ -63,4 +64,7 @@ export function show(variant: Variant, { shuffle }: { readonly shuffle: boolean 
   };
 }
 
-const formOf = ({ answers }: Pick<Variant, "answers">) => ({ form: bestOf(answers)?.form ?? "any" });
+const mathOf = (question: MathQuestion) => ({
+  form: bestOf(question.answers)?.form ?? "any",
+  variables: namesIn(question),
+});

@@ -4,6 +4,7 @@ import { pointIn } from "#shared/questions/regions.ts";
 import type { ItemResponse, ItemSolution } from "./answering.ts";
 import { calculate, tidyNumber, type Values } from "./formula.ts";
 import { matchNumber } from "./match-number.ts";
+import { typedKey } from "./math/key.ts";
 import type { AcceptedNumber, AcceptedText, ItemGap, ItemUnit } from "./parts.ts";
 import { segmentsOf } from "./patterns.ts";
 import { bestOf } from "./score.ts";
@@ -30,15 +31,16 @@ function correctAnswer(variant: Variant): Partial<ItemResponse> {
     case "ordering":
       return { optionIds: options.map(({ id }) => id) };
     case "short_text":
-    case "math":
       return { text: correctText(variant.answers) };
+    case "math":
+      return { text: typedKey(correctText(variant.answers), variant) };
     case "numeric":
       return { text: correctNumber(variant.numbers, values, variant.units[0]) };
     case "matching":
       return { parts: variant.prompts.map(({ id, optionId }) => ({ id, value: optionId })) };
     case "gap_text":
     case "steps":
-      return { parts: variant.gaps.map((gap) => ({ id: gap.id, value: correctInGap(gap, values) })) };
+      return { parts: variant.gaps.map((gap) => ({ id: gap.id, value: correctInGap(gap, variant) })) };
     case "hotspot": {
       const region = bestOf(variant.regions);
       return { point: region && pointIn(region) };
@@ -48,9 +50,10 @@ function correctAnswer(variant: Variant): Partial<ItemResponse> {
   }
 }
 
-function correctInGap(gap: ItemGap, values: Values): string {
+function correctInGap(gap: ItemGap, variant: Variant): string {
+  if (gap.kind === "math") return typedKey(correctText(gap.answers), variant);
   if (gap.kind === "dropdown") return bestOf(gap.options)?.id ?? "";
-  return gap.kind === "number" ? correctNumber(gap.numbers, values) : correctText(gap.answers);
+  return gap.kind === "number" ? correctNumber(gap.numbers, variant.values) : correctText(gap.answers);
 }
 
 function correctText(answers: readonly AcceptedText[]): string {

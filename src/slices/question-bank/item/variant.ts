@@ -2,7 +2,7 @@
 import { hash } from "node:crypto";
 import type { ItemContent } from "./content.ts";
 import { calculate, tidyNumber, type Values } from "./formula.ts";
-import type { ItemParameter } from "./parts.ts";
+import type { AcceptedText, ItemParameter } from "./parts.ts";
 import { numberText } from "./whole-numbers.ts";
 
 /** Has the key. Students only get what `show` makes of it. */
@@ -52,6 +52,15 @@ function mapTexts(value: unknown, change: (text: string) => string): unknown {
 /** The same seed always gives the same variant. */
 export function variantOf(content: ItemContent, seed: number): Variant {
   const values = valuesOf(content.parameters, seed);
-  const filled = withMarkers(content, (formula) => numberText(calculate(formula, values).exact));
-  return { ...filled, seed, values };
+  const numberFor = (formula: string) => numberText(calculate(formula, values).exact);
+  const filled = { ...withMarkers(content, numberFor), seed, values };
+  if (content.type !== "math" && content.type !== "steps") return filled;
+  // In a mathematical key, a value keeps its braces. As plain text, -3 would turn {{a}}^2 into -9, and 2{{a}} into -1.
+  const marked = withMarkers(content, (formula) => `{{${numberFor(formula)}}}`);
+  const keys = (plain: readonly AcceptedText[], from: readonly AcceptedText[] = []) =>
+    plain.map((answer, at) => ({ ...answer, text: from[at]?.text ?? answer.text }));
+  const gaps = filled.gaps.map((gap, at) =>
+    gap.kind === "math" ? { ...gap, answers: keys(gap.answers, marked.gaps[at]?.answers) } : gap,
+  );
+  return { ...filled, answers: keys(filled.answers, marked.answers), gaps };
 }

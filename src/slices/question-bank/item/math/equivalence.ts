@@ -1,175 +1,173 @@
-/**
- * Whether two answers mean the same. Like WeBWorK and STACK's numerical tests, it compares values at many points: that takes
- * a fixed time, and needs no simplifier that might not end. The points are always the same, and so is the result.
- */
-import { hash } from "node:crypto";
-import { add, type Complex, constants, divide, evaluate, magnitude, negate } from "./evaluate.ts";
-import { isA, leavesOf, node, type Tree } from "./read.ts";
+/** Whether two whole answers mean the same: their solutions, in any order, with or without a name such as `x =`. */
+import { shapeOf } from "#shared/math/shapes.ts";
+import { contains, enumerations, isA, node, operandsOf, type Tree, variablesOf } from "#shared/math/tree.ts";
+import { compareArrays, rowsOf } from "./arrays.ts";
+import { compareConditions, isCondition } from "./conditions.ts";
+import { compareRelations } from "./relations.ts";
+import {
+  allSame,
+  anySame,
+  atMostUnsure,
+  compareValues,
+  type Domain,
+  type Sameness,
+  sameInAnyOrder,
+} from "./values.ts";
 
-const pointCount = 36;
-/** With fewer points at which both are real, they are compared as complex numbers. */
-const realPointsMin = 4;
-/** All points must agree roughly, and most of them closely: near a root, an expanded polynomial loses digits. */
-const tolerance = { rough: 1e-6, close: 1e-11 };
-/** What floating point can lose in a sum, as a share of its terms. */
-const roundingShare = 1e-14;
+/** One solution. `x = 3` has a name, and `3` and `x + y = 3` have none. */
+interface Member {
+  readonly name: string | null;
+  readonly value: Tree;
+}
 
-const flipped: Readonly<Record<string, string>> = { Greater: "Less", GreaterEqual: "LessEqual" };
-export const relations = ["Equal", "NotEqual", "Less", "LessEqual", "Greater", "GreaterEqual"];
-export const collections = ["Tuple", "List", "Interval", "Open", "Matrix"];
+function withSign(tree: Tree, isUpper: boolean): Tree {
+  if (typeof tree !== "object") return tree;
+  const operands = tree.operands.map((each) => withSign(each, isUpper));
+  if (!isA(tree, "PlusMinus", "MinusPlus")) return node(tree.operator, ...operands);
+  return isA(tree, "PlusMinus") === isUpper ? (operands[0] ?? 0) : node("Negate", ...operands);
+}
 
-export const isVariable = (leaf: Tree): leaf is string => typeof leaf === "string" && !constants.has(leaf);
+/** With ±, an answer is two. */
+function withBothSigns(tree: Tree): Tree {
+  if (typeof tree !== "object" || !contains(tree, "PlusMinus", "MinusPlus")) return tree;
+  if (isA(tree, ...enumerations, "SetMinus", "Union"))
+    return node(tree.operator, ...tree.operands.map(withBothSigns));
+  return node(isA(tree, "NotEqual") ? "And" : "Or", withSign(tree, true), withSign(tree, false));
+}
 
-/** The first two thirds are positive. Sizes vary, so that sqrt(x - 9) and arcsin(x) both have points. The last reach past `largest`. */
-function variableAt(point: number, largest: number): (name: string) => number {
-  return (name) => {
-    const [size = 0, sign = 0] = [0, 4].map((at) =>
-      hash("sha256", `${point} ${name}`, "buffer").readUInt32BE(at),
+/** The solutions in an answer. A name holds until the next one: `x = 2 or 3`. */
+export function membersOf(whole: Tree, name: string | null = null): Member[] {
+  const tree = withBothSigns(whole);
+  const [first = 0, ...rest] = operandsOf(tree);
+  if (isA(tree, ...enumerations)) {
+    const members: Member[] = [];
+    for (const each of operandsOf(tree))
+      members.push(...membersOf(each, isA(each, "Equal") ? null : (members.at(-1)?.name ?? name)));
+    return members;
+  }
+  if (!isA(tree, "Equal", "Element")) return [{ name, value: tree }];
+  const value = rest.length === 1 ? (rest[0] ?? 0) : node("Equal", ...rest);
+  // The L in L = {2, 3} names the set, and not its members.
+  if (typeof first === "string" && !variablesOf(value).includes(first))
+    return membersOf(value, isA(tree, "Equal") && isA(value, "Set") ? null : first);
+  if (typeof value === "string" && variablesOf(first).length === 0) return membersOf(first, value);
+  const names = isA(first, "Tuple") && isA(value, "Tuple") ? operandsOf(first) : [];
+  if (
+    names.length > 0 &&
+    names.length === operandsOf(value).length &&
+    names.every((each) => typeof each === "string")
+  )
+    return operandsOf(value).map((each, at) => ({ name: String(names[at]), value: each }));
+  return [{ name, value: tree }];
+}
+
+function compareUnnamed(key: Tree, answer: Tree, domain: Domain): Sameness {
+  if (isA(answer, "Equal")) {
+    // A calculation, such as 2/4 = 1/2. If only some of its steps are the key, it may be rounded, or a list of guesses.
+    const step = (each: Tree) => compareUnnamed(key, each, domain);
+    return allSame(operandsOf(answer), step) === "same"
+      ? "same"
+      : atMostUnsure(anySame(operandsOf(answer), step));
+  }
+  if (shapeOf(key) !== shapeOf(answer) || shapeOf(key) === "other") return "different";
+  return shapeOf(key) === "array"
+    ? compareArrays(key, answer, domain)
+    : compareValues(key, answer, domain).sameness;
+}
+
+/** Null unless it has two sides that are numbers. */
+function equationOf({ name, value }: Member): Tree | null {
+  const equation = name === null ? value : node("Equal", name, value);
+  return isA(equation, "Equal") && operandsOf(equation).map(shapeOf).join() === "number,number"
+    ? equation
+    : null;
+}
+
+/** `x_1` and `x(t)` are still `x`. */
+const stemOf = (name: string) => name.replace(/_[\d./]{1,9}$|\(.{1,9}\)$/, "");
+
+function compareMembers(key: Member, answer: Member, domain: Domain): Sameness {
+  const [wanted, given] = [equationOf(key), equationOf(answer)];
+  const asEquations = () =>
+    wanted === null || given === null ? "different" : compareRelations(wanted, given, domain);
+  if (
+    isA(key.value, "Equal") ||
+    (wanted !== null && answer.name === null && given !== null && variablesOf(given).length > 0)
+  )
+    return asEquations();
+  const sameness = compareUnnamed(key.value, answer.value, domain);
+  if (key.name === null || answer.name === null || stemOf(key.name) === stemOf(answer.name)) return sameness;
+  if (sameness === "different") return asEquations();
+  const names = [key.name, answer.name];
+  // f(x) is as good as y, and f'(x) as dy/dx.
+  const [isOneDerived, isOtherDerived] = names.map((name) => /['/]/.test(name));
+  if (names.some((name) => /[('/]/.test(name)) && isOneDerived === isOtherDerived) return sameness;
+  // The line y = 2 isn't the line x = 2, but an energy can be called E or W.
+  return names.every((name) => /^[xyz]$/.test(name)) ? "different" : "unsure";
+}
+
+const namesOf = (members: readonly Member[]) => [...new Set(members.flatMap(({ name }) => name ?? []))];
+
+/** `x = 1, y = 2`. Without names, the values must be in the key's order. */
+function compareSystems(keys: readonly Member[], answers: readonly Member[], domain: Domain): Sameness {
+  const compare = (key: Member, answer: Member) => compareUnnamed(key.value, answer.value, domain);
+  const names = namesOf(keys);
+  const given = answers.flatMap(({ name, value }) =>
+    shapeOf(value) === "array" && name === null
+      ? rowsOf(value)
+          .flat()
+          .map((each) => ({ name, value: each }))
+      : { name, value },
+  );
+  if (given.length !== keys.length) return "different";
+  const inOrder = () =>
+    allSame(keys, (key, at) => {
+      const answer = given[at] ?? key;
+      return (answer.name ?? key.name) === key.name ? compare(key, answer) : "different";
+    });
+  const byName = () =>
+    sameInAnyOrder(keys, given, (key, answer) =>
+      key.name === answer.name ? compare(key, answer) : "different",
     );
-    const value = (0.2 + (0.8 * size) / 2 ** 32) * ([1, 3, 24][point % 3] ?? 1);
-    if (point >= pointCount - 2) return (point % 2 === 0 ? -1 : 1) * (value + Math.min(largest, 1e4));
-    return point >= (2 * pointCount) / 3 && sign % 2 === 0 ? -value : value;
-  };
-}
-
-/** How large it would be if none of its terms canceled, even when expanded. */
-function sizeOfTerms(tree: Tree): Tree {
-  if (typeof tree !== "object") return node("Abs", tree);
-  const { operator, operands } = tree;
-  if (["Add", "Multiply"].includes(operator)) return node(operator, ...operands.map(sizeOfTerms));
-  const [first = 0, second = 0] = operands;
-  if (operator === "Negate") return sizeOfTerms(first);
-  const isExpandable = ["Power", "Divide"].includes(operator) && Number.isInteger(second);
-  return node("Abs", isExpandable ? node(operator, sizeOfTerms(first), second) : tree);
-}
-
-/**
- * Both values at each point that can tell. Where only one is real, that isn't held against the answer. With variables, values
- * count as equal if they only differ by the rounding of terms of this `size`.
- */
-function valuesOf(one: Tree, other: Tree, size: Tree = 0): (readonly [Complex, Complex])[] {
-  const leaves = [one, other].flatMap(leavesOf);
-  const count = leaves.some(isVariable) ? pointCount : 1;
-  const largest = Math.max(0, ...leaves.map((leaf) => (typeof leaf === "number" ? Math.abs(leaf) : 0)));
-  const hasFactorial = /Factorial|Binomial/.test(JSON.stringify([one, other]));
-  const pairs = Array.from({ length: count }, (_, point) => {
-    const drawn = variableAt(point, largest);
-    const variable = hasFactorial ? (name: string) => Math.ceil(drawn(name)) : drawn;
-    const [a, b] = [evaluate(one, variable), evaluate(other, variable)];
-    const rounding = count === 1 ? 0 : roundingShare * magnitude(evaluate(size, variable));
-    const isRounding = rounding < Infinity && magnitude(add(a, negate(b))) < rounding;
-    return [a, isRounding ? { ...a, isReal: b.isReal } : b] as const;
-  });
-  const isDefined = (pair: readonly Complex[]) =>
-    pair.every((value) => (count === 1 ? !Number.isNaN(value.re) : magnitude(value) < Infinity));
-  // A key with an absolute value is about negative numbers too: ln(x) isn't ln|x|.
-  const isStrict = JSON.stringify(one).includes('"Abs"');
-  const real = pairs.filter((pair) => isDefined(pair) && pair[0].isReal && (isStrict || pair[1].isReal));
-  return real.length >= Math.min(count, realPointsMin)
-    ? real
-    : pairs.slice(0, Math.ceil((2 * count) / 3)).filter(isDefined);
-}
-
-function agree(pairs: readonly (readonly [Complex, Complex])[], within: number): boolean {
-  const errors = pairs.map(([a, b]) =>
-    a.re === b.re && a.im === b.im ? 0 : magnitude(add(a, negate(b))) / Math.max(magnitude(a), magnitude(b)),
+  // If a name has several values, it matters which belong together.
+  const sameness = anySame(
+    [inOrder, () => (names.length < keys.length ? atMostUnsure(byName()) : byName())],
+    (check) => check(),
   );
-  const close = errors.filter((error) => error <= Math.max(within, tolerance.close));
-  return (
-    errors.every((error) => error <= Math.max(within, tolerance.rough)) && close.length > 0.75 * errors.length
-  );
+  if (sameness !== "different") return sameness;
+  // x1 and x2 can be two solutions in any order, or the amounts of two goods.
+  const areNumbered = new Set(names.map(stemOf)).size === 1;
+  const hasOtherNames = namesOf(given).some((name) => !names.includes(name));
+  const isOrderClear = namesOf(given).length > 0 || "xyz".startsWith(names.join(""));
+  const inAnyOrder = sameInAnyOrder(keys, given, compare);
+  if (areNumbered && namesOf(given).join() === stemOf(names[0] ?? "")) return inAnyOrder;
+  return areNumbered || hasOtherNames || !isOrderClear ? atMostUnsure(inAnyOrder) : "different";
 }
 
-/** `a < x <= b` is two statements. Each has all its terms on one side, and "greater" is turned around. */
-function statementsOf(tree: Tree): { readonly relation: string; readonly difference: Tree }[] {
-  if (isA(tree, "And")) return tree.operands.flatMap(statementsOf);
-  if (!isA(tree, ...relations)) return [];
-  const { operator, operands } = tree;
-  const side = (each: Tree | undefined, end: 0 | -1): Tree =>
-    isA(each, ...relations) ? side(each.operands.at(end), end) : (each ?? 0);
-  const own = operands.slice(1).map((right, at) => {
-    const sides = [side(operands[at], -1), side(right, 0)];
-    const [less = 0, more = 0] = operator in flipped ? sides.toReversed() : sides;
-    return { relation: flipped[operator] ?? operator, difference: node("Add", less, node("Negate", more)) };
-  });
-  return [...operands.flatMap(statementsOf), ...own];
-}
-
-/** One is a constant multiple of the other, and for an inequality a positive one. */
-function isSameStatement(...[key, answer]: ReturnType<typeof statementsOf>): boolean {
-  if (key === undefined || answer?.relation !== key.relation) return false;
-  const ratios = valuesOf(key.difference, answer.difference).map(([a, b]) => divide(a, b));
-  const [first] = ratios;
-  if (first === undefined || !(magnitude(first) > 0) || (key.relation.startsWith("Less") && first.re < 0))
-    return false;
-  return (
-    ratios.length > 1 &&
-    agree(
-      ratios.map((ratio) => [first, ratio]),
-      1e-9,
-    )
-  );
-}
-
-function matchInAnyOrder<Each>(
-  keys: readonly Each[],
-  answers: readonly Each[],
-  isSame: (key: Each, answer: Each) => boolean,
-): boolean {
-  const left = [...answers];
-  return (
-    keys.length === answers.length &&
-    keys.every((key) => {
-      const at = left.findIndex((answer) => isSame(key, answer));
-      return at >= 0 && left.splice(at, 1).length > 0;
-    })
-  );
-}
-
-/** The members of a set or list of answers. With ±, an answer is two. */
-function membersOf(tree: Tree): readonly Tree[] {
-  if (isA(tree, "Set", "Or")) return tree.operands.flatMap(membersOf);
-  const withSign = (each: Tree, isMinus: boolean): Tree => {
-    if (typeof each !== "object") return each;
-    const operands = each.operands.map((operand) => withSign(operand, isMinus));
-    if (each.operator !== "PlusMinus") return node(each.operator, ...operands);
-    const last = operands.pop() ?? 0;
-    return node("Add", ...operands, isMinus ? node("Negate", last) : last);
-  };
-  return JSON.stringify(tree).includes('"PlusMinus"')
-    ? [withSign(tree, false), withSign(tree, true)]
-    : [tree];
-}
-
-/** The value in "x = 3", for an answer that the other side gives without the name. */
-export function withoutName(tree: Tree): Tree {
-  if (!isA(tree, "Equal") || tree.operands.length !== 2) return tree;
-  const [name = 0, value = 0] = tree.operands;
-  return isVariable(name) && !leavesOf(value).includes(name) ? value : tree;
-}
-
-/** `within` is a relative tolerance for numbers that people round. Throws `UnknownOperator`. */
-export function isEquivalent(key: Tree, answer: Tree, within = 0): boolean {
+/** For trees that `readMath` has made. */
+export function compareAnswers(key: Tree, answer: Tree, domain: Domain): Sameness {
+  if (isCondition(key) || isCondition(answer))
+    return compareConditions(withBothSigns(key), withBothSigns(answer), domain);
   const [keys, answers] = [membersOf(key), membersOf(answer)];
-  if (keys.length !== answers.length) return false;
-  return matchInAnyOrder(keys, answers, (one, other) => isSameMember(one, other, within));
-}
-
-function isSameMember(key: Tree, answer: Tree, within: number): boolean {
-  const [wanted, given] = [statementsOf(key), statementsOf(answer)];
-  if (wanted.length > 0 && given.length > 0) return matchInAnyOrder(wanted, given, isSameStatement);
-  const [one, other] = [withoutName(key), withoutName(answer)];
-  if ([one, other].some((each) => statementsOf(each).length > 0)) return false;
-  if (isA(one, ...collections) || isA(other, ...collections))
-    return (
-      isA(one, ...collections) &&
-      isA(other, one.operator) &&
-      one.operands.length === other.operands.length &&
-      one.operands.every((each, at) => isEquivalent(each, other.operands[at] ?? Number.NaN, within))
-    );
-  // Only the key's terms count, so that an answer can't widen its own tolerance.
-  const pairs = valuesOf(one, other, sizeOfTerms(one));
-  const isWhole =
-    pairs.length === 1 && pairs.flat().every(({ re, im }) => Number.isSafeInteger(re) && im === 0);
-  return isWhole && within === 0 ? pairs[0]?.[0].re === pairs[0]?.[1].re : agree(pairs, within);
+  if (namesOf(keys).length > 1) return compareSystems(keys, answers, domain);
+  const [only, ...others] = keys;
+  const areNumbers = (members: readonly Member[]) =>
+    members.length > 1 && members.every(({ value }) => shapeOf(value) === "number");
+  if (only !== undefined && others.length === 0 && shapeOf(only.value) === "array" && areNumbers(answers)) {
+    // A point, given as its coordinates.
+    const sorted = answers.toSorted((a, b) => (a.name ?? "").localeCompare(b.name ?? "", "en"));
+    const asPoint = (members: readonly Member[]) =>
+      compareArrays(only.value, node("Vector", ...members.map(({ value }) => value)), domain);
+    return /^xyz?$/.test(namesOf(sorted).join("")) ? asPoint(sorted) : atMostUnsure(asPoint(answers));
+  }
+  // Solutions in brackets look like a point or an interval.
+  if (areNumbers(keys) && answers.length === 1 && isA(answers[0]?.value, "Tuple", "List"))
+    return atMostUnsure(compareAnswers(key, node("Set", ...operandsOf(answers[0]?.value)), domain));
+  const compare = (one: Member, other: Member) => compareMembers(one, other, domain);
+  const sameness = sameInAnyOrder(keys, answers, compare);
+  if (sameness !== "same" || (keys.length === 1 && answers.length === 1) || isA(key, "Set")) return sameness;
+  // Whether a double root must be listed twice depends on the question.
+  const countIn = (members: readonly Member[], one: Member) =>
+    members.filter((each) => compare(one, each) === "same").length;
+  return keys.every((each) => countIn(keys, each) === countIn(answers, each)) ? "same" : "unsure";
 }

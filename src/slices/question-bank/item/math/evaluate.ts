@@ -1,13 +1,13 @@
 /** The value of a tree at one point, in floating point. It takes one step for each node, whatever was typed. */
-import type { Tree } from "./read.ts";
+import { type Branch, operandsOf, type Tree } from "#shared/math/tree.ts";
 
 export interface Complex {
   readonly re: number;
   readonly im: number;
 }
 
-/** The tree has something that we can't calculate, such as an integral. */
-export class UnknownOperator extends Error {}
+/** The value of each variable. */
+export type Point = (name: string) => number;
 
 const real = (re: number): Complex => ({ re, im: 0 });
 export const magnitude = ({ re, im }: Complex): number => Math.hypot(re, im);
@@ -17,21 +17,22 @@ const undefinedValue = real(Number.NaN);
 const withoutNoise = (value: number, scale: number) =>
   Math.abs(value) < 1e-14 * scale && scale < Infinity ? 0 : value;
 
-export function add(a: Complex, b: Complex): Complex {
+function add(a: Complex, b: Complex): Complex {
   const scale = Math.max(magnitude(a), magnitude(b));
   return { re: withoutNoise(a.re + b.re, scale), im: withoutNoise(a.im + b.im, scale) };
 }
 
-export const negate = ({ re, im }: Complex): Complex => ({ re: -re, im: im === 0 ? 0 : -im });
+const negate = ({ re, im }: Complex): Complex => ({ re: -re, im: im === 0 ? 0 : -im });
 
 function multiply(a: Complex, b: Complex): Complex {
   if (a.im === 0 && b.im === 0) return real(a.re * b.re);
   return add({ re: a.re * b.re, im: a.re * b.im }, { re: -a.im * b.im, im: a.im * b.re });
 }
 
-export function divide(a: Complex, b: Complex): Complex {
+function divide(a: Complex, b: Complex): Complex {
   if (b.im === 0) return b.re === 0 ? undefinedValue : { re: a.re / b.re, im: a.im / b.re };
-  return divide(multiply(a, { re: b.re, im: -b.im }), real(b.re ** 2 + b.im ** 2));
+  const length = magnitude(b);
+  return divide(multiply(a, { re: b.re / length, im: -b.im / length }), real(length));
 }
 
 const logarithm = (a: Complex): Complex => ({ re: Math.log(magnitude(a)), im: Math.atan2(a.im + 0, a.re) });
@@ -49,7 +50,7 @@ function power(base: Complex, exponent: Complex): Complex {
     const [a, b] = [base.re, exponent.re];
     if (a === 0 && b <= 0) return undefinedValue;
     if (a >= 0 || Number.isInteger(b)) return real(a ** b);
-    const odd = [3, 5, 7, 9].find((index) => Math.abs(b * index - Math.round(b * index)) < 1e-12);
+    const odd = [3, 5, 7, 9].find((index) => Math.abs(b * index - Math.round(b * index)) < 1e-9);
     if (odd !== undefined) return real((-1) ** Math.round(b * odd) * (-a) ** b);
   }
   return exponential(multiply(exponent, logarithm(base)));
@@ -74,6 +75,18 @@ const ofReals: Readonly<Record<string, (...numbers: number[]) => number>> = {
   Sinh: Math.sinh,
   Cosh: Math.cosh,
   Tanh: Math.tanh,
+  Coth: (x) => over(1, Math.tanh(x)),
+  Sech: (x) => 1 / Math.cosh(x),
+  Csch: (x) => over(1, Math.sinh(x)),
+  Arsinh: Math.asinh,
+  Arcosh: Math.acosh,
+  Artanh: Math.atanh,
+  Sign: Math.sign,
+  Percent: (x) => x / 100,
+  Digits: (...digits) => Number(digits.join("")),
+  Pi: () => Math.PI,
+  ExponentialE: () => Math.E,
+  PositiveInfinity: () => Infinity,
   Floor: Math.floor,
   Ceil: Math.ceil,
   Max: Math.max,
@@ -89,47 +102,55 @@ const ofComplex: Readonly<Record<string, (...numbers: Complex[]) => Complex>> = 
   Negate: negate,
   Divide: divide,
   Power: power,
-  Square: (a) => multiply(a, a),
   Sqrt: (a) => power(a, real(0.5)),
   Root: (a, index) => power(a, divide(real(1), index)),
   Abs: (a) => real(magnitude(a)),
   Exp: exponential,
   Ln: logarithm,
-  Log: (a, base = real(10)) => divide(logarithm(a), logarithm(base)),
-  Lg: (a) => divide(logarithm(a), real(Math.LN10)),
-  Lb: (a) => divide(logarithm(a), real(Math.LN2)),
+  Log: (a, base) => divide(logarithm(a), logarithm(base)),
+  ImaginaryUnit: () => ({ re: 0, im: 1 }),
 };
 
-export const constants: ReadonlyMap<string, Complex> = new Map([
-  ["Pi", real(Math.PI)],
-  ["e", real(Math.E)],
-  ["i", { re: 0, im: 1 }],
-  ["PositiveInfinity", real(Infinity)],
-  ["NegativeInfinity", real(-Infinity)],
-]);
+export interface Value extends Complex {
+  /** False if any step left the real numbers. */
+  readonly isReal: boolean;
+  /** True if any step was too large or too small for floating point. */
+  readonly isOutOfRange: boolean;
+}
 
-/** NaN where it isn't defined. `isReal` is false if any step left the real numbers. Throws `UnknownOperator`. */
-export function evaluate(
-  tree: Tree,
-  variable: (name: string) => number,
-): Complex & { readonly isReal: boolean } {
+/** NaN where it isn't defined, or isn't a number. `shake` gives a factor for each step whose result isn't exact. */
+export function evaluate(tree: Tree, point: Point, shake?: () => number): Value {
+  const exact = new Set<Tree>();
   let isReal = true;
-  function numberOf(each: Tree): Complex {
-    if (typeof each === "number") return real(each);
-    if (typeof each === "string") return constants.get(each) ?? real(variable(each));
-    const operands = each.operands.map(numberOf);
-    const [simple, general] = [ofReals, ofComplex].map((table) => Object.hasOwn(table, each.operator));
-    if ((!simple && !general) || operands.length === 0) throw new UnknownOperator(each.operator);
-    const value = simple
-      ? real(
-          operands.some(({ im }) => im !== 0)
-            ? Number.NaN
-            : Number(ofReals[each.operator]?.(...operands.map(({ re }) => re))),
-        )
-      : (ofComplex[each.operator]?.(...operands) ?? undefinedValue);
+  let isOutOfRange = false;
+  function resultOf({ operator, operands: trees }: Branch): Complex {
+    const operands = trees.map(numberOf);
+    const simple = operands.every(({ im }) => im === 0) ? ofReals[operator] : undefined;
+    const value =
+      simple === undefined
+        ? (ofComplex[operator]?.(...operands) ?? undefinedValue)
+        : real(simple(...operands.map(({ re }) => re)));
+    const size = Math.abs(value.re) + Math.abs(value.im);
+    const hasVanished =
+      size < 1e-290 &&
+      ["Power", "Exp", "Multiply", "Divide"].includes(operator) &&
+      operands.every((each) => magnitude(each) > 0);
+    isOutOfRange ||= hasVanished || size === Infinity;
     isReal &&= value.im === 0;
     return value;
   }
+  function numberOf(each: Tree): Complex {
+    const value =
+      typeof each === "object" ? resultOf(each) : real(typeof each === "number" ? each : point(each));
+    if (shake === undefined) return value;
+    // 1 + 1e-20 and cos(1e-10) are whole numbers only by rounding.
+    const isExact =
+      value.im === 0 &&
+      Number.isSafeInteger(value.re) &&
+      operandsOf(each).every((operand) => exact.has(operand));
+    if (isExact) exact.add(each);
+    return isExact ? value : multiply(value, real(shake()));
+  }
   const value = numberOf(tree);
-  return { ...value, isReal: isReal && value.im === 0 };
+  return { ...value, isReal, isOutOfRange };
 }

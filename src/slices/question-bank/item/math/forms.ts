@@ -1,14 +1,29 @@
 /** Whether an answer with the right value also has the form that a question asks for. The key is the example of that form. */
+import {
+  arrays,
+  enumerations,
+  isA,
+  node,
+  operandsOf,
+  realSets,
+  relations,
+  subtreesOf,
+  type Tree,
+  variablesOf,
+} from "#shared/math/tree.ts";
 import type { MathForm } from "../parts.ts";
-import { collections, isEquivalent, isVariable, relations, withoutName } from "./equivalence.ts";
+import { membersOf } from "./equivalence.ts";
 import { evaluate } from "./evaluate.ts";
-import { isA, leavesOf, node, type Tree } from "./read.ts";
+import { compareValues } from "./values.ts";
 
-const hasVariable = (tree: Tree) => leavesOf(tree).some(isVariable);
+const hasVariable = (tree: Tree) => variablesOf(tree).length > 0;
+const leavesOf = (tree: Tree) => subtreesOf(tree).filter((each) => operandsOf(each).length === 0);
+const isEquivalent = (one: Tree, other: Tree) =>
+  compareValues(one, other, { variables: [] }).sameness === "same";
 
 /** Without a sign and a division by a number. */
 function bare(tree: Tree): Tree {
-  const [first = 0, second = 0] = typeof tree === "object" ? tree.operands : [];
+  const [first = 0, second = 0] = operandsOf(tree);
   return isA(tree, "Negate") || (isA(tree, "Divide") && !hasVariable(second)) ? bare(first) : tree;
 }
 
@@ -20,11 +35,11 @@ interface Factor {
 /** Without 1. Exponents are multiplied, never written out: nested ones would make that endless. */
 function factorsOf(whole: Tree, times = 1): Factor[] {
   const tree = bare(whole);
-  if (isA(tree, "Multiply", "Divide")) return tree.operands.flatMap((each) => factorsOf(each, times));
-  const [base = 0, exponent = "x"] = isA(tree, "Power") ? tree.operands : [];
+  if (isA(tree, "Multiply", "Divide")) return operandsOf(tree).flatMap((each) => factorsOf(each, times));
+  const [base = 0, exponent = "x"] = isA(tree, "Power") ? operandsOf(tree) : [];
   const power = hasVariable(exponent) ? Number.NaN : evaluate(exponent, () => 0).re;
   if (Number.isInteger(power) && power >= 0) return power === 0 ? [] : factorsOf(base, times * power);
-  return tree === 1 || tree === -1 ? [] : [{ base: tree, times }];
+  return tree === 1 ? [] : [{ base: tree, times }];
 }
 
 const operatorsOf = (tree: Tree): string[] =>
@@ -32,11 +47,10 @@ const operatorsOf = (tree: Tree): string[] =>
 
 function termsOf(tree: Tree): Tree[] {
   const inner = bare(tree);
-  return isA(inner, "Add") ? inner.operands.flatMap(termsOf) : [tree];
+  return isA(inner, "Add") ? operandsOf(inner).flatMap(termsOf) : [tree];
 }
 
-const checks: Readonly<Record<MathForm, (key: Tree, answer: Tree) => boolean>> = {
-  any: () => true,
+const checks: Readonly<Record<Exclude<MathForm, "any">, (key: Tree, answer: Tree) => boolean>> = {
   factored(key, answer) {
     // Next to variables, 6 is as good as 2 · 3.
     const [wanted = [], given = []] = [key, answer].map((tree) =>
@@ -68,14 +82,22 @@ const checks: Readonly<Record<MathForm, (key: Tree, answer: Tree) => boolean>> =
 
 /** The sides of an equation, or the members of a list. Of an equation such as y = …, only the right side counts. */
 function expressionsOf(whole: Tree): readonly Tree[] {
-  const tree = withoutName(whole);
-  return isA(tree, ...relations, ...collections, "Set", "Or", "And")
-    ? tree.operands.flatMap(expressionsOf)
-    : [tree];
+  return membersOf(whole).flatMap(({ value }) =>
+    isA(value, ...relations, ...arrays, ...enumerations, ...realSets, "Open")
+      ? operandsOf(value).flatMap(expressionsOf)
+      : [value],
+  );
 }
 
 /** For an answer that is equivalent to the key. */
 export function hasForm(form: MathForm, key: Tree, answer: Tree): boolean {
+  if (form === "any") return true;
   const wanted = expressionsOf(key);
-  return expressionsOf(answer).every((given) => wanted.some((each) => checks[form](each, given)));
+  return expressionsOf(answer).every((given) => {
+    const partners = wanted.filter((each) => isEquivalent(each, given));
+    return (
+      typeof given === "string" ||
+      (partners.length > 0 ? partners : wanted).some((each) => checks[form](each, given))
+    );
+  });
 }

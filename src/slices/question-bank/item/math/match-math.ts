@@ -1,73 +1,157 @@
-/** Scores a mathematical answer. */
+/** Grades a mathematical answer. What wasn't understood, or can't be decided, is left to a person and never gets a 0. */
 import { translatable } from "#shared/languages.ts";
-import type { AcceptedText, MathForm } from "../parts.ts";
-import { isEquivalent, isVariable } from "./equivalence.ts";
-import { UnknownOperator } from "./evaluate.ts";
+import { asTex } from "#shared/math/as-tex.ts";
+import { variableName } from "#shared/math/names.ts";
+import { hasDecimalComma, readMath } from "#shared/math/read.ts";
+import { contains, substitute, subtreesOf, type Tree, variablesOf } from "#shared/math/tree.ts";
+import type { MathForm, MathReason } from "../parts.ts";
+import { isCondition } from "./conditions.ts";
+import { compareUpToConstant, expressionIn, withoutConstant } from "./constant.ts";
+import { compareAnswers } from "./equivalence.ts";
 import { hasForm } from "./forms.ts";
-import { leavesOf, readMath, type Tree } from "./read.ts";
+import { type Key, keysOf, type MathQuestion, namesIn, variablesIn } from "./key.ts";
+import type { Domain, Sameness } from "./values.ts";
 
-const wrongForm: Readonly<Record<MathForm, string>> = {
-  any: "",
-  factored: translatable("This has the right value, but isn't fully factored."),
-  expanded: translatable("This has the right value, but isn't fully expanded."),
-  simplified: translatable("This has the right value, but can be simplified."),
+export interface MathMatch {
+  /** The share of the points. Null if a person has to grade it, or practice has to ask again. */
+  readonly credit: number | null;
+  readonly feedback: string;
+  readonly reason: MathReason;
+  /** How the answer was read, in TeX. Empty if it wasn't. */
+  readonly reading: string;
+}
+
+const feedbackFor: Readonly<Record<MathReason, string>> = {
+  equivalent: "",
+  different: "",
+  not_factored: translatable("This has the right value, but isn't fully factored."),
+  not_expanded: translatable("This has the right value, but isn't fully expanded."),
+  not_simplified: translatable("This has the right value, but can be simplified."),
+  no_constant: translatable("The constant is missing. Add + C."),
+  rounded: translatable("This is close, but isn't the exact value."),
+  other_variables: translatable("This has a variable that isn't in the question."),
+  unreadable: translatable("This can't be read as mathematics. Check its names, brackets and signs."),
+  ambiguous: translatable("This can't be read in only one way. Check how we read it."),
+  undecided: translatable("We can't tell whether this is right in this form."),
 };
+const needPerson: readonly MathReason[] = ["unreadable", "ambiguous", "undecided"];
 
-/** Null if we can't calculate with one of them. */
-function compare(key: Tree, answer: Tree, within = 0): boolean | null {
-  try {
-    return isEquivalent(key, answer, within);
-  } catch (error) {
-    if (error instanceof UnknownOperator || error instanceof TypeError) return null;
-    throw error;
+interface Setting extends Domain {
+  /** Those that answers are read with. */
+  readonly names: readonly string[];
+  /** Those whose kind the instructor has chosen. */
+  readonly described: readonly string[];
+}
+
+/** Whether a different answer would be right under an assumption that the instructor may have made without saying so. */
+function mayBeRight(
+  key: Tree,
+  answer: Tree,
+  setting: Setting,
+  compare: (answer: Tree, domain: Domain) => Sameness,
+): boolean {
+  const [wanted, given] = [variablesOf(key), variablesOf(answer)];
+  if (isCondition(key) || (wanted.length < 2 && !contains(key, "Pi"))) return false;
+  // Other letters for free constants: A and B for c1 and c2, or nπ for kπ.
+  const missing = wanted.filter((name) => !given.includes(name));
+  const own = given.filter((name) => !setting.names.includes(name));
+  if (own.length > 0 && own.length === missing.length)
+    return (
+      compare(
+        substitute(answer, (name) => missing[own.indexOf(name)] ?? name),
+        setting,
+      ) === "same"
+    );
+  if (contains(key, "Abs", "PlusMinus") || contains(answer, "Abs")) return false;
+  const variables = setting.variables.map((each) =>
+    each.kind === "real" && !setting.described.includes(each.name)
+      ? { ...each, kind: "positive" as const }
+      : each,
+  );
+  return compare(answer, { ...setting, variables }) !== "different";
+}
+
+function reasonFor({ tree: key, constant }: Key, form: MathForm, whole: Tree, setting: Setting): MathReason {
+  // A rare random value can make a key divide by zero.
+  if (key === null || compareAnswers(key, key, setting) !== "same") return "undecided";
+  const expression = constant === "none" ? null : expressionIn(whole);
+  const isFree = (name: string) =>
+    !variablesOf(key).includes(name) &&
+    (/^[CK]$/i.test(name) || (/^[A-Z]$/.test(name) && !setting.names.includes(name)));
+  const { rest: answer, constant: letter } =
+    expression === null ? { rest: whole, constant: null } : withoutConstant(expression, isFree);
+  const compare = (tree: Tree, domain: Domain) =>
+    (expression === null ? compareAnswers : compareUpToConstant)(key, tree, domain);
+  const sameness = compare(answer, setting);
+  if (sameness === "same") {
+    if (constant === "required" && letter === null) return "no_constant";
+    return form === "any" || hasForm(form, key, answer) ? "equivalent" : `not_${form}`;
   }
+  if (sameness === "unsure" || mayBeRight(key, answer, setting, compare)) return "undecided";
+  const foreign = variablesOf(expressionIn(answer) ?? 0).filter((name) => !setting.names.includes(name));
+  if (constant !== "none") {
+    // The constant may be somewhere else, as in (x^2 + C)/2.
+    const fixed = substitute(expression ?? whole, (name) =>
+      isFree(name) || foreign.includes(name) ? 1.7 : name,
+    );
+    if (
+      expression === null
+        ? compareAnswers(
+            key,
+            substitute(whole, (name) => (isFree(name) ? 0 : name)),
+            setting,
+          ) !== "different"
+        : compare(fixed, setting) === "same"
+    )
+      return "undecided";
+  }
+  if (foreign.length > 0) return "other_variables";
+  const hasDecimals = subtreesOf(answer).some((each) => typeof each === "number" && !Number.isInteger(each));
+  return hasDecimals && compare(answer, { ...setting, within: 0.011 }) === "same" ? "rounded" : "different";
 }
 
-function treeIn(typed: string): Tree | null {
-  const reading = readMath(typed);
-  return reading === "slow" ? null : reading.tree;
-}
-
-/** Whether reading it takes too long. Then a person grades it. */
-export const isTooSlow = (typed: string): boolean => readMath(typed) === "slow";
-
-/** Why this can't be the key of a question, or null. */
-export function mathKeyProblem({ text, form = "any" }: Pick<AcceptedText, "text" | "form">): string | null {
-  const key = treeIn(text);
-  if (key === null || compare(key, key) !== true)
-    return "This can't be calculated. Write an expression or equation such as (x+1)/2 or y = sqrt(x).";
-  return hasForm(form, key, key) ? null : "Write the answer in the form that you require.";
-}
-
-/** The first accepted answer that is equivalent and has its form, or else feedback on what is missing. */
+/**
+ * The first accepted answer that is equivalent and has its form counts. `language` is the one that the preview used, and
+ * `within` a relative tolerance. Long lists can take a second, so call it off the main thread.
+ */
 export function matchMath(
-  answers: readonly AcceptedText[],
+  question: MathQuestion,
   typed: string,
-): Pick<AcceptedText, "credit" | "feedback"> | undefined {
-  if (typed.trim() === "") return undefined;
-  const answer = treeIn(typed);
-  if (answer === null)
-    return { credit: 0, feedback: "This can't be read as mathematics. Check its brackets and signs." };
-  let hint: string | undefined;
-  for (const accepted of answers) {
-    const key = treeIn(accepted.text);
-    if (key === null || !compare(key, answer)) continue;
-    if (hasForm(accepted.form ?? "any", key, answer)) return accepted;
-    if (accepted.credit > 0) hint ??= wrongForm[accepted.form ?? "any"];
-  }
-  return hint === undefined ? undefined : { credit: 0, feedback: hint };
-}
-
-/** For practice, where people round: equivalent, or the same number to the decimals that the shorter one has (at least two digits). */
-export function isSameResult(key: string, typed: string): boolean {
-  const [wanted, given] = [treeIn(key), treeIn(typed)];
-  if (wanted === null || given === null) return false;
-  const rounding = [wanted, given].map((tree) => {
-    const [only, ...others] = leavesOf(tree).filter((leaf) => !isVariable(leaf));
-    const decimals = /\.(\d+)$/.exec(String(only))?.[1]?.length;
-    const share =
-      others.length === 0 && decimals !== undefined ? 0.501 / 10 ** decimals / Math.abs(Number(only)) : 0;
-    return share <= 0.05 ? share : 0;
+  { language, within = 0 }: { readonly language?: string | undefined; readonly within?: number } = {},
+): MathMatch {
+  const keys = keysOf(question);
+  const names = namesIn(question, keys);
+  const described = (question.variables ?? []).map(({ name }) => variableName(name));
+  const setting = { variables: variablesIn(question, keys), within, names, described };
+  const read = (text: string) => readMath(text, { variables: names, language });
+  const { tree, suggestions } = read(typed);
+  const reading = tree === null ? "" : asTex(tree, language !== undefined && hasDecimalComma(language));
+  const unmatched = (reason: MathReason): MathMatch => ({
+    credit: needPerson.includes(reason) ? null : 0,
+    feedback: feedbackFor[reason],
+    reason,
+    reading,
   });
-  return compare(wanted, given, Math.max(...rounding)) === true;
+
+  function match(answer: Tree | null): MathMatch {
+    if (answer === null) return unmatched("unreadable");
+    const misses: MathReason[] = [];
+    for (const [at, key] of keys.entries()) {
+      const { form = "any", credit = 0, feedback = "" } = question.answers[at] ?? {};
+      const reason = reasonFor(key, form, answer, setting);
+      if (reason === "equivalent" && (credit === 1 || !misses.includes("undecided")))
+        return { credit, feedback, reason, reading };
+      if (credit > 0 && reason !== "different" && reason !== "equivalent") misses.push(reason);
+    }
+    return unmatched(misses.includes("undecided") ? "undecided" : (misses[0] ?? "different"));
+  }
+
+  if (typed.trim() === "") return unmatched("different");
+  const result = match(tree);
+  const { credit } = result;
+  if (credit === null || credit === 1) return result;
+  // Only what the preview showed can earn points. But if what it suggested would earn more, a person should look.
+  return suggestions.some((text) => (match(read(text).tree).credit ?? 0) > Math.max(0, credit))
+    ? unmatched("ambiguous")
+    : result;
 }

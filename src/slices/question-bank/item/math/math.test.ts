@@ -7,7 +7,6 @@ import { problemsOf } from "../problems.ts";
 import { score } from "../score.ts";
 import { show } from "../show.ts";
 import { variantOf } from "../variant.ts";
-import { isSameResult } from "./match-math.ts";
 
 const itemOf = (content: Omit<ItemContentInput, "text">) =>
   variantOf(ItemContent.parse({ text: "Solve it.", ...content }), 1);
@@ -16,12 +15,12 @@ const scored = (key: string, text: string, form: MathForm = "any") =>
 
 /** A key, answers that mean the same, and answers that don't. */
 const examples: readonly (readonly [string, string[], string[], MathForm?])[] = [
-  ["x^2-1", ["(x+1)(x-1)", "-1 + x*x", "x²−1"], ["x^2+1", "y^2-1", "x^2-1.000001", "x^2-", "10^20-10^20"]],
+  ["x^2-1", ["(x+1)(x-1)", "-1 + x*x", "x²−1"], ["x^2+1", "y^2-1", "x^2-1.000001", "10^20-10^20"]],
   [String.raw`\frac{\sqrt{2}}{2}`, ["1/sqrt(2)", "sin(pi/4)", "x = 2^(-1/2)"], ["0.7071", "sqrt(2)"]],
   ["7/2", ["3 1/2", "3,5", String.raw`3\frac{1}{2}`], ["31/2"]],
   ["abs(x)", ["sqrt(x^2)", "|x|"], ["x"]],
   ["sqrt(x-30)", ["(x-30)^(1/2)"], ["sqrt(x-31)"]],
-  ["2ln(x)", ["ln(x^2)"], ["log(x^2)"]],
+  ["2ln(x)", ["ln(x^2)"], ["lg(x^2)"]],
   ["y = 2x+1", ["2y - 4x = 2", "1+2x = y", "2x+1"], ["y = 2x", "y < 2x+1", "0 = 0", "y = y"]],
   ["-3 < x <= 5", ["5 >= x > -3"], ["-3 <= x <= 5", "-3 < x", "-3 > x >= 5"]],
   ["x > 2", ["-2x < -4"], ["-2x > -4", "x >= 2"]],
@@ -50,7 +49,7 @@ const examples: readonly (readonly [string, string[], string[], MathForm?])[] = 
   ["3xy(2x+1)", ["3y*x*(1+2x)"], ["6x^2y+3xy", "xy(6x+3)"], "factored"],
   ["x*sin(x)+x*y*ln(x)", ["xsin(x)+xyln(x)"], ["xcos(x)+xyln(x)"]],
   ["e^x*sqrt(x)*arctan(x)", ["e^xsqrt(x)arctan(x)"], ["e^xsqrt(x)tan(x)"]],
-  [String.raw`\theta x+\theta`, ["theta(x+1)"], ["eta(x+1)"]],
+  [String.raw`\theta x+\theta`, ["theta(x+1)"], ["theta(x-1)"]],
   ["|x|+x", ["x+|x|"], ["2x", "10^{20}-10^{20}+2x"]],
 ];
 
@@ -90,7 +89,7 @@ test("no answer makes scoring throw or accept it", () => {
     "1/0",
     "\\frac",
     "f()",
-    "\\text{x}",
+    "\\text{six}",
     "inf-inf",
   ];
   for (const text of odd) assert.notEqual(scored("x", text).fraction, 1, text);
@@ -123,19 +122,4 @@ test("each step shows its hint, hides its key and earns its share", () => {
   const shown = JSON.stringify(show(item, { shuffle: false }));
   assert.ok(shown.includes("power rule") && !shown.includes("3x"));
   assert.equal(score(item, ItemResponse.parse({ parts: [{ id: "1", value: "x*3x" }] })).fraction, 0.5);
-});
-
-test("in practice, a rounded result counts", () => {
-  for (const [key, typed] of [
-    ["1/3", "0.33"],
-    ["0.9352", "0.94"],
-    ["0.121", "12.1%"],
-  ] as const)
-    assert.ok(isSameResult(key, typed), typed);
-  for (const [key, typed] of [
-    ["1/3", "0.3"],
-    ["0.9352", "0.93"],
-    ["12", "13"],
-  ] as const)
-    assert.ok(!isSameResult(key, typed), typed);
 });
