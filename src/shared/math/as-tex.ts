@@ -1,5 +1,5 @@
 /** Draws a tree. Products have a dot wherever they could be taken for a name or a function. */
-import { isA, operandsOf, type Tree } from "./tree.ts";
+import { isA, operandsOf, setOperators, type Tree } from "./tree.ts";
 import { greekLetters } from "./vocabulary.ts";
 
 const signed = ["Negate", "PlusMinus", "MinusPlus"];
@@ -14,6 +14,7 @@ const infixes: Readonly<Record<string, string>> = {
   GreaterEqual: "\\ge ",
   Element: "\\in ",
   Union: "\\cup ",
+  Intersection: "\\cap ",
   SetMinus: "\\setminus ",
   Sequence: ";\\quad ",
   Or: "\\;\\lor\\;",
@@ -68,7 +69,7 @@ function nameAsTex(name: string): string {
 function needsBrackets(operator: string, operand: Tree, at: number): boolean {
   if (operator === "Multiply" || signed.includes(operator)) return isA(operand, "Add", ...signed);
   if (operator === "And") return isA(operand, "Or");
-  if (operator === "Union" || operator === "SetMinus") return isA(operand, "Union", "SetMinus");
+  if (setOperators.includes(operator)) return isA(operand, ...setOperators);
   if (at > 0 || !["Power", "Factorial", "Percent", "Degrees"].includes(operator)) return false;
   return typeof operand === "number"
     ? String(operand).includes("e")

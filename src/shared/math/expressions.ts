@@ -7,8 +7,8 @@
  *   power   = atom { "!" | "%" | "°" } [ "^" signed ]
  *   atom    = number | name | function | "|" sum "|" | brackets
  *
- * Where people disagree about a missing bracket, as in `a/bc` or `e^2x`, it asks. Where most agree, as in `1/2 x`, it
- * follows them and suggests the other reading.
+ * Where people disagree about a missing bracket, as in `n/2(a+b)` or `x^1/2`, it asks. Where most mean the same, as in
+ * `1/2 x`, `a/bc` or `e^2x`, it follows them and suggests the other reading. For the last two, a key must be explicit.
  */
 import type { Cursor } from "./cursor.ts";
 import type { Token } from "./tokens.ts";
@@ -49,7 +49,7 @@ function numberOf(typed: string): Tree {
 }
 
 /** Returns the function that reads a sum. `brackets` reads from an opening bracket to its end. Both throw `Unclear`. */
-export function sumReader(at: Cursor, brackets: () => Tree): () => Tree {
+export function sumReader(at: Cursor, brackets: () => Tree, isKey = false): () => Tree {
   function sum(): Tree {
     let tree = withSign(at.take("+-±∓"), product());
     while (at.sees("+-±∓")) {
@@ -63,7 +63,7 @@ export function sumReader(at: Cursor, brackets: () => Tree): () => Tree {
   function seesFactor(): boolean {
     if (at.peek()?.kind !== "sign") return at.peek() !== undefined;
     // The last bracket of [0, 1[ opens nothing.
-    if (at.sees("[")) return at.peek(1) !== undefined && !at.sees("∪∖∨∧,;", 1);
+    if (at.sees("[")) return at.peek(1) !== undefined && !at.sees("∪∩∖∨∧,;", 1);
     return at.sees(at.isInBars ? "({" : "({|");
   }
 
@@ -86,6 +86,16 @@ export function sumReader(at: Cursor, brackets: () => Tree): () => Tree {
     ]);
   }
 
+  /** The `bc` in `a/bc`. Its `first` factor has been read, and starts at `from`. */
+  function withTightNames(first: Tree, from: number): Tree {
+    const to = at.end;
+    const factors = [first];
+    while (at.isTight && seesName()) factors.push(at.nested(power));
+    if (isKey) throw ambiguous(from, to);
+    at.suggestions.push(at.replaced(to, to, "*"));
+    return productOf(factors);
+  }
+
   function product(): Tree {
     let tree = mixedNumber() ?? signed();
     for (;;) {
@@ -101,10 +111,12 @@ export function sumReader(at: Cursor, brackets: () => Tree): () => Tree {
     const isBracketed = at.sees("([{");
     const below = signed();
     const [to, isTight] = [at.end, at.isTight];
+    const isCoefficient = [above, below].every((each) => typeof unsigned(each) === "number");
+    if (isTight && seesName() && !isCoefficient && !isBracketed)
+      return node("Divide", above, withTightNames(below, from));
     const factors: Tree[] = [node("Divide", above, below)];
     while (seesFactor()) factors.push(nextFactor());
     if (factors.length === 1) return productOf(factors);
-    const isCoefficient = [above, below].every((each) => typeof unsigned(each) === "number");
     if (isTight && !isCoefficient && (!isBracketed || at.text[to] === "(")) throw ambiguous(from, to);
     at.suggestions.push(at.bracketed(from, at.end));
     return productOf(factors);
@@ -135,16 +147,22 @@ export function sumReader(at: Cursor, brackets: () => Tree): () => Tree {
     const from = at.start;
     const exponent = at.nested(signed);
     if (exponent === "T" && isA(base, "Tuple", "List")) return node("Vector", ...operandsOf(base));
-    if (!at.sees(")}", -1)) checkBareExponent(base, unsigned(exponent), from);
+    if (at.sees(")}", -1)) return node("Power", base, exponent);
+    if (isA(base, "ExponentialE") && at.isTight && seesName() && at.peek()?.value !== "ExponentialE") {
+      const whole = withTightNames(exponent, from);
+      checkBareExponent(base, whole, from);
+      return node("Power", base, whole);
+    }
+    checkBareExponent(base, unsigned(exponent), from);
     return node("Power", base, exponent);
   }
 
-  /** `x^2y` and `x^2/2` are clear, but `e^2x` and `x^1/2` aren't. */
+  /** `x^2y` and `x^2/2` are clear, but `a^kt` and `x^1/2` aren't. */
   function checkBareExponent(base: Tree, exponent: Tree, from: number): void {
     if (!at.isTight) return;
     const to = at.end;
     const isExponential = isA(base, "ExponentialE") || typeof exponent !== "number";
-    if (seesName() && !(isExponential && at.sees("^", 1) && !isA(base, "ExponentialE"))) {
+    if (seesName() && !(isExponential && at.sees("^", 1))) {
       if (!isExponential) {
         if (typeof base === "number") at.suggestions.push(at.bracketed(from, at.peek()?.to ?? to));
         return;
@@ -168,8 +186,8 @@ export function sumReader(at: Cursor, brackets: () => Tree): () => Tree {
     if (kind === "variable") return value;
     if (kind === "constant") return node(value);
     if (kind === "function") return at.nested(() => call(token));
-    if (kind === "number" && /^\d+e[+-]\d$/.test(value))
-      at.suggestions.push(at.replaced(from, to, value.replace("e", "*e")));
+    if (kind === "number" && /^\d+e[+-]\d$/i.test(value))
+      at.suggestions.push(at.replaced(from, to, value.replace(/e/i, "*$&")));
     if (kind !== "sign") return numberOf(value);
     if (value !== "|") throw new Unclear("incomplete", value);
     const inner = at.nested(sum, true);

@@ -2,6 +2,13 @@
 import { distance } from "fastest-levenshtein";
 import { constants, functions, greekLetters } from "./vocabulary.ts";
 
+export interface Names {
+  /** As `variableName` spells them. */
+  readonly variables: readonly string[];
+  /** A key introduces its own variables. An answer uses those of the question. */
+  readonly isKey?: boolean | undefined;
+}
+
 export interface Name {
   readonly kind: "variable" | "constant" | "function";
   /** A variable's name, or an operator. */
@@ -15,6 +22,10 @@ const builtIn = [...functions.keys(), ...constants.keys(), ...greekLetters.value
 const lookAlikes: Readonly<Record<string, string>> = { omega: "w", mu: "u", rho: "p", nu: "v", eta: "n" };
 
 const stemOf = (variable: string) => variable.split(/[_']/)[0] ?? "";
+
+/** `V_0` for `v_0`, and `v_0` for `V_0`. Greek letters and longer names stay as they are. */
+export const inOtherCase = (name: string): string =>
+  name.replace(/^[a-z](?![a-z])/i, (letter) => (letter < "a" ? letter.toLowerCase() : letter.toUpperCase()));
 
 /** The one spelling of a variable that an instructor has named: `ω0` is `omega_0`. */
 export const variableName = (typed: string): string =>
@@ -51,6 +62,13 @@ function subscriptAt(rest: string, stem: string, variables: readonly string[]): 
   const marked = /^_\{\{\{?(\d{1,9})\}?\}\}|^_[{(] ?([\p{L}\d]{1,20}) ?[})]/u.exec(rest);
   if (marked !== null) return [marked[0], marked[1] ?? marked[2] ?? ""];
   const bar = rest.startsWith("_") ? "_" : "";
+  if (
+    rest.startsWith(`${bar}o`) &&
+    !rest.startsWith("omega") &&
+    variables.includes(`${stem}_0`) &&
+    !variables.some((each) => each.startsWith(`${stem}_o`))
+  )
+    return [`${bar}o`, "0"];
   const [known] = variables
     .filter((each) => each.startsWith(`${stem}_`))
     .map((each) => each.slice(stem.length + 1).replaceAll("'", ""))
@@ -63,13 +81,17 @@ function subscriptAt(rest: string, stem: string, variables: readonly string[]): 
 }
 
 /** The name at the start of `rest`, which starts with a letter. The question's variables win over all other names. */
-export function nameAt(rest: string, variables: readonly string[]): Name {
+export function nameAt(rest: string, { variables, isKey }: Names): Name {
   const stems = variables.map(stemOf);
   // Δx is one quantity. As a product, the Δ in Δx/Δt would cancel.
   const change = /^(?:Δ|Delta|delta(?=[ _]?[A-Z]))[ _]?(\p{L})/u.exec(rest);
   const isChange = change !== null && (!rest.startsWith("d") || stems.includes(`Delta${change[1]}`));
   const spelling = isChange ? change[0] : spellingAt(rest, stems);
-  const stem = isChange ? `Delta${change[1]}` : (greekLetters.get(spelling) ?? spelling);
+  const written = isChange ? `Delta${change[1]}` : (greekLetters.get(spelling) ?? spelling);
+  // If the question has a Q and no q, people type either.
+  const isOtherCase =
+    !isKey && !stems.includes(written) && !constants.has(written) && stems.includes(inOtherCase(written));
+  const stem = isOtherCase ? inOtherCase(written) : written;
   const word = stem.length > 1 ? stem.toLowerCase() : stem;
   const operator = functions.get(word);
   if (operator !== undefined && !stems.includes(stem))
@@ -84,7 +106,7 @@ export function nameAt(rest: string, variables: readonly string[]): Name {
     : { kind: "constant", value: constant, length };
 }
 
-/** The variables that someone may have meant by a name that the question doesn't have: `x` for `X`, or `omega` for `w`. */
+/** The variables that someone may have meant by a name that the question doesn't have: `omega` for `w`. */
 export function variablesLike(name: string, variables: readonly string[]): string[] {
   const fold = (each: string) => each.replace("_", "").toLowerCase();
   return variables.filter(

@@ -2,9 +2,10 @@
  * Reads typed mathematics, in plain text or TeX. The browser and the server both call this with the same arguments, so
  * what the preview shows is what is graded. Like STACK, it never guesses at what it doesn't understand.
  */
+
+import type { Names } from "./names.ts";
 import { plainSpelling } from "./spelling.ts";
 import { type Parsed, parse } from "./statements.ts";
-import type { Names } from "./tokens.ts";
 import { isA, operandsOf, type Tree, variablesOf } from "./tree.ts";
 import { Unclear, type UnclearKind } from "./unclear.ts";
 
@@ -24,6 +25,9 @@ export type Reading = { readonly suggestions: readonly string[] } & (
 );
 
 const commaInNumber = /(?<=\d),(?=\d)/g;
+/** Nobody calculates with a decimal number in such brackets: [1,2]*3, x/{1,2} or |(3,4)|. */
+const pairAsOperand =
+  /(?:^|[-+*/[] ?)\[-?\d{1,9},\d{1,9}\]|[-+*/] ?\{-?\d{1,9},\d{1,9}\}|[(|]\(-?\d{1,9},\d{1,9}\)[)|]/;
 const commaGroups = /(?<![\d.]|\d,)[1-9]\d{0,2}(?:,\d{3}){1,9}(?!,?\d)/g;
 const pointGroups = /(?<![\d.^]|\d,)[1-9]\d{0,2}(?:\.\d{3}){1,9}(?!\.?\d|\)?\^|e[-+\d]| ?[*x×·] ?10\^)/gi;
 
@@ -34,6 +38,7 @@ export const hasDecimalComma = (language: string): boolean => (0.5).toLocaleStri
 function punctuations(text: string, language: string | undefined): { all: string[]; list: string } {
   const decimal = text.replaceAll(commaInNumber, ".");
   const list = text.replaceAll(commaInNumber, ", ");
+  if (pairAsOperand.test(text)) return { all: [list], list };
   const grouped = (groups: RegExp) => {
     const plain = text.replaceAll(groups, (number) => number.replaceAll(/\D/g, ""));
     return plain === text ? [] : [plain.replaceAll(commaInNumber, ".")];

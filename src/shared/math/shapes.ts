@@ -8,6 +8,7 @@ import {
   operandsOf,
   realSets,
   relations,
+  setOperators,
   type Tree,
 } from "./tree.ts";
 import { Unclear } from "./unclear.ts";
@@ -30,8 +31,9 @@ const isSet = (tree: Tree | undefined) =>
   isA(tree, "Set", ...realSets) || (isA(tree, "Tuple", "List") && operandsOf(tree).length === 2);
 
 function fits(operator: string, operands: readonly Tree[]): boolean {
+  if (enumerations.includes(operator) && operands.some((each) => isA(each, "Set"))) return false;
   if (enumerations.includes(operator) || operator === "Equal") return true;
-  if (operator === "Union" || operator === "SetMinus") return operands.every(isSet);
+  if (setOperators.includes(operator)) return operands.every(isSet);
   if (operator === "Element") return typeof operands[0] === "string" && isSet(operands[1]);
   if (operator === "Matrix") return new Set(operands.map((row) => operandsOf(row).length)).size === 1;
   const shapes = operands.map(shapeOf);
@@ -52,6 +54,19 @@ function fits(operator: string, operands: readonly Tree[]): boolean {
 /** The tree without the braces that only group, as in TeX. Throws `Unclear`. */
 export function wellFormed(tree: Tree): Tree {
   if (typeof tree !== "object") return tree;
+  const [whole, minus] = tree.operator === "Add" && tree.operands.length === 2 ? tree.operands : [];
+  const [part] = isA(minus, "Negate") ? operandsOf(minus) : [];
+  if (
+    whole !== undefined &&
+    part !== undefined &&
+    isSet(whole) &&
+    isSet(part) &&
+    operandsOf(whole).length !== 1
+  ) {
+    // [1, 6] - [1, 2] is a difference of intervals or of vectors.
+    if ([whole, part].every((each) => isA(each, ...arrays))) throw new Unclear("ambiguous", "-");
+    return wellFormed(node("SetMinus", whole, part));
+  }
   const ungrouped = (each: Tree): Tree =>
     isA(each, "Set") && operandsOf(each).length === 1 ? ungrouped(operandsOf(each)[0] ?? 0) : each;
   const operands = tree.operands.map((each) =>

@@ -24,6 +24,8 @@ function withoutTex(typed: string): string {
       .replaceAll(/\\begin\{[pb]?matrix\}([^]{0,500}?)\\end\{[pb]?matrix\}/g, plainMatrix)
       .replaceAll(/^\\[([]|\\[)\]]$/g, "")
       .replaceAll(/\\mathbb ?(?:\{R\}|R)/g, "ℝ")
+      // In R\{0}, the backslash is a sign of its own.
+      .replaceAll(/(?<=[Rℝ)[\]] ?)\\(?= ?[([]| ?\{(?![^}]{0,200}\\\}))/g, "∖")
       .replaceAll(/\\(?:mathrm|mathit)\{([^{}]{0,40})\}/g, "$1")
       .replaceAll(/\\(?:text|operatorname)\{([^{}]{0,40})\}/g, " $1 ")
       .replaceAll("\\left|", "\\lvert ")
@@ -32,8 +34,6 @@ function withoutTex(typed: string): string {
       .replaceAll(/\\[dt]?frac ?(\w) ?(\w?)/g, (_, one, two) => `\\frac{${one}}${two && `{${two}}`}`)
       .replaceAll(/\\([a-zA-Z]{1,20}) ?/g, plainCommand)
       .replaceAll(/\^(?:\{([°']{1,3})\}|([°']))/g, "$1$2")
-      // In R\{0}, the backslash is a sign of its own.
-      .replaceAll(/(?<=[Rℝ] ?)\\ ?(?=\{)/g, "∖")
       .replaceAll(/\\([{}%$])/g, "$1")
       .replaceAll(/\\[,;:! ]/g, " ")
       .replaceAll("{,}", ",")
@@ -42,7 +42,7 @@ function withoutTex(typed: string): string {
 
 function withoutUnicode(text: string): string {
   const marked = text
-    .replaceAll(/[⁺⁻⁰¹²³⁴-⁹ⁿⁱˣʸᵃ-ᵛ]{1,20}/g, (raised) => `^(${raised.normalize("NFKC")})`)
+    .replaceAll(/[⁽⁾⁺⁻⁰¹²³⁴-⁹ⁿⁱˣʸᵃ-ᵛ]{1,20}/g, (raised) => `^(${raised.normalize("NFKC")})`)
     .replaceAll(/[₀-₉ₐ-ₜᵢ-ᵥ]{1,20}/g, "_{$&}")
     .replaceAll(/[¼-¾⅐-⅞]/g, (fraction) => ` frac{${fraction.normalize("NFKC").replace("⁄", "}{")}}`)
     .replaceAll(/[º˚]/g, "°")
@@ -54,12 +54,25 @@ function withoutUnicode(text: string): string {
   return marked.split("ℝ").map(plainDigits).join("ℝ");
 }
 
+/** `[1 2; 3 4]`, as in MATLAB. */
+function matrixWithSpaces(whole: string, inner: string): string {
+  const rows = inner.split(";").map((row) => row.trim().split(" "));
+  const hasEntries = (row: string[]) =>
+    row.length > 1 && row.every((entry) => /^(?!0\d)-?[\d.,/]*\d$/.test(entry));
+  return rows.length > 1 && rows.every(hasEntries)
+    ? `[${rows.map((row) => `[${row.join("; ")}]`).join("; ")}]`
+    : whole;
+}
+
 /** Throws `Unclear` for a command that we don't know. */
 export function plainSpelling(typed: string): string {
   const text = withoutUnicode(withoutTex(typed.trim()))
     // A currency, TeX's dollars, and what makes the answer a sentence.
     .replaceAll(/(?<=^-?|= ?)\p{Sc}{1,2}|\p{Sc}{1,2}$|^=|(?<!\.)\.$/gu, "")
-    .replaceAll(/(?<=∈ ?|\bin )I?R\b|\bI?R(?= ?(?:∖|- ?\{[^{]))/g, "ℝ")
+    .replaceAll(
+      /(?<=∈ ?|\bin )I?R\b|\bI?R(?= ?(?:∖|- ?\{[^{]|- ?[([][-\d. ]{1,9}[,;][-\d. ]{1,9}[)\]]$))/g,
+      "ℝ",
+    )
     .replace(/ℝ ?-/, "ℝ∖")
     // German schools write a point as P(1|2).
     .replace(
@@ -68,6 +81,10 @@ export function plainSpelling(typed: string): string {
     )
     // The set of all x with a condition says the same as that condition.
     .replace(/\{ ?[a-z] ?(?:(?:∈|in) ?ℝ ?)?[|:](?=[^|]{0,99}[<>≤≥≠=])/, "{")
+    .replaceAll(/\b(?:square root of|wurzel aus|ra[ií]z (?:cuadrada )?de|racine de)\b/gi, "sqrt")
+    // Only a space between two results: x=1 y=2.
+    .replaceAll(/(?<== ?-?[\d.,/]{0,20}\d) (?:e )?(?=\p{L}_?\d?\*? ?=)/gu, "; ")
+    .replace(/[([]([-\d.,/ ;]{7,200})[)\]]$/, matrixWithSpaces)
     .trim();
   return phrases.get(text.toLowerCase()) ?? text;
 }

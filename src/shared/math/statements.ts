@@ -5,16 +5,18 @@
  *   either   = both { "or" both }
  *   both     = relation { "and" relation }
  *   relation = side { ("=" | "<" | "∈" | …) side }
- *   side     = sum { ("∪" | "∖") sum }
+ *   side     = sum { ("∪" | "∩" | "∖") sum }
  *   brackets = ("(" | "[" | "]" | "{") answer (")" | "]" | "[" | "}") | "<" sum { "," sum } ">"
  */
 import { Cursor } from "./cursor.ts";
 import { sumReader } from "./expressions.ts";
+import type { Names } from "./names.ts";
 import { wellFormed } from "./shapes.ts";
-import { type Names, tokensOf } from "./tokens.ts";
+import { tokensOf } from "./tokens.ts";
 import { isA, node, operandsOf, type Tree } from "./tree.ts";
 import { Unclear } from "./unclear.ts";
 
+const setSigns: Readonly<Record<string, string>> = { "∪": "Union", "∩": "Intersection", "∖": "SetMinus" };
 const membersMax = 40;
 const relationSigns: Readonly<Record<string, string>> = {
   "=": "Equal",
@@ -50,7 +52,7 @@ function enclosed(pair: string, members: readonly Tree[]): Tree {
 /** Throws `Unclear`. */
 export function parse(text: string, names: Names): Parsed {
   const at = new Cursor(text, tokensOf(text, names));
-  const sum = sumReader(at, () => at.nested(brackets, false));
+  const sum = sumReader(at, () => at.nested(brackets, false), names.isKey);
   let lastGroup = { from: -1, to: -1 };
   let hasIdleBrackets = false;
 
@@ -68,7 +70,12 @@ export function parse(text: string, names: Names): Parsed {
     const from = at.start;
     let tree = sum();
     hasIdleBrackets ||= lastGroup.from === from && lastGroup.to === at.end;
-    while (at.sees("∪∖")) tree = node(at.next().value === "∪" ? "Union" : "SetMinus", tree, sum());
+    while (at.sees("∪∩∖")) {
+      const operator = setSigns[at.next().value] ?? "";
+      if (operator === "Intersection" && isA(tree, "Union") && lastGroup.from !== from)
+        throw new Unclear("ambiguous", "∩");
+      tree = node(operator, tree, sum());
+    }
     return tree;
   }
 

@@ -1,5 +1,5 @@
 /** Splits plain text into numbers, names and signs. Decimal commas have become points by now. */
-import { type Name, nameAt, namesNear, variableName, variablesLike } from "./names.ts";
+import { type Name, type Names, nameAt, namesNear, variableName, variablesLike } from "./names.ts";
 import { Unclear } from "./unclear.ts";
 import { functions, letterWords, signs, words } from "./vocabulary.ts";
 
@@ -12,13 +12,6 @@ export interface Token {
   readonly to: number;
 }
 
-export interface Names {
-  /** As `variableName` spells them. */
-  readonly variables: readonly string[];
-  /** A key introduces its own variables. An answer uses those of the question. */
-  readonly isKey?: boolean;
-}
-
 /** The text before and after the place that is being read. */
 interface Place extends Names {
   readonly before: string;
@@ -27,7 +20,7 @@ interface Place extends Names {
 
 type Found = Pick<Token, "kind" | "value"> & { readonly length: number };
 
-const ownSigns = "+-*/^!%°±∓=≠<>≤≥()[]{}|,;∨∧∪∖∈";
+const ownSigns = "+-*/^!%°±∓=≠<>≤≥()[]{}|,;∨∧∪∩∖∈";
 const constantSigns: Readonly<Record<string, string>> = {
   "∞": "PositiveInfinity",
   ℝ: "RealNumbers",
@@ -49,7 +42,7 @@ function numberAt({ rest }: Place): Found | null {
 
 function signAt({ rest, before }: Place): Found {
   // After a term, as in x+-3, this could also add a negative number. The parser offers that reading.
-  if (rest.startsWith("+-")) return sign("±", 2);
+  if (/^\+-(?!-)/.test(rest)) return sign("±", 2);
   const typed =
     spellings.find((each) => rest.startsWith(each)) ?? String.fromCodePoint(rest.codePointAt(0) ?? 0);
   // 5!=120
@@ -87,21 +80,26 @@ function labelAt({ rest, variables, isKey }: Place): Found | null {
       rest,
     ) ?? [];
   if (typed === undefined) return null;
-  const names = namesAt(name, variables);
+  const names = namesAt(name, { variables, isKey });
   if (names.some(({ kind }) => kind === "function")) return null;
   const areKnown = names.every(
     ({ kind, value }) => isKey || kind === "constant" || variables.includes(value),
   );
   // The left side of pV = nRT is a product, and that of x2 = 3 is the second solution.
   if (mark === "" && areKnown && names.length > 1 && !typed.endsWith("*")) return null;
-  return { kind: "variable", value: variableName(name) + mark.replace(" ", ""), length: typed.length };
+  const [only] = names.filter(({ kind, length }) => kind === "variable" && length === name.length);
+  return {
+    kind: "variable",
+    value: (only?.value ?? variableName(name)) + mark.replace(" ", ""),
+    length: typed.length,
+  };
 }
 
 /** All names up to the next space or sign. */
-function namesAt(text: string, variables: readonly string[]): Name[] {
+function namesAt(text: string, known: Names): Name[] {
   const names: Name[] = [];
   for (let rest = text; startsWithLetter(rest); ) {
-    const name = nameAt(rest, variables);
+    const name = nameAt(rest, known);
     names.push(name);
     rest = rest.slice(name.length);
   }
@@ -110,7 +108,10 @@ function namesAt(text: string, variables: readonly string[]): Name[] {
 
 /** Throws for letters that may be a word, a unit or a typo. One letter on its own is a variable, even if it's the wrong one. */
 function knownNamesAt({ before, rest, variables, isKey }: Place): Name[] {
-  const names = namesAt(rest, variables);
+  // A constant of integration isn't among the variables.
+  if (!isKey && /\+ ?$/.test(before) && /^(?:[CK]|cte|[ck]onst)$/i.test(rest))
+    return [{ kind: "variable", value: rest.length === 1 ? rest : "C", length: rest.length }];
+  const names = namesAt(rest, { variables, isKey });
   const typed = rest.slice(
     0,
     names.reduce((sum, { length }) => sum + length, 0),
@@ -123,7 +124,8 @@ function knownNamesAt({ before, rest, variables, isKey }: Place): Name[] {
       meant.map((each) => before + each + after),
     );
   const unknown = names.filter(({ kind, value }) => kind === "variable" && !variables.includes(value));
-  const [first] = unknown;
+  // After an i, these are unit vectors.
+  const [first] = unknown.filter(({ value }) => !(/^[jk]$/.test(value) && /[ij] ?[+-]/.test(before)));
   if (first === undefined) return names;
   const product =
     names.every(({ length }) => length === 1) && names.length <= 4 ? [[...typed].join("*")] : [];
@@ -134,13 +136,13 @@ function knownNamesAt({ before, rest, variables, isKey }: Place): Name[] {
       letters >= 3 &&
       /^[a-z]+$/.test(typed) &&
       (typed.startsWith("arc") || (letters === names.length && after.startsWith("(")));
-    if (isWord || isCall) throw unclear(...namesNear(typed, variables), ...product);
+    // As products, f(x) + f(y) would be f(x + y).
+    if (isWord || isCall || (typed.endsWith("f") && after.startsWith("(")))
+      throw unclear(...namesNear(typed, variables), ...product);
     return names;
   }
   const alike = variablesLike(first.value, variables);
-  // A constant of integration has any name.
-  const isConstant = /^[CK]$/i.test(typed) && /\+ ?$/.test(before) && after === "";
-  if (alike.length > 0 && !isConstant)
+  if (alike.length > 0)
     throw unclear(...alike.map((each) => (names.length === 1 ? each : typed.replace(first.value, each))));
   if (names.length > 1) throw unclear(...namesNear(typed, variables), ...product);
   const [, stem = "", digits] = /^(\p{L})(\d{1,9})$/u.exec(typed) ?? [];

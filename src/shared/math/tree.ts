@@ -15,7 +15,8 @@ export const relations = ["Equal", ...inequalities];
 export const arrays = ["Tuple", "List", "Vector", "Matrix"];
 /** `2, 3`, `{2, 3}`, `2 or 3` and `2 and 3` */
 export const enumerations = ["Sequence", "Set", "Or", "And"];
-export const realSets = ["Interval", "Union", "SetMinus", "RealNumbers"];
+export const setOperators = ["Union", "Intersection", "SetMinus"];
+export const realSets = ["Interval", ...setOperators, "RealNumbers"];
 
 /** An operator with its operands. Sums of sums and products of products become one. */
 export function node(operator: string, ...operands: readonly Tree[]): Branch {

@@ -1,6 +1,6 @@
 /** Compares vectors, points and matrices entry by entry. */
 import { shapeOf } from "#shared/math/shapes.ts";
-import { arrays, isA, node, operandsOf, type Tree, variablesOf } from "#shared/math/tree.ts";
+import { arrays, isA, node, operandsOf, substitute, type Tree, variablesOf } from "#shared/math/tree.ts";
 import { evaluate } from "./evaluate.ts";
 import { allSame, atMostUnsure, compareValues, type Domain, type Sameness } from "./values.ts";
 
@@ -23,9 +23,26 @@ export function rowsOf(tree: Tree): Rows {
   );
 }
 
+/** The vector `2i + 3j`. Empty unless it's a sum of multiples of the unit vectors. */
+function componentsOf(tree: Tree, length: number, domain: Domain): Rows {
+  const units = ["i", "j", "k"].slice(0, length);
+  const plain = (each: Tree): Tree =>
+    isA(each, "ImaginaryUnit")
+      ? "i"
+      : typeof each === "object"
+        ? node(each.operator, ...each.operands.map(plain))
+        : each;
+  const along = (unit: string) =>
+    substitute(plain(tree), (name) => (units.includes(name) ? Number(name === unit) : name));
+  const sum = node("Add", 0, ...units.map((unit) => node("Multiply", along(unit), unit)));
+  return tree !== 0 && compareValues(sum, plain(tree), domain).sameness === "same" ? [units.map(along)] : [];
+}
+
 /** The kind of brackets only matters if both could be intervals: (1, 2) isn't [1, 2], but (2, 1) is [2, 1]. */
 export function compareArrays(key: Tree, answer: Tree, domain: Domain): Sameness {
-  const [wanted, given] = [rowsOf(key), rowsOf(answer)];
+  const rowsLike = (tree: Tree, other: Tree) =>
+    shapeOf(tree) === "array" ? rowsOf(tree) : componentsOf(tree, rowsOf(other)[0]?.length ?? 0, domain);
+  const [wanted, given] = [rowsLike(key, answer), rowsLike(answer, key)];
   if (wanted.length === 0 || sizeOf(wanted) !== sizeOf(given)) return "different";
   const [keys, answers] = [wanted.flat(), given.flat()];
   const sameness = allSame(keys, (each, at) => compareValues(each, answers[at] ?? 0, domain).sameness);

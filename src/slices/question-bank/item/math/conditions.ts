@@ -46,6 +46,7 @@ function between(interval: Tree, name: string): Tree {
 
 /** Only relations, joined by And, Or, Not and Sequence. An interval or a number is about the variable `name`. */
 function conditionOf(tree: Tree, name: string): Tree {
+  if (tree === "R" || isA(tree, "RealNumbers")) return node("And");
   if (shapeOf(tree) === "number") return node("Equal", name, tree);
   const operands = operandsOf(tree);
   const [first = 0, second = 0] = operands;
@@ -58,7 +59,7 @@ function conditionOf(tree: Tree, name: string): Tree {
     return node("And", conditionOf(first, name), node("Not", conditionOf(second, name)));
   if (isA(tree, ...inequalities) && isInfinite(tree)) return holds(tree, () => 0) ? node("And") : never;
   if (isA(tree, ...relations)) return tree;
-  // x ≠ 1, 2 and x ≠ ±1
+  // x ≠ 1, 2
   if (isA(tree, "Sequence") && isA(first, "NotEqual"))
     return node(
       "And",
@@ -66,7 +67,7 @@ function conditionOf(tree: Tree, name: string): Tree {
         shapeOf(each) === "number" ? node("NotEqual", name, each) : conditionOf(each, name),
       ),
     );
-  if (isA(tree, "RealNumbers")) return node("And");
+  if (isA(tree, "Intersection")) return node("And", ...parts());
   if (!isA(tree, "Union", ...enumerations)) return never;
   // "(0, 1) and (2, 3)" lists intervals, like a comma.
   if (isA(tree, "And") && contains(tree, ...relations)) return node("And", ...parts());

@@ -1,6 +1,15 @@
 /** Whether two whole answers mean the same: their solutions, in any order, with or without a name such as `x =`. */
 import { shapeOf } from "#shared/math/shapes.ts";
-import { contains, enumerations, isA, node, operandsOf, type Tree, variablesOf } from "#shared/math/tree.ts";
+import {
+  contains,
+  enumerations,
+  isA,
+  node,
+  operandsOf,
+  setOperators,
+  type Tree,
+  variablesOf,
+} from "#shared/math/tree.ts";
 import { compareArrays, rowsOf } from "./arrays.ts";
 import { compareConditions, isCondition } from "./conditions.ts";
 import { compareRelations } from "./relations.ts";
@@ -10,6 +19,7 @@ import {
   atMostUnsure,
   compareValues,
   type Domain,
+  roundingShare,
   type Sameness,
   sameInAnyOrder,
 } from "./values.ts";
@@ -30,7 +40,7 @@ function withSign(tree: Tree, isUpper: boolean): Tree {
 /** With ±, an answer is two. */
 function withBothSigns(tree: Tree): Tree {
   if (typeof tree !== "object" || !contains(tree, "PlusMinus", "MinusPlus")) return tree;
-  if (isA(tree, ...enumerations, "SetMinus", "Union"))
+  if (isA(tree, ...enumerations, ...setOperators))
     return node(tree.operator, ...tree.operands.map(withBothSigns));
   return node(isA(tree, "NotEqual") ? "And" : "Or", withSign(tree, true), withSign(tree, false));
 }
@@ -63,14 +73,16 @@ export function membersOf(whole: Tree, name: string | null = null): Member[] {
 
 function compareUnnamed(key: Tree, answer: Tree, domain: Domain): Sameness {
   if (isA(answer, "Equal")) {
-    // A calculation, such as 2/4 = 1/2. If only some of its steps are the key, it may be rounded, or a list of guesses.
-    const step = (each: Tree) => compareUnnamed(key, each, domain);
+    // A calculation, such as 2/6 = 1/3 ≈ 0.33. If only some of its steps are the key, it may be a list of guesses.
+    const step = (each: Tree, at = 0) =>
+      compareUnnamed(key, each, at > 0 ? { ...domain, within: roundingShare } : domain);
     return allSame(operandsOf(answer), step) === "same"
       ? "same"
       : atMostUnsure(anySame(operandsOf(answer), step));
   }
-  if (shapeOf(key) !== shapeOf(answer) || shapeOf(key) === "other") return "different";
-  return shapeOf(key) === "array"
+  const shapes = [key, answer].map(shapeOf);
+  if (shapes.includes("other")) return "different";
+  return shapes.includes("array")
     ? compareArrays(key, answer, domain)
     : compareValues(key, answer, domain).sameness;
 }

@@ -2,7 +2,7 @@
 import { variableName } from "#shared/math/names.ts";
 import { type Reading, readMath } from "#shared/math/read.ts";
 import { contains, isA, operandsOf, subtreesOf, type Tree, variablesOf } from "#shared/math/tree.ts";
-import { constants, greekLetters, letterWords } from "#shared/math/vocabulary.ts";
+import { constants, greekLetters } from "#shared/math/vocabulary.ts";
 import type { AcceptedText, ItemGap, MathConstant, MathVariable } from "../parts.ts";
 import { expressionIn, withoutConstant } from "./constant.ts";
 import { evaluate } from "./evaluate.ts";
@@ -88,6 +88,14 @@ export function variablesIn(question: MathQuestion, keys = keysOf(question)): Ma
   return [...described, ...others];
 }
 
+/** The symbols in what students are asked. The article "a" and the Spanish "y" are words if a longer word follows. */
+export function namesInText({ text }: MathQuestion): string[] {
+  const found = text.replaceAll(/(?<!\S)[aAIyou] (?=\p{L}{2})/gu, "").match(symbolInText) ?? [];
+  return [...new Set(found.map(variableName))]
+    .filter((name) => !constants.has(name) && name !== "o")
+    .slice(0, mentionedMax);
+}
+
 /**
  * The names that answers are read with, which the student's browser gets too. They include the letters in the question's
  * text, so that the list doesn't tell which of those the key uses.
@@ -97,16 +105,7 @@ export function namesIn(question: MathQuestion, keys = keysOf(question)): string
     ...describedIn(question).map(({ name }) => name),
     ...variablesOf(...keys.flatMap(({ tree }) => tree ?? [])),
   ].filter((name) => !/[(/.^]/.test(name));
-  const mentioned = (question.text.match(symbolInText) ?? [])
-    .map(variableName)
-    // The article "a" mustn't keep us from asking whether the area A was meant.
-    .filter(
-      (name) =>
-        !constants.has(name) &&
-        !own.some((each) => each.toLowerCase() === name.toLowerCase()) &&
-        (!letterWords.has(name) || !question.text.includes(` ${name} `)),
-    );
-  return [...new Set([...own, ...[...new Set(mentioned)].slice(0, mentionedMax)])].sort();
+  return [...new Set([...own, ...namesInText(question)])].sort();
 }
 
 /** A key as a student could type it. Its random values only get brackets if they would mean something else without. */

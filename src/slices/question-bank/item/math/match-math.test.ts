@@ -33,9 +33,9 @@ test("names are read with the question's variables", () => {
   check([
     [
       "N0*e^(-k*t)",
-      ["N_0 e^(-kt)", "N₀exp(-kt)", "N(t) = N0/e^(kt)"],
+      ["N_0 e^(-kt)", "N₀exp(-kt)", "N(t) = N0/e^(kt)", "No*e^(-kt)", "N0e^-kt"],
       ["0", "N0*e^(k*t)"],
-      ["No*e^(-kt)", "N0e^-kt"],
+      ["N0e^(-kt"],
     ],
     ["R1*R2/(R1+R2)", ["1/(1/R1+1/R2)", "R_ges = R1R2/(R2+R1)"], ["2R/3"], ["r1r2/(r1+r2)"]],
     ["A*cos(omega*t)", ["Acos(ωt)", "A\\cos\\omega t", "A Cos(omega t)"], ["Asin(ωt)"], ["Acos(wt)"]],
@@ -50,13 +50,20 @@ test("names are read with the question's variables", () => {
   });
 });
 
+test("a letter in the other case only counts if the question's text leaves no doubt", () => {
+  check([["2R", ["2r"], []]], { text: "A circle has the radius R." });
+  check([["2R", [], ["2r"]]], { text: "A ring has the radii r and R." });
+  check([["2R", [], [], ["2r"]]], { text: "Use R. ![A ring](image:1)" });
+});
+
 test("a missing bracket follows the convention if there is one, and never costs the points silently", () => {
   check([
     ["K^0.3*L^0.7", ["L^.7K^.3", "K^0,3 L^0,7"], ["K^0.7*L^0.3", "0.21"]],
     ["sqrt(x)", ["x^0.5", "√x", "Wurzel(x)"], ["x/2"], ["x^1/2"]],
     ["m*v^2/2", ["1/2 m v^2", "1/2mv^2", "½mv²", "0,5mv^2", "\\frac12mv^2"], ["mv^2"]],
     ["1/(2x)", ["1/2/x"], ["1/2*x"], ["1/2x"]],
-    ["m*v/(q*B)", ["mv/(qB)"], ["mv/q*B"], ["mv/qB"]],
+    ["m*v/(q*B)", ["mv/(qB)", "mv/qB"], ["mv/q*B"], ["mv/q B"]],
+    ["a*c/b", ["a/b c"], [], ["a/bc"]],
     ["sin(2x)", ["sin 2x", "2sinxcosx", "2 sin x cos x"], ["2sin x"], ["sin2(x)"]],
     ["ln(x)/ln(2)", ["log2(x)", "log_2 x", "log(x)/log(2)"], ["ln(x/2)"], ["log(x)/ln 2"]],
     ["arctan(x)", ["tan^-1(x)", "\\tan^{-1}x"], ["tan(x)^-1"]],
@@ -103,7 +110,11 @@ test("solutions can be in any order, but the values of a system belong to their 
     ],
     ["x = 0 or 3", ["3 und 0"], ["x = 0", "x = 0 or 7"]],
     ["±2", ["x1,2 = +-2", "+/-2", "-2, 2"], ["2"]],
-    ["x = 1, y = 2", ["y=2 and x=1", "(1, 2)", "(y, x) = (2, 1)", "x=1 y y=2"], ["x=2, y=1", "2, 1"]],
+    [
+      "x = 1, y = 2",
+      ["y=2 and x=1", "(1, 2)", "(y, x) = (2, 1)", "x=1 y y=2", "x=1 y=2"],
+      ["x=2, y=1", "2, 1"],
+    ],
     ["1, 1, 2", ["2, 1, 1"], [], ["1, 2, 2"]],
     ["{}", ["no solution", "∅"], ["0"]],
     ["F = m*a", ["ma = F", "am"], ["a = F*m"], ["a = F/m"]],
@@ -121,16 +132,23 @@ test("intervals and inequalities are compared by the numbers that they allow", (
     ["x != 2", ["R\\{2}", "x<2 or x>2"], ["x = 2", "ℝ"]],
     ["-2 < x < 2", ["x in (-2, 2)"], ["|x| <= 2"], ["x^2 < 4"]],
     ["x > a", ["(a, oo)", "a < x"], ["x >= a", "x > 2a"]],
+    ["(0, 3)", ["(0, 5) ∩ (-1, 3)"], ["(0, 3) \\ {1}"]],
+    ["[0,1) U (1,oo)", ["[0,oo)\\{1}", "[0, inf) - {1}"], [], ["[0,6]-(1,2)"]],
+    ["R", ["(-oo, oo)"], ["x > 0"]],
     ["sigma > 1", ["1 < σ"], ["x > 1"]],
   ]);
 });
 
 test("vectors and matrices are compared entry by entry", () => {
   check([
-    ["<2, 4, 6>", ["(2,4,6)", "2[1,2,3]", "(2;4;6)^T"], ["(2,6,4)", "(2,4)", "2"]],
+    [
+      "<2, 4, 6>",
+      ["(2,4,6)", "2[1,2,3]", "(2;4;6)^T", "2i + 4j + 6 k"],
+      ["(2,6,4)", "(2,4)", "2", "2i^2+4j+6k"],
+    ],
     [
       "[[1,2],[3,4]]",
-      ["[1,2;3,4]", "1/2*((2, 4), (6, 8))"],
+      ["[1,2;3,4]", "(1 2; 3 4)", "1/2*((2, 4), (6, 8))"],
       ["[[1,3],[2,4]]", "(1,2,3,4)"],
       ["[[1, 2], [3, 4, 5]]"],
     ],
@@ -156,6 +174,8 @@ test("variables only take the values of their kind and range", () => {
     ["(1/B)*sqrt(2*V*m/q)", ["sqrt(2*V*m/(q*B^2))"], ["sqrt(2*V*m/(q*B))"]],
     ["1/sqrt(1-v^2/c^2)", [], ["sqrt(1-v^2/c^2)"], ["c/sqrt(c^2-v^2)"]],
     ["(-1)^n", ["cos(n pi)"], ["-1^n"]],
+    ["cos(x)", ["cosh(ix)"], []],
+    ["3i", [], [], ["3j"]],
     ["x", [], ["sqrt(x^2)"]],
   ]);
   check([["x", ["sqrt(x^2)"], []]], { variables: [{ name: "x", kind: "positive" }] });
@@ -174,7 +194,7 @@ test("very large and very small numbers hide no difference", () => {
 test("the instructor learns what is odd about a key, and where an answer differs", () => {
   assert.deepEqual(explainKeys(questionOf("a*x/a")).keys[0]?.withoutEffect, ["a"]);
   assert.deepEqual(mathKeyProblems(questionOf("a/bc")), ["Write either a/(bc) or a/b*c."]);
-  for (const key of ["price*2", "erf(x)"])
+  for (const key of ["price*2", "erf(x)", "f(x+y)"])
     assert.match(String(mathKeyProblems(questionOf(key))), /We don't know/);
   const example = counterexampleFor(questionOf("|x|"), "x");
   assert.equal(example?.answer, `-${example?.key}`);

@@ -1,16 +1,17 @@
 /** Grades a mathematical answer. What wasn't understood, or can't be decided, is left to a person and never gets a 0. */
 import { translatable } from "#shared/languages.ts";
 import { asTex } from "#shared/math/as-tex.ts";
-import { variableName } from "#shared/math/names.ts";
+import { inOtherCase, variableName } from "#shared/math/names.ts";
 import { hasDecimalComma, readMath } from "#shared/math/read.ts";
-import { contains, substitute, subtreesOf, type Tree, variablesOf } from "#shared/math/tree.ts";
+import { contains, node, substitute, subtreesOf, type Tree, variablesOf } from "#shared/math/tree.ts";
+import { constants } from "#shared/math/vocabulary.ts";
 import type { MathForm, MathReason } from "../parts.ts";
 import { isCondition } from "./conditions.ts";
 import { compareUpToConstant, expressionIn, withoutConstant } from "./constant.ts";
 import { compareAnswers } from "./equivalence.ts";
 import { hasForm } from "./forms.ts";
-import { type Key, keysOf, type MathQuestion, namesIn, variablesIn } from "./key.ts";
-import type { Domain, Sameness } from "./values.ts";
+import { type Key, keysOf, type MathQuestion, namesIn, namesInText, variablesIn } from "./key.ts";
+import { type Domain, roundingShare, type Sameness } from "./values.ts";
 
 export interface MathMatch {
   /** The share of the points. Null if a person has to grade it, or practice has to ask again. */
@@ -51,6 +52,14 @@ function mayBeRight(
   compare: (answer: Tree, domain: Domain) => Sameness,
 ): boolean {
   const [wanted, given] = [variablesOf(key), variablesOf(answer)];
+  // Engineers call the imaginary unit j.
+  if (contains(key, "ImaginaryUnit") && given.includes("j") && !wanted.includes("j"))
+    return (
+      compare(
+        substitute(answer, (name) => (name === "j" ? node("ImaginaryUnit") : name)),
+        setting,
+      ) === "same"
+    );
   if (isCondition(key) || (wanted.length < 2 && !contains(key, "Pi"))) return false;
   // Other letters for free constants: A and B for c1 and c2, or nπ for kπ.
   const missing = wanted.filter((name) => !given.includes(name));
@@ -107,7 +116,23 @@ function reasonFor({ tree: key, constant }: Key, form: MathForm, whole: Tree, se
   }
   if (foreign.length > 0) return "other_variables";
   const hasDecimals = subtreesOf(answer).some((each) => typeof each === "number" && !Number.isInteger(each));
-  return hasDecimals && compare(answer, { ...setting, within: 0.011 }) === "same" ? "rounded" : "different";
+  return hasDecimals && compare(answer, { ...setting, within: roundingShare }) === "same"
+    ? "rounded"
+    : "different";
+}
+
+/** We read r as R if the question has no r. But unless its text names the R, both could be in a figure or on a sheet. */
+function restsOnCase(
+  question: MathQuestion,
+  names: string[],
+  read: (variables: string[]) => Tree | null,
+): boolean {
+  const named = question.text.includes("![") ? [] : namesInText(question);
+  const twins = names
+    .filter((name) => !named.includes(name))
+    .map(inOtherCase)
+    .filter((name) => !constants.has(name));
+  return JSON.stringify(read(names)) !== JSON.stringify(read([...names, ...twins]));
 }
 
 /**
@@ -149,6 +174,8 @@ export function matchMath(
   if (typed.trim() === "") return unmatched("different");
   const result = match(tree);
   const { credit } = result;
+  if (credit && restsOnCase(question, names, (variables) => readMath(typed, { variables, language }).tree))
+    return unmatched("ambiguous");
   if (credit === null || credit === 1) return result;
   // Only what the preview showed can earn points. But if what it suggested would earn more, a person should look.
   return suggestions.some((text) => (match(read(text).tree).credit ?? 0) > Math.max(0, credit))

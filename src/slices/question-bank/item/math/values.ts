@@ -14,6 +14,9 @@ const noise = 1e-13;
 /** A point only counts as agreement if rounding can't hide a larger share of the value than this. */
 const uncertaintyMax = 1e-7;
 
+/** A decimal number this close to a value is taken for its rounding, like 0.33 for 1/3. */
+export const roundingShare = 0.011;
+
 export interface Domain {
   /** Any other variable is real. */
   readonly variables: readonly MathVariable[];
@@ -141,7 +144,8 @@ export function compareValues(
     }
     if (agreed >= Math.min(points.length, pointsMin)) return { sameness: "same" };
   }
-  return { sameness: isEverDefined ? "unsure" : "different" };
+  // Some functions only take real numbers here.
+  return { sameness: isEverDefined || contains(answer, "ImaginaryUnit") ? "unsure" : "different" };
 }
 
 /** `same` if all are, and `different` if any is. It stops at the first that is different. */
