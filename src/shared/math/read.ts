@@ -27,7 +27,7 @@ export type Reading = { readonly suggestions: readonly string[] } & (
 const commaInNumber = /(?<=\d),(?=\d)/g;
 /** Nobody calculates with a decimal number in such brackets: [1,2]*3, x/{1,2} or |(3,4)|. */
 const pairAsOperand =
-  /(?:^|[-+*/[] ?)\[-?\d{1,9},\d{1,9}\]|[-+*/] ?\{-?\d{1,9},\d{1,9}\}|[(|]\(-?\d{1,9},\d{1,9}\)[)|]/;
+  /(?:^|[-+*/[] ?)\[-?\d{1,9},\d{1,9}\]|[-+*/] ?\{-?\d{1,9},\d{1,9}\}|[(|]\(-?\d{1,9},\d{1,9}\)[)|]|\(-?\d{1,9},\d{1,9}\) ?[-+] ?\(-?\d{1,9},\d{1,9}\)(?!\^)/;
 const commaGroups = /(?<![\d.]|\d,)[1-9]\d{0,2}(?:,\d{3}){1,9}(?!,?\d)/g;
 const pointGroups = /(?<![\d.^]|\d,)[1-9]\d{0,2}(?:\.\d{3}){1,9}(?!\.?\d|\)?\^|e[-+\d]| ?[*x×·] ?10\^)/gi;
 
