@@ -32,6 +32,7 @@ export { ItemResponse, ItemScore, ItemSolution, ShownItem } from "./item/answeri
 export { ItemContent, type ItemContentInput, ItemType, isGradedByHand } from "./item/content.ts";
 export { fitsCorrectedKey, withCorrectedKey } from "./item/corrected-key.ts";
 export { calculate } from "./item/formula.ts";
+export { resultField } from "./item/match-result.ts";
 export { matchMath } from "./item/math/match-math.ts";
 export { criteriaOf } from "./item/part-ids.ts";
 export { isBlank, responseProblem } from "./item/response.ts";

@@ -65,9 +65,20 @@ export async function loadQuestions(
 /** The question for a playable item. */
 export function itemQuestion(content: ItemContent, seed: number, keys: Keys = null): Question {
   const variant = variantOf(withoutSingleGap(content), seed);
-  const { text, options, unit, needsUnit } = show(variant, { shuffle: true });
+  const { text, options, unit, needsUnit, significantFigures } = show(variant, { shuffle: true });
   const type = present(playableType(variant), "games only have playable items");
-  return { shown: { type, text, options, unit, needsUnit }, variant, keys };
+  return {
+    shown: {
+      type,
+      text,
+      options,
+      unit,
+      needsUnit,
+      ...(significantFigures !== undefined && { significantFigures }),
+    },
+    variant,
+    keys,
+  };
 }
 
 /** The question for a poll or a word cloud. */

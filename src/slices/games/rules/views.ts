@@ -21,6 +21,7 @@ export const GameQuestion = z
       .meta({ description: "Empty during the countdown." }),
     unit: z.string().meta({ description: "The unit that is assumed if none is typed." }),
     needsUnit: z.boolean(),
+    significantFigures: z.int().optional().meta({ description: "How many a typed number must have." }),
   })
   .meta({ id: "GameQuestion", description: "A question without its key." });
 export type GameQuestion = z.output<typeof GameQuestion>;

@@ -2,7 +2,15 @@
 
 import { z } from "zod";
 import { ItemType, responseFilesMax } from "./content.ts";
-import { GapKind, ImagePoint, ItemRegion, listOf, MathForm, typedLengthMax } from "./parts.ts";
+import {
+  GapKind,
+  ImagePoint,
+  ItemRegion,
+  listOf,
+  MathForm,
+  significantFiguresField,
+  typedLengthMax,
+} from "./parts.ts";
 
 export const essayLengthMax = 100_000;
 
@@ -30,12 +38,18 @@ export const ShownItem = z
         hint: z.string().optional(),
         form: MathForm.optional(),
         variables,
+        significantFigures: significantFiguresField,
       }),
     ),
     form: MathForm.optional().meta({ description: "What a mathematical answer needs for full points." }),
     variables,
     unit: z.string().meta({ description: "The unit that is assumed if none is typed." }),
     needsUnit: z.boolean(),
+    units: z
+      .array(z.string())
+      .optional()
+      .meta({ description: "The listed units, unless knowing the unit is part of the question." }),
+    significantFigures: significantFiguresField,
     image: z.object({ imageId: z.string(), alt: z.string() }).nullable(),
     template: z.string(),
     wordsMin: z.int(),
@@ -75,7 +89,9 @@ export type ItemResponse = z.output<typeof ItemResponse>;
 const reading = z
   .string()
   .optional()
-  .meta({ description: "How typed mathematics was read, in TeX. Empty if it wasn't understood." });
+  .meta({
+    description: "How typed mathematics or a quantity was read, in TeX. Empty if it wasn't understood.",
+  });
 
 export const ItemScore = z
   .object({

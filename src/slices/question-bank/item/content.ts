@@ -66,6 +66,10 @@ export const ItemContent = z
       .max(1)
       .default(0)
       .meta({ description: "The share lost without a unit. 0 makes it optional." }),
+    onlyListedUnits: z
+      .boolean()
+      .optional()
+      .meta({ description: "Other units aren't converted, because converting is the task." }),
     prompts: listOf(ItemPrompt),
     gaps: listOf(ItemGap).meta({ description: "The gaps of a text, or the steps of a question." }),
     image: short.default("").meta({ description: "The image to point at, as ![description](image:ID)." }),
@@ -97,7 +101,7 @@ export const fieldsOfType: Readonly<Record<ItemType, readonly (keyof ItemContent
   multiple_choice: [...scored, "options", "shuffle", "scoring"],
   true_false: [...scored, "options"],
   short_text: [...scored, "answers", "isCaseSensitive", "typos"],
-  numeric: [...scored, "numbers", "units", "unitPenalty"],
+  numeric: [...scored, "numbers", "units", "unitPenalty", "onlyListedUnits", "significantFigures"],
   matching: [...scored, "prompts", "options", "shuffle", "scoring"],
   ordering: [...scored, "options", "scoring"],
   gap_text: [...scored, "gaps", "scoring"],

@@ -79,6 +79,11 @@ function hasSameValues(seen: Variant, newer: Variant): boolean {
     valuesIn(seen).every((value) => kept.has(value)) &&
     drawn.every(({ name }) => seen.values.get(name) === newer.values.get(name)) &&
     (before.unit === "" || before.unit === after.unit) &&
+    // Students must have been told how many figures to give.
+    [after, ...after.gaps].every(
+      ({ significantFigures: figures }, at) =>
+        figures === undefined || figures === [before, ...before.gaps][at]?.significantFigures,
+    ) &&
     (before.needsUnit || !after.needsUnit)
   );
 }

@@ -21,7 +21,7 @@ const earned = (content: ItemContent, response: object) =>
   score(variantOf(content, 1), ItemResponse.parse(response)).fraction;
 const chosen = (content: ItemContent, ...tries: string[]) =>
   tries.map((ids) => earned(content, { optionIds: [...ids] }));
-function typed(content: ItemContent, expected: Record<string, number>) {
+function typed(content: ItemContent, expected: Record<string, number | null>) {
   assert.deepEqual(
     Object.fromEntries(Object.keys(expected).map((text) => [text, earned(content, { text })])),
     expected,
@@ -196,9 +196,9 @@ test("numbers as people type them", () => {
     "15e-1": 1,
     "15×10⁻¹": 1,
     "−1.5": 0,
-    "1/0": 0,
-    "1+0.5": 0,
-    "1.5 or 2": 0,
+    "1/0": null,
+    "1+0.5": null,
+    "1.5 or 2": null,
   });
   typed(number({ value: "1e3" }), { "1,000": 1, "1 000": 1, "10³": 1, "1.000": 0 });
   typed(number({ value: "0.3", tolerance: 0.1 }), { "0.4": 1, "0.2": 1, "0.4001": 0 });
@@ -215,7 +215,7 @@ test("numbers as people type them", () => {
     "$-5": 1,
     "-5 $": 1,
     "+$5": 0,
-    "-$-5": 0,
+    "-$-5": null,
   });
   const units = [{ name: "m²" }, { name: "cm²", multiplier: 10_000 }];
   const unnamed = number({ value: "0.07" }, { units: units.slice(1), unitPenalty: 0 });

@@ -10,6 +10,10 @@ export function formulasOf({ match, value, upTo }: AcceptedNumber): [field: stri
   return Object.entries(match === "range" ? { value, upTo } : { value });
 }
 
+/** Rounds to significant figures. In binary, 2.675 is a little less than that, and would round down. */
+export const withFigures = (number: number, figures: number): string =>
+  (number * (1 + Number.EPSILON)).toPrecision(figures);
+
 function accepts(accepted: AcceptedNumber, reading: ExactNumber, values: Values): boolean {
   const { match, value, upTo, tolerance } = accepted;
   if (match === "any") return true;
@@ -29,9 +33,7 @@ function accepts(accepted: AcceptedNumber, reading: ExactNumber, values: Values)
   }
   if (match === "digits") {
     const digits = Math.min(Math.max(tolerance, 1), 15);
-    // In binary, 2.675 is a little less than that, and would round down.
-    const rounded = (number: number) => (number * (1 + Number.EPSILON)).toPrecision(digits);
-    return rounded(given) === rounded(key);
+    return withFigures(given, digits) === withFigures(key, digits);
   }
   if (!Number.isFinite(key)) return false;
   const margin = match === "relative" ? (Math.abs(key) * tolerance) / 100 : tolerance;

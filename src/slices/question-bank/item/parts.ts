@@ -131,6 +131,13 @@ export const ItemUnit = z
   .meta({ id: "ItemUnit" });
 export type ItemUnit = z.output<typeof ItemUnit>;
 
+export const significantFiguresField = z
+  .int()
+  .min(0)
+  .max(14)
+  .optional()
+  .meta({ description: "How many a typed number must have. 0 for any." });
+
 /** The key of a whole item or of one gap. */
 export const keyFields = {
   options: listOf(ItemOption).meta({
@@ -149,6 +156,7 @@ export const keyFields = {
   numbers: listOf(AcceptedNumber, 20).meta({
     description: "For a typed number. The first that matches counts.",
   }),
+  significantFigures: significantFiguresField,
   shuffle: z.boolean().default(true).meta({ description: "Whether a quiz may shuffle the options." }),
 };
 

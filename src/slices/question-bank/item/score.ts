@@ -1,17 +1,16 @@
 /** Scores an answer. Options that the item doesn't have count for nothing. */
 
 import { contains, listedRegions } from "#shared/questions/regions.ts";
-import { exactReadings } from "#shared/text/typed-number.ts";
 import type { ItemResponse, ItemScore } from "./answering.ts";
 import { isGradedByHand } from "./content.ts";
 import { calculate } from "./formula.ts";
-import { formulasOf, matchNumber } from "./match-number.ts";
+import { formulasOf } from "./match-number.ts";
 import { matchText } from "./match-text.ts";
 import { questionOfStep } from "./math/key.ts";
 import { matchMath } from "./math/match-math.ts";
 import { type ItemGap, type ItemOption, typedLengthMax } from "./parts.ts";
+import { matchNumeric } from "./quantities/match-numeric.ts";
 import { isBlank } from "./response.ts";
-import { quantityIn } from "./typed-quantity.ts";
 import type { Variant } from "./variant.ts";
 
 /** Without a credit, a person has to grade it. */
@@ -73,7 +72,7 @@ function scoreByType(variant: Variant, response: ItemResponse): ItemScore {
     case "math":
       return whole(matchMath(variant, typed, response));
     case "numeric":
-      return scoreQuantity(variant, typed);
+      return whole(matchNumeric(variant, typed, response.language));
     case "ordering":
       return scoreOrder(variant, optionIds);
     case "matching":
@@ -118,7 +117,12 @@ function matchGap(variant: Variant, gap: ItemGap, given: string, { language }: I
   const { values } = variant;
   if (gap.kind === "dropdown") return bestOf(alike(gap.options, given));
   if (gap.kind === "math") return matchMath(questionOfStep(variant, gap), given, { language });
-  return gap.kind === "text" ? matchText(gap, given) : matchNumber(gap.numbers, exactReadings(given), values);
+  if (gap.kind === "text") return matchText(gap, given);
+  return matchNumeric(
+    { ...gap, text: gap.prompt ?? variant.text, values, units: [], unitPenalty: 0 },
+    given,
+    language,
+  );
 }
 
 function scoreChoices({ options, scoring }: Variant, ids: readonly string[]): ItemScore {
@@ -133,22 +137,6 @@ function scoreChoices({ options, scoring }: Variant, ids: readonly string[]): It
     parts,
     feedback: "",
   };
-}
-
-function scoreQuantity({ numbers, units, unitPenalty, values }: Variant, typed: string): ItemScore {
-  const { readings, hasUnit } = quantityIn(typed, units);
-  if (readings.length === 0)
-    return whole({
-      credit: 0,
-      feedback: units.length > 0 ? "Check the number and its unit." : "Enter only a number.",
-    });
-  const match = matchNumber(numbers, readings, values);
-  if (match === undefined || match.credit <= 0 || hasUnit || units.length === 0 || unitPenalty === 0)
-    return whole(match);
-  return whole({
-    credit: match.credit * (1 - unitPenalty),
-    feedback: paragraphs(match.feedback, "The unit is missing."),
-  });
 }
 
 function scoreOrder({ options, scoring }: Variant, ids: readonly string[]): ItemScore {

@@ -50,11 +50,14 @@ export function show(variant: Variant, { shuffle }: { readonly shuffle: boolean 
       kind: gap.kind,
       options: gap.kind === "dropdown" ? listed(gap.options, gap.shuffle, gap.id) : [],
       ...(type === "steps" && { prompt: gap.prompt ?? "", hint: gap.hint ?? "" }),
+      ...(gap.kind === "number" && figuresOf(gap)),
       ...(gap.kind === "math" && mathOf(questionOfStep(variant, gap))),
     })),
     ...(type === "math" && mathOf(variant)),
     unit: needsUnit ? "" : unit,
     needsUnit,
+    ...(unit !== "" && !needsUnit && { units: variant.units.map(({ name }) => name) }),
+    ...(type === "numeric" && figuresOf(variant)),
     image: imageIn(variant.image),
     template: variant.template,
     wordsMin: variant.wordsMin,
@@ -63,6 +66,9 @@ export function show(variant: Variant, { shuffle }: { readonly shuffle: boolean 
     extensions: variant.extensions,
   };
 }
+
+const figuresOf = ({ significantFigures = 0 }: Pick<Variant, "significantFigures">) =>
+  significantFigures > 0 && { significantFigures };
 
 const mathOf = (question: MathQuestion) => ({
   form: bestOf(question.answers)?.form ?? "any",

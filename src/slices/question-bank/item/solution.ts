@@ -3,9 +3,9 @@
 import { pointIn } from "#shared/questions/regions.ts";
 import type { ItemResponse, ItemSolution } from "./answering.ts";
 import { calculate, tidyNumber, type Values } from "./formula.ts";
-import { matchNumber } from "./match-number.ts";
+import { matchNumber, withFigures } from "./match-number.ts";
 import { typedKey } from "./math/key.ts";
-import type { AcceptedNumber, AcceptedText, ItemGap, ItemUnit } from "./parts.ts";
+import type { AcceptedText, ItemGap, ItemUnit } from "./parts.ts";
 import { segmentsOf } from "./patterns.ts";
 import { bestOf } from "./score.ts";
 import type { Variant } from "./variant.ts";
@@ -35,7 +35,7 @@ function correctAnswer(variant: Variant): Partial<ItemResponse> {
     case "math":
       return { text: typedKey(correctText(variant.answers), variant) };
     case "numeric":
-      return { text: correctNumber(variant.numbers, values, variant.units[0]) };
+      return { text: correctNumber(variant, values, variant.units[0]) };
     case "matching":
       return { parts: variant.prompts.map(({ id, optionId }) => ({ id, value: optionId })) };
     case "gap_text":
@@ -53,7 +53,7 @@ function correctAnswer(variant: Variant): Partial<ItemResponse> {
 function correctInGap(gap: ItemGap, variant: Variant): string {
   if (gap.kind === "math") return typedKey(correctText(gap.answers), variant);
   if (gap.kind === "dropdown") return bestOf(gap.options)?.id ?? "";
-  return gap.kind === "number" ? correctNumber(gap.numbers, variant.values) : correctText(gap.answers);
+  return gap.kind === "number" ? correctNumber(gap, variant.values) : correctText(gap.answers);
 }
 
 function correctText(answers: readonly AcceptedText[]): string {
@@ -63,17 +63,23 @@ function correctText(answers: readonly AcceptedText[]): string {
   return best?.match === "wildcard" ? segmentsOf(best.text).join("…") : (best?.text ?? "");
 }
 
-function correctNumber(numbers: readonly AcceptedNumber[], values: Values, unit?: ItemUnit): string {
+function correctNumber(
+  { numbers, significantFigures = 0 }: Pick<ItemGap, "numbers" | "significantFigures">,
+  values: Values,
+  unit?: ItemUnit,
+): string {
   const best = bestOf(numbers);
   if (best === undefined) return "";
+  const from = best.match === "any" ? 0 : calculate(best.value, values).value;
+  const exact = best.match === "range" ? (from + calculate(best.upTo, values).value) / 2 : from;
+  if (significantFigures > 0)
+    return `${withFigures(exact * (unit?.multiplier ?? 1), significantFigures)} ${unit?.name ?? ""}`.trim();
   const { exact: key } = calculate(best.value, values);
   if (typeof key === "bigint" && (unit?.multiplier ?? 1) === 1)
     return `${numberText(key)} ${unit?.name ?? ""}`.trim();
   // The key has more digits than floating point, and all of them count.
   if (matchNumber([best], [key], values) === undefined && (unit?.multiplier ?? 1) === 1)
     return `${best.value} ${unit?.name ?? ""}`.trim();
-  const from = best.match === "any" ? 0 : calculate(best.value, values).value;
-  const exact = best.match === "range" ? (from + calculate(best.upTo, values).value) / 2 : from;
   const short = Number.isInteger(exact) ? exact : Number(exact.toPrecision(6));
   const value = matchNumber([best], [short], values) === undefined ? exact : short;
   return `${tidyNumber(value * (unit?.multiplier ?? 1))} ${unit?.name ?? ""}`.trim();

@@ -78,7 +78,7 @@ test("numbers can be grouped, and written in any script", () => {
     ["٢ × (3 − 1)²", "８"],
   ] as const)
     assert.equal(share({ numbers: [{ value }] }, typed), 1, typed);
-  assert.equal(share({ numbers: [{ value: "12" }] }, "1 2"), 0);
+  assert.equal(share({ numbers: [{ value: "12" }] }, "1 2"), null);
 });
 
 test("whole numbers of any length are exact, in keys, formulas and ranges", () => {

@@ -1,0 +1,60 @@
+/** Grades a numeric question or a number gap, with the instructor's tolerance. It's cheap enough for the main thread. */
+import { translatable } from "#shared/languages.ts";
+import { type Quantity, readQuantity } from "#shared/quantities/read.ts";
+import { calculate } from "../formula.ts";
+import { matchNumber } from "../match-number.ts";
+import type { AcceptedNumber } from "../parts.ts";
+import type { Variant } from "../variant.ts";
+import {
+  type Converted,
+  close,
+  isRight,
+  matchQuantity,
+  missingUnit,
+  type Verdict,
+  wrong,
+} from "./match-quantity.ts";
+
+type Numeric = Pick<
+  Variant,
+  "text" | "numbers" | "values" | "units" | "unitPenalty" | "onlyListedUnits" | "significantFigures"
+>;
+
+const wrongFigures = translatable(
+  "This has the right value, but not the right number of significant figures.",
+);
+
+/** Undefined for a blank answer. */
+export function matchNumeric(question: Numeric, typed: string, language: string | undefined) {
+  if (typed.trim() === "") return undefined;
+  const quantity = readQuantity(typed, { language, units: question.units.map(({ name }) => name) });
+  return matchQuantity({ ...question, judge: (answer, read) => judge(question, answer, read) }, quantity);
+}
+
+function judge(question: Numeric, answer: Converted, { unitName }: Quantity): Verdict {
+  const { units, unitPenalty, values, significantFigures: figures = 0 } = question;
+  // Whoever rounds as they were told is right, whatever the tolerance.
+  const numbers = question.numbers.flatMap((each): AcceptedNumber[] =>
+    figures > 0 && !["range", "any"].includes(each.match)
+      ? [each, { ...each, match: "digits", tolerance: figures }]
+      : [each],
+  );
+  const match = matchNumber(numbers, [answer.value], values) ?? wrong;
+  if (!isRight(match) && mayBeRounded(question, answer)) return close;
+  const lacksFigures = figures > 0 && (figures < answer.figuresMin || figures > answer.figuresMax);
+  if (isRight(match) && lacksFigures && answer.value !== 0) return { credit: 0, feedback: wrongFigures };
+  if (unitName !== "" || units.length === 0 || unitPenalty === 0) return match;
+  return {
+    credit: (match.credit ?? 0) * (isRight(match) ? 1 - unitPenalty : 1),
+    feedback: `${match.feedback}\n\n${missingUnit}`.trim(),
+  };
+}
+
+/** No decimal in radians is exactly 30°, and the instructor chose the tolerance with degrees in mind. */
+function mayBeRounded(
+  { numbers, values }: Numeric,
+  { hasOtherDigits, figuresMax, value, step }: Converted,
+): boolean {
+  const isNear = (key: string) => Math.abs(calculate(key, values).value - Number(value)) <= step / 2;
+  return hasOtherDigits && figuresMax > 1 && numbers.some((each) => each.credit > 0 && isNear(each.value));
+}
