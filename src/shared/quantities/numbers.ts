@@ -79,13 +79,14 @@ export interface Precision {
   /** The count of significant figures. 1200 has from 2 to 4, and a fraction has none. */
   readonly figuresMin: number;
   readonly figuresMax: number;
-  /** What the last digit is worth: 0.01 for 2.50, and 0 for a fraction. */
+  /** What the last digit is worth: 0.01 for 2.50, and 0 for what is exact, such as 1/3 or 10^3. */
   readonly step: number;
 }
 
 /** How precisely `number` is written, if it means `value`. */
 export function precisionOf(number: string, value: number): Precision {
-  const [factor = "", exponent] = number.replace(/^(-?)10\^/, "1e").split(/[e×]/i);
+  if (/^-?10\^/.test(number)) return { figuresMin: 1, figuresMax: 1, step: 0 };
+  const [factor = "", exponent] = number.split(/[e×]/i);
   const digits = factor.replaceAll(/\D/g, "").replace(/^0+/, "");
   if (number.includes("/") || digits === "") return { figuresMin: 0, figuresMax: 0, step: 0 };
   const step = Number(Math.abs(value / Number(digits)).toPrecision(1));

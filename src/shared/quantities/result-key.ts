@@ -24,10 +24,14 @@ function isInWords(text: string): boolean {
   );
 }
 
+/** Nobody measures in these, so `2 g h`, `5 t^2` and `2m/L` are formulas. */
+const formulaLike = /^[gtduhLM][·²³]|^.[²³]?·[gtduLM](?![a-z])|^[mLhd]\/[mgLMT]$/;
+
 /** Letters that could be variables are a unit only after a space: `2 m`, but also `9mm` and `3m/s`. */
 function isQuantity(key: string, { unit, unitName }: Quantity): boolean {
   const hasSpace = /[\p{N})}](?:\s|\\)/u.test(key);
   if (unit === null) return hasSpace && /^\p{L}{4}/u.test(unitName) && isInWords(unitName);
+  if (formulaLike.test(unit.text)) return false;
   if (/^\/[a-z(](?![a-z])/i.test(unitName)) return / 1?\/\S/.test(key);
   return hasSpace || !/^(?:[a-zA-Z]|mg[A-Z]?)(?:\^?\d)?$/.test(unitName);
 }

@@ -75,6 +75,9 @@ export function symbolsLike(word: string): string[][] {
   const lower = word.toLowerCase();
   const spellings = [lower, lower.replace(/(?<=..)s$/, ""), symbolsIn(word)?.join("") ?? ""];
   const whole = new Set(spellings.flatMap((each) => byLowerCase.get(each) ?? []));
-  const joined = splits(lower, (symbol) => symbol.toLowerCase()).filter(({ length }) => length > 1);
+  const isKilo = lower.startsWith("k") && whole.size > 0;
+  const joined = isKilo
+    ? []
+    : splits(lower, (symbol) => symbol.toLowerCase()).filter(({ length }) => length > 1);
   return [...[...whole].map((symbol) => [symbol]), ...joined];
 }

@@ -1,12 +1,13 @@
 import { z } from "zod";
 import { personOf } from "#kernel/declare/policy.ts";
 import { courseIdField } from "#slices/courses/api.ts";
+import { resultField } from "#slices/question-bank/api.ts";
 import { worksInCourse } from "../policy.ts";
 import { ProblemImage, ProblemState, problemIdField } from "../schema.ts";
 import { pictureIdsIn, picturesOf } from "../sheets/files.ts";
 import type { Part, PartWork } from "../stored-values.ts";
 import { operation } from "../tables.ts";
-import { dueAtOf, isInWords, latestAttempt, shownWork, stateOf, stepCountOf, workOn } from "./attempts.ts";
+import { dueAtOf, latestAttempt, shownWork, stateOf, stepCountOf, workOn } from "./attempts.ts";
 import { requireOpenProblem } from "./open-problems.ts";
 
 /** Names one problem. */
@@ -19,6 +20,10 @@ const ShownPart = z
     statement: z.string().meta({ description: "Markdown, like the hint and the steps." }),
     hasKey: z.boolean().meta({ description: "Whether an answer is checked." }),
     isKeyInWords: z.boolean(),
+    isKeyQuantity: z.boolean().meta({ description: "Whether the answer is a number with a unit." }),
+    variables: z
+      .array(z.string())
+      .meta({ description: "The names that a mathematical answer is read with." }),
     offersHint: z.boolean(),
     hint: z.string().meta({ description: "Empty until you take it." }),
     answers: z.array(z.string()).meta({ description: "Yours, oldest first." }),
@@ -38,12 +43,15 @@ const ShownPart = z
 /** The only place that takes something out of a solution. */
 function shownPart(part: Part, work: PartWork): z.output<typeof ShownPart> {
   const stepsLeft = Math.max(0, stepCountOf(part) - work.stepsShown);
+  const field = resultField({ key: part.answer, text: part.text });
+  // After a unit, an exclamation mark is only meant for the checker.
+  const finalAnswer = field.isKeyQuantity ? part.answer.replace(/!$/, "") : part.answer;
   return {
     partId: part.partId,
     label: part.label,
     statement: part.statement,
     hasKey: part.answer !== "",
-    isKeyInWords: isInWords(part.answer),
+    ...field,
     offersHint: part.hint !== "",
     hint: work.hasHint ? part.hint : "",
     answers: work.answers,
@@ -51,7 +59,7 @@ function shownPart(part: Part, work: PartWork): z.output<typeof ShownPart> {
     isStuck: work.isStuck,
     steps: part.steps.slice(0, work.stepsShown),
     stepsLeft,
-    finalAnswer: stepsLeft === 0 ? part.answer : "",
+    finalAnswer: stepsLeft === 0 ? finalAnswer : "",
     credit: work.credit,
     isSelfRated: work.isSelfRated,
   };

@@ -169,10 +169,13 @@ function comparable({ content: given, ...details }: NewItem): Record<string, unk
       type === "matching" &&
       pairsOf(content).map((text, at) => ({ text, feedback: content.prompts[at]?.feedback })),
     numbers: ranges(content.numbers),
+    significantFigures: content.significantFigures ?? 0,
+    onlyListedUnits: content.onlyListedUnits ?? false,
     gaps: gaps.map((gap) => ({
       ...gap,
       weight: gap.weight / sumOf(gaps.map(({ weight }) => weight)),
       numbers: ranges(gap.numbers),
+      significantFigures: gap.significantFigures ?? 0,
       shuffle: gap.kind === "dropdown" && gap.shuffle,
     })),
   };

@@ -36,6 +36,7 @@ const right = { credit: 1, feedback: "" };
 const unchecked = unclear(translatable("We can't check this answer. Compare it with the solution yourself."));
 const asQuestion = ({ key, text }: Problem) => ({ text, answers: [{ ...right, text: key }] });
 const asMath = (attempt: Attempt) => matchMath(asQuestion(attempt), attempt.typed, attempt);
+const loneLetter = /(?<![\p{L}/'’]|\d[ $~]{0,2}|\b[ie]n )(?!A \p{L})[a-zA-Z](?!\p{L})/gu;
 const tight = (text: string) => text.replaceAll(/\s|\.$/g, "");
 
 /** A credit of null means that the student is asked again, with `feedback`. */
@@ -66,12 +67,11 @@ function matchWords(attempt: Attempt): Verdict {
   return key.includes(" ") || typed.split(/\P{L}/u).includes(key) ? unchecked : wrong;
 }
 
-/** Whether the problem has this letter on its own, and not after a number. */
+/** Whether the problem has each letter of the unit on its own, and not after a number. */
 function isVariableIn(text: string, unitName: string): boolean {
-  const letter = /^([a-z])(?:\^\d)?$/i.exec(unitName)?.[1];
-  if (letter === undefined) return false;
-  const alone = new RegExp(`(?<![\\p{L}/'’]|\\d[ $~]{0,2}|\\b[ie]n )(?!A \\p{L})${letter}(?!\\p{L})`, "u");
-  return alone.test(plainQuantity(text));
+  const letters = unitName.match(/[a-z]/gi) ?? [];
+  const alone = new Set(plainQuantity(text).match(loneLetter));
+  return letters.length > 0 && letters.every((letter) => alone.has(letter));
 }
 
 function matchMeasured({ quantity: key, isUnitFixed }: KeyOf<"quantity">, attempt: Attempt): Result {
@@ -106,9 +106,8 @@ function matchMeasured({ quantity: key, isUnitFixed }: KeyOf<"quantity">, attemp
 function writtenValue(tree: Tree | null, quantity: Quantity | null) {
   const expression = tree === null ? null : expressionIn(tree);
   if (expression === null || variablesOf(expression).length > 0) return null;
-  const result = evaluate(expression, () => 0);
-  if (!result.isReal) return null;
-  const value = result.value.re;
+  const { re: value, isReal, isOutOfRange } = evaluate(expression, () => 0);
+  if (!isReal || isOutOfRange) return null;
   const isPlain = quantity !== null && ["", "%"].includes(quantity.unitName);
   return { value, ...precisionOf(isPlain ? quantity.number : "", value) };
 }
@@ -125,6 +124,7 @@ function matchExpression({ tree, quantity: key }: KeyOf<"math">, attempt: Attemp
     const given = writtenValue(read.tree, quantity);
     const verdict = given === null ? wrong : compareRounded(wanted, given, { hasUnit: false });
     if (verdict.credit !== 0) return { ...exact, ...verdict };
+    if (given !== null && given.value === key?.otherValue) return { ...exact, ...unchecked };
     const isPercentage = quantity?.unitName === "%" && Math.abs(wanted.value) <= 1;
     return quantity?.unit && !isPercentage ? { ...exact, ...onlyNumber } : exact;
   }

@@ -4,8 +4,10 @@ import { close, type Verdict, wrong } from "./match-quantity.ts";
 
 type Written = Precision & { readonly value: number };
 
-/** 0.17 is right for 1/6. But 0.44 isn't right for 0.4, although it rounds to that. */
+/** 0.17 is right for 1/6. But 1.3 is too coarse for 1.25. */
 const roundingShareMax = 0.021;
+/** A key such as 9 mm or 0.5 may be rounded or exact. So 8.98 mm is right, but 0.51 isn't. */
+const shortKeyShareMax = 0.005;
 /** Rounding along the way, or another value for g, can move a measured result this far. */
 const driftShareMax = 0.01;
 
@@ -20,9 +22,10 @@ export function compareRounded(
   const right = { credit: 1, feedback: "" };
   if (!hasUnit && Number.isInteger(key.value) && [0, 1].includes(key.step)) return wrong;
   if (share < 1e-12) return right;
-  const mayRound = answer.figuresMax > (answer.step === 1 ? 2 : 1);
-  if (apart <= 0.501 * Math.max(key.step, mayRound ? answer.step : 0))
-    return share <= roundingShareMax ? right : close;
+  const isAnswerRounded = answer.figuresMax > (answer.step === 1 ? 2 : 1) && apart <= 0.501 * answer.step;
+  const isKeyShort = !isAnswerRounded && (key.figuresMax === 1 || key.step === 1);
+  if (isAnswerRounded || apart <= 0.501 * key.step)
+    return share <= (isKeyShort ? shortKeyShareMax : roundingShareMax) ? right : close;
   const isCoarse = answer.figuresMax > 1 && apart <= 0.501 * answer.step;
   return hasUnit && (isCoarse || share <= driftShareMax) ? close : wrong;
 }

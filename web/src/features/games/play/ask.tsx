@@ -24,13 +24,14 @@ export function Ask(props: AskProps) {
 }
 
 function AskTyped({ question, title, timer, onAnswer }: AskProps) {
-  const { type, needsUnit } = question;
+  const { type, needsUnit, significantFigures: figures } = question;
   const hasNumberPad = type === "numeric" && !needsUnit;
+  const label = typedLabel(question);
   return (
     <Scene kind="question" title={title} top={timer}>
       <QuestionCard source={question.text} />
       <LineForm
-        label={typedLabel(question)}
+        label={figures === undefined ? label : `${label} · ${text("play.figures", { figures })}`}
         action={text("play.submit")}
         hasSignKey={hasNumberPad}
         field={{

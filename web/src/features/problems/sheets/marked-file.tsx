@@ -1,6 +1,6 @@
 /** One file of a sheet as its author made it, divided at its marks. */
 
-import { type CSSProperties, memo, useId, useState } from "react";
+import { type CSSProperties, lazy, memo, Suspense, useId, useState } from "react";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { Badge } from "../../../ui/elements.tsx";
@@ -10,6 +10,8 @@ import { Icon } from "../../../ui/icon.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { text } from "../../../ui/text.ts";
 import { asKind, type Mark, newMark, type SheetFile, type Target, targetsOf } from "./marks.ts";
+
+const KeyReading = lazy(async () => ({ default: (await import("./key-reading.tsx")).KeyReading }));
 
 interface Editing {
   readonly marks: readonly Mark[];
@@ -211,17 +213,22 @@ function MarkBar({ mark, marks, onChange, targets, room, onDivide }: MarkBarProp
       {showsHelp && (
         <div className="sheet-help">
           {!hasParts && (
-            <TextField
-              label={text("sheet.answer")}
-              hint={text("sheet.answerHint")}
-              maxLength={limitOf("problems.saveSheet", "marks.answer")}
-              isKept={false}
-              value={mark.answer}
-              onChange={(answer) => {
-                setOpened(true);
-                set({ answer });
-              }}
-            />
+            <div className="stack-tight">
+              <TextField
+                label={text("sheet.answer")}
+                hint={text("sheet.answerHint")}
+                maxLength={limitOf("problems.saveSheet", "marks.answer")}
+                isKept={false}
+                value={mark.answer}
+                onChange={(answer) => {
+                  setOpened(true);
+                  set({ answer });
+                }}
+              />
+              <div aria-live="polite">
+                <Suspense>{mark.answer.trim() !== "" && <KeyReading answer={mark.answer} />}</Suspense>
+              </div>
+            </div>
           )}
           <TextField
             label={text("sheet.hint")}

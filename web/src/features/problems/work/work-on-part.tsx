@@ -1,11 +1,13 @@
 /** One part of a problem: try it, get help, reveal the solution, and compare. */
 
-import { type FormEvent, type ReactNode, useState } from "react";
+import { type FormEvent, type ReactNode, useId, useState } from "react";
 import type { ReadInput, ReadOutput } from "../../../client/contract.ts";
 import { runCommand, useRead } from "../../../client/data.ts";
 import { forgetDraft } from "../../../client/drafts.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
+import { answerLanguage } from "../../../shared/math/answer-language.ts";
 import { MathField } from "../../../shared/math/math-field.tsx";
+import { QuantityHint } from "../../../shared/quantities/quantity-hint.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Badge } from "../../../ui/elements.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
@@ -189,7 +191,7 @@ export function PartWork({ address, part, original }: PartWorkProps) {
 
 function AnswerForm({
   draft,
-  part: { answers, isKeyInWords },
+  part: { answers, isKeyInWords, isKeyQuantity, variables },
   onCheck,
 }: {
   readonly draft: string;
@@ -202,6 +204,7 @@ function AnswerForm({
     initial: answers.at(-1) ?? "",
     parse: keptText,
   });
+  const hintId = useId();
   const field = {
     label: text("problem.answer"),
     maxLength: limitOf("problems.answerPart", "answer"),
@@ -214,7 +217,23 @@ function AnswerForm({
   }
   return (
     <form className="stack-tight" onSubmit={submit}>
-      {isKeyInWords ? <TextField {...field} isRequired /> : <MathField {...field} takesWords />}
+      {isKeyInWords ? (
+        <TextField {...field} isRequired />
+      ) : isKeyQuantity ? (
+        <>
+          <TextField
+            {...field}
+            isRequired
+            autoComplete="off"
+            autoCorrect="off"
+            spellCheck="false"
+            aria-describedby={hintId}
+          />
+          <QuantityHint id={hintId} value={typed} language={answerLanguage} />
+        </>
+      ) : (
+        <MathField {...field} variables={variables} language={answerLanguage} />
+      )}
       {answers.at(-1) === typed.trim() && (
         <Notice tone="warm" title={text("problem.wrong")}>
           <p>{text("problem.wrongLead")}</p>

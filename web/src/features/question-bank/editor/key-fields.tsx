@@ -97,7 +97,28 @@ export function AnswerFields({ slot }: { readonly slot: Slot<Key> }) {
   );
 }
 
+const figureCounts = Array.from({ length: 15 }, (_, count) => count);
+
 export function NumberFields({ slot }: { readonly slot: Slot<Key> }) {
+  return (
+    <>
+      <NumberRows slot={slot} />
+      <div className="bank-fields">
+        <Select
+          label={text("bank.figures")}
+          value={String(slot.value.significantFigures ?? 0)}
+          onChange={(count) => field(slot, "significantFigures").set(Number(count))}
+          options={figureCounts.map((count) => ({
+            value: String(count),
+            label: count === 0 ? text("bank.anyFigures") : String(count),
+          }))}
+        />
+      </div>
+    </>
+  );
+}
+
+function NumberRows({ slot }: { readonly slot: Slot<Key> }) {
   return (
     <FeedbackRows
       slot={field(slot, "numbers")}

@@ -1,5 +1,6 @@
 /** The fields for the answer, by type of question. */
 
+import { useState } from "react";
 import { text } from "../../../ui/text.ts";
 import type { ItemContent } from "../item-types.ts";
 import { newOption, newPrompt, type Option } from "./blanks.ts";
@@ -116,12 +117,27 @@ export function TypeFields({ slot }: Props) {
 }
 
 function UnitFields({ slot }: Props) {
+  const { numbers, onlyListedUnits = false } = slot.value;
   const hasUnits = slot.value.units.length > 0;
+  const [isNew] = useState(numbers.every(({ value }) => value === ""));
+
+  /** Quantities get rounded, so a new question's first unit brings a tolerance. */
+  function setUnits(units: ItemContent["units"]) {
+    const tolerant = numbers.map((each) =>
+      each.match === "absolute" && each.tolerance === 0
+        ? { ...each, match: "relative" as const, tolerance: 1 }
+        : each,
+    );
+    slot.set({ ...slot.value, units, numbers: isNew && !hasUnits ? tolerant : numbers });
+  }
+
   return (
-    <Fold title={text("bank.units")} isUsed={hasUnits}>
-      <p className="field-hint">{text("bank.unitsHint")}</p>
+    <Fold title={text("bank.units")} isUsed={hasUnits || onlyListedUnits}>
+      <p className="field-hint">
+        {text("bank.unitsHint")} {isNew && text("bank.unitTolerance")}
+      </p>
       <Rows
-        slot={field(slot, "units")}
+        slot={{ ...field(slot, "units"), set: setUnits }}
         nameOf={(number) => text("bank.unit", { number })}
         add={{ label: text("bank.addUnit"), row: () => ({ name: "", multiplier: 1 }) }}
       >
@@ -133,6 +149,10 @@ function UnitFields({ slot }: Props) {
         )}
       </Rows>
       {hasUnits && <Percent label={text("bank.unitPenalty")} min={0} slot={field(slot, "unitPenalty")} />}
+      <Toggle
+        label={text("bank.onlyListedUnits")}
+        slot={{ ...field(slot, "onlyListedUnits"), value: onlyListedUnits }}
+      />
     </Fold>
   );
 }

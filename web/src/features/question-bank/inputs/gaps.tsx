@@ -1,7 +1,8 @@
 /** A text with fields in it. Where no field fits, as in a formula, the gap shows its number and the field follows below. */
-import { useMemo } from "react";
+import { useId, useMemo } from "react";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { tokensOf } from "../../../shared/markdown/markdown-tokens.ts";
+import { QuantityHint } from "../../../shared/quantities/quantity-hint.tsx";
 import { text } from "../../../ui/text.ts";
 import type { ShownItem } from "../item-types.ts";
 import { type ControlProps, PartScore, partOf, typedLengthMax, unaided } from "./control.tsx";
@@ -47,10 +48,12 @@ function plainRunsOf(node: unknown): string {
 }
 
 function Gap({ of, at }: { readonly of: ControlProps; readonly at: number }) {
+  const hintId = useId();
   const gap = of.item.gaps[at];
   if (gap === undefined) return null;
   const label = text("input.gap", { number: at + 1 });
   const { value, onChange } = partOf(of, gap.id);
+  const hasHint = gap.kind === "number" && onChange !== null;
   return (
     <span className="answer-gap">
       {gap.kind === "dropdown" ? (
@@ -60,11 +63,22 @@ function Gap({ of, at }: { readonly of: ControlProps; readonly at: number }) {
           {...unaided}
           className="input"
           aria-label={label}
+          aria-describedby={hasHint ? hintId : undefined}
           size={Math.max(10, value.length)}
           maxLength={typedLengthMax}
           readOnly={onChange === null}
           value={value}
           onChange={({ target }) => onChange?.(target.value)}
+        />
+      )}
+      {hasHint && (
+        <QuantityHint
+          isBrief
+          id={hintId}
+          value={value}
+          language={of.response.language}
+          units={[]}
+          significantFigures={gap.significantFigures}
         />
       )}
       <PartScore of={of} id={gap.id} />

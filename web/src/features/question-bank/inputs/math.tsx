@@ -2,6 +2,7 @@
 import { useId } from "react";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { MathField } from "../../../shared/math/math-field.tsx";
+import { QuantityHint } from "../../../shared/quantities/quantity-hint.tsx";
 import { text } from "../../../ui/text.ts";
 import type { ShownItem } from "../item-types.ts";
 import { type ControlProps, PartScore, partOf, typedLengthMax, unaided } from "./control.tsx";
@@ -45,6 +46,7 @@ function Step({
   readonly label: string;
 }) {
   const promptId = useId();
+  const hintId = useId();
   const { value, onChange } = partOf(of, step.id);
 
   function control() {
@@ -69,7 +71,7 @@ function Step({
           {...unaided}
           className="input"
           dir="auto"
-          aria-describedby={promptId}
+          aria-describedby={step.kind === "number" ? `${promptId} ${hintId}` : promptId}
           maxLength={typedLengthMax}
           value={value}
           onChange={({ target }) => onChange(target.value)}
@@ -85,6 +87,15 @@ function Step({
           <Markdown source={step.prompt ?? ""} imageUrl={of.imageUrl} />
         </div>
         {control()}
+        {step.kind === "number" && onChange !== null && (
+          <QuantityHint
+            id={hintId}
+            value={value}
+            language={of.response.language}
+            units={[]}
+            significantFigures={step.significantFigures}
+          />
+        )}
         {step.hint && onChange !== null && (
           <details>
             <summary>{text("input.stepHint")}</summary>

@@ -1,9 +1,10 @@
 /** Answers that people type: a short text, a number or an essay. */
 import { useId, useState } from "react";
+import { splitQuantity } from "../../../../../src/shared/quantities/numbers.ts";
 import { plainText } from "../../../../../src/shared/text/plain-text.ts";
-import { exactReadings } from "../../../../../src/shared/text/typed-number.ts";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
+import { QuantityHint } from "../../../shared/quantities/quantity-hint.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { limitOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
@@ -15,11 +16,9 @@ const words = new Intl.Segmenter(undefined, { granularity: "word" });
 /** Numbers get the full keyboard too, because a phone's number pad has no minus sign or units. */
 export function ShortAnswer({ item, response, answer, questionId }: ControlProps) {
   const hintId = useId();
-  const [isTyping, setTyping] = useState(false);
   if (answer === null) return <Written value={response.text} />;
   const label = item.unit === "" ? text("input.answer") : text("input.answerIn", { unit: item.unit });
   const isNumeric = item.type === "numeric";
-  const isUnreadable = !isTyping && lacksNumber(item, response.text);
   return (
     <div className="field">
       <label className="field answer-short">
@@ -32,14 +31,16 @@ export function ShortAnswer({ item, response, answer, questionId }: ControlProps
           maxLength={typedLengthMax}
           value={response.text}
           onChange={({ target }) => answer({ text: target.value })}
-          onFocus={() => setTyping(true)}
-          onBlur={() => setTyping(false)}
         />
       </label>
       {isNumeric && (
-        <p id={hintId} aria-live="polite" className={isUnreadable ? "field-error" : "field-hint"}>
-          {text(isUnreadable ? "input.notANumber" : "input.numberHint")}
-        </p>
+        <QuantityHint
+          id={hintId}
+          value={response.text}
+          language={response.language}
+          units={item.needsUnit ? undefined : (item.units ?? [])}
+          significantFigures={item.significantFigures}
+        />
       )}
     </div>
   );
@@ -48,7 +49,9 @@ export function ShortAnswer({ item, response, answer, questionId }: ControlProps
 /** Whether the answer to a numeric question can't be read. Only the server knows all units, so with units any digit will do. */
 export function lacksNumber({ type, unit, needsUnit }: ControlProps["item"], typed: string): boolean {
   if (type !== "numeric" || typed.trim() === "") return false;
-  return unit !== "" || needsUnit ? !/\p{N}/u.test(typed) : exactReadings(typed).length === 0;
+  if (unit !== "" || needsUnit) return !/\p{N}/u.test(typed);
+  const unitName = splitQuantity(typed)?.unitName;
+  return unitName !== "" && unitName !== "%";
 }
 
 export function Essay({ item, response, answer, questionId }: ControlProps) {
