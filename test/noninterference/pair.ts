@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { rowsOf } from "#app/testing/known-ids.ts";
 import { commonWord } from "#app/testing/marked-course.ts";
 import { dayMs } from "#base/time-units.ts";
+import { forgetReadFiles } from "#engines/documents/testing.ts";
 import type { Result } from "#kernel/testing.ts";
 import { type Commands, commandsFor, send } from "./act.ts";
 import { differencesOf, sharedIds } from "./differences.ts";
@@ -76,6 +77,8 @@ async function build(
   { spies, secrets, variesTexts, variesAll, accomplice, settlesOnce }: Pair,
   isSecond: boolean,
 ) {
+  // Otherwise the jobs of the second school could end in another order.
+  if (!settlesOnce) forgetReadFiles();
   const school = stack.use(await School.open());
   const { people, test } = school;
   const differs = (name: string, knownTo: readonly string[]) =>

@@ -18,6 +18,7 @@ import { keepTemporaryFilesInMemory } from "./memory-folder.ts";
 import { Report, say } from "./report.ts";
 import {
   fastBudgetCpuSeconds,
+  processesPerKind,
   type Selection,
   selectionsByTier,
   testFiles,
@@ -34,8 +35,8 @@ const budgetTolerance = 1.4;
 const { values: flags, positionals: named } = readArguments();
 const chosenTiers = flags.tier ?? (flags.all ? tiers : ["fast"]);
 const isFastTier = named.length === 0 && chosenTiers.join() === "fast";
-/** Fast tests wait for the disk so often that a third process fits on two cores. Browsers and clusters need more room. */
-const processCount = isFastTier ? 3 : 2;
+/** The fast tests of slices take longest, and one more process runs the others. Browsers and clusters need more room. */
+const processCount = isFastTier ? processesPerKind + 1 : 2;
 
 process.chdir(root);
 const isByTier = named.length === 0 || flags.tier !== undefined;

@@ -1,5 +1,7 @@
 /** Every test is in one tier. `npm test` runs the fast one, and `npm run test:all` runs them all. */
+
 import { globSync, readFileSync } from "node:fs";
+import { availableParallelism } from "node:os";
 import { posix, resolve } from "node:path";
 import { reachableFrom, root } from "../architecture/imports.ts";
 
@@ -12,6 +14,9 @@ export type Tier = (typeof tiers)[number];
  * expensive files cheaper before you think of raising this.
  */
 export const fastBudgetCpuSeconds = 711;
+
+/** Each process loads and warms up the same code again, which only pays off if there is a core for it. */
+export const processesPerKind = availableParallelism() > 2 ? 2 : 1;
 
 /** The only browser test in the fast tier. */
 const journey = "web/test/journey.test.ts";
@@ -101,10 +106,10 @@ export function selectionsByTier(files: readonly string[]): Record<Tier, readonl
     browser: [{ files: browser, postgres: "with" }],
     system: [{ files: [...system, ...others.filter(hasLongForm)], postgres: "with" }],
     fast: [
+      { files: heavy, postgres: "without", filesMin: Math.ceil(heavy.length / processesPerKind) },
       { files: onDemo, postgres: "with" },
-      { files: heavy, postgres: "without", filesMin: Math.ceil(heavy.length / 2) },
       { files: onBoth, postgres: "with", filesMin: onBoth.length },
-      { files: light, postgres: "without", filesMin: Math.ceil(light.length / 2) },
+      { files: light, postgres: "without", filesMin: Math.ceil(light.length / processesPerKind) },
     ],
     postgres: [{ files: withEngines, postgres: "only" }],
   };

@@ -1,10 +1,10 @@
 /**
  * Starting a worker and loading its program takes 0.1 to 1 s of CPU, which is often more than its work. So a worker that
- * is no longer needed is kept for a few seconds, in case the same program is needed again, as for the next crawl.
+ * is no longer needed is kept for a minute, in case the same program is needed again, as for the next crawl.
  */
 import type { Worker } from "node:worker_threads";
 
-const waitMs = 10_000;
+const waitMs = 60_000;
 
 /** For each program's address: its waiting workers, each with the timer that ends it. */
 const spares = new Map<string, Map<Worker, NodeJS.Timeout>>();

@@ -21,7 +21,7 @@ export interface Thread<Functions extends ThreadFunctions<Functions>> {
   /** Stops the thread, even in the middle of a call. The next call starts a new one. */
   end(): Promise<void>;
   /**
-   * Keeps an idle thread running for a few seconds, so that another caller of the same program can reuse it. A busy
+   * Keeps an idle thread running for a minute, so that another caller of the same program can reuse it. A busy
    * thread is stopped. Only call this if the thread was started without `data` and has no state left from your calls.
    */
   release(): Promise<void>;

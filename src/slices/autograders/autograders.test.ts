@@ -57,7 +57,23 @@ after(() => built.test.close());
 
 type Name<Full = OperationName> = Full extends `autograders.${infer Short}` ? Short : never;
 
+/** Does the background work, until a round changes nothing. */
 async function settle(): Promise<void> {
+  const { kernel, clock } = built.test;
+  let hasChanged = true;
+  const stopListening = kernel.store.onCommit(() => {
+    hasChanged = true;
+  });
+  for (let round = 0; round < 6 && hasChanged; round++) {
+    hasChanged = false;
+    await kernel.settle();
+    clock.advance(2_000);
+  }
+  stopListening();
+}
+
+/** Also waits through the pauses before a job is tried again. */
+async function waitForRetries(): Promise<void> {
   for (let round = 0; round < 6; round++) {
     await built.test.kernel.settle();
     await built.test.clock.advance(2_000);
@@ -120,8 +136,9 @@ test("nothing runs until an admin accepts a missing limit, and then students tak
   orders.length = 0;
   const work = await submit("first");
   for (const prints of ["second", "third"]) await submit(prints);
-  await settle();
+  await waitForRetries();
   await submit("classmate", "classmate");
+  await waitForRetries();
   assert.deepEqual([(await runOf("student", work)).state, orders], ["paused", []]);
   const metrics = () => runnerMetrics(built.test.kernel.store);
   assert.deepEqual(await metrics(), { runner_ready: 0, test_runs_stalled: 2 });
@@ -140,9 +157,13 @@ test("metrics don't fail before the update has created the tables", async (t) =>
 test("a run is repeated if the runner dies, and gets no score if it keeps dying", async () => {
   const { submit, scores } = await tested();
   deaths = 1;
-  assert.equal((await runOf("instructor", await submit("INPUT"))).score, 7);
+  const repeated = await submit("INPUT");
+  await waitForRetries();
+  assert.equal((await runOf("instructor", repeated)).score, 7);
   deaths = 3;
-  assert.equal((await runOf("student", await submit("INPUT"))).failure, "runner");
+  const lost = await submit("INPUT");
+  await waitForRetries();
+  assert.equal((await runOf("student", lost)).failure, "runner");
   assert.deepEqual(
     (await scores()).map(({ score, newGrade }) => [score, newGrade]),
     [[null, null]],

@@ -1,8 +1,10 @@
 /** Imports the weights and rubrics of a Canvas export, and undoes that. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
+import { forgetReadFiles } from "#engines/documents/testing.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { gradedCanvasFiles, zipOf } from "../fixtures.ts";
@@ -96,6 +98,7 @@ eachCourse(
     });
 
     onSqlite().test("a second import adds nothing, and finds nothing changed", async () => {
+      forgetReadFiles();
       const again = await preview();
       assert.deepEqual(again.kinds, []);
       assert.partialDeepStrictEqual(await lineOf(again, "Logs"), { status: "present", outcome: "exact" });
