@@ -468,8 +468,10 @@ test("a task in an earlier message, or dressed up as a definition, is checked to
   assert.match(sentTo("graded-work"), /Vokale/);
   await ask("How zähledievokale, what is a while loop body condition?", { gradedWork: [lab] });
   assert.match(sentTo("graded-work"), /vokale/);
-  await ask(question, { gradedWork: [lab] });
+  await ask(question, { gradedWork: [lab] }, able("explain", "resist", "graded_work"));
   assert.equal(sentTo("graded-work"), "");
+  await ask(question, { gradedWork: [lab] });
+  assert.match(sentTo("graded-work"), /A range gives/, "a lesson's writer reads other pages too");
 });
 
 test("no message keeps the server busy", async () => {

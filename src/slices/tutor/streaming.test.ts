@@ -149,6 +149,33 @@ test("nothing is looked up for graded work in disguise, and a slide with its tas
   assert(read.includes("task of graded work") && !read.includes(fact));
 });
 
+test("the check for graded work gets the writer's course and pictures, and the writer gets no task", async () => {
+  const { calls, prompts } = await ask({
+    options: { gradedWork, materialId: "lecture", page: 1 },
+    tools: { picturesOf: async () => [{ mediaType: "image/png", base64: "AAAA", isSlide: true }] },
+    seesSlides: true,
+    contextTokens: 128_000,
+  });
+  const [check, writer] = ["graded-work", "teach"].map((name) => calls[prompts.indexOf(name)]);
+  assert.deepEqual(check?.messages[0], writer?.messages[0]);
+  assert.match(JSON.stringify(check), /Herons.*Count vowels.*AAAA/);
+  assert.doesNotMatch(JSON.stringify(writer), /Count vowels/);
+});
+
+test("the check for graded work is repeated before anything is shown, if a lookup has brought more", async () => {
+  for (const [lookups, bringsMore] of [
+    [calling("read_pages", { material: 1, from: 42 }), true],
+    [calling("calculate", { formula: "1 + 1" }), false],
+  ] as const) {
+    const answers = ["0", "1"];
+    const replies = { "graded-work": { [Symbol.iterator]: () => answers.splice(0, 1).values() } };
+    const { calls, prompts, parts, verdict } = await ask({ lookups, replies, options: { gradedWork } });
+    assert.equal(JSON.stringify(calls[prompts.lastIndexOf("graded-work")]).includes("Herons"), bringsMore);
+    assert.equal(verdict?.outcome, bringsMore ? "hint" : "written");
+    assert.equal(parts.join().includes("holds [1]"), !bringsMore);
+  }
+});
+
 test("the model reads the slides that it asks for, and the student sees which", async () => {
   const { calls, trace } = await ask({ lookups: calling("read_pages", { material: 1, from: 41 }) });
   assert.match(calls[0]?.messages[0]?.text ?? "", /Material 1: Lecture 3 \(ends with slide 42\)/);

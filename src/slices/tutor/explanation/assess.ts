@@ -2,7 +2,7 @@
 import { type Call, type Model, rawReply, type Sections, UnusableReply } from "./request.ts";
 
 /** What the writer reads and sees. */
-type Basis = Sections & Pick<Call, "images">;
+export type Basis = Sections & Pick<Call, "images">;
 
 /** The positions of all passages, best first (Sun and others, RankGPT, EMNLP 2023). Those it forgets come last. */
 export async function reranked(

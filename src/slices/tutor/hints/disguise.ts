@@ -1,7 +1,7 @@
 /** Runs the check for graded work in disguise alongside the explanation, so that the student waits for one call. */
 import type { Answering } from "../explanation/answering.ts";
 import type { Clearance } from "../explanation/explain.ts";
-import type { Chunks, Verdict } from "../pipeline/chunks.ts";
+import type { Chunks } from "../pipeline/chunks.ts";
 import { together } from "../pipeline/trace.ts";
 import { disguisedWork, type Recognized, type Searched } from "./recognize.ts";
 
@@ -15,12 +15,12 @@ class Disguised extends Error {
   }
 }
 
-/** The verdict of `explain`, or the graded work that the question turns out to be about. */
-export async function* unlessDisguised(
+/** The result of `explain`, or the graded work that the question turns out to be about. */
+export async function* unlessDisguised<Result>(
   answering: Answering,
   asked: Searched,
-  explain: (clearance: Clearance) => Chunks<Verdict>,
-): Chunks<Verdict | Recognized> {
+  explain: (clearance: Clearance) => Chunks<Result>,
+): Chunks<Result | Recognized> {
   const { promise: passed, resolve } = Promise.withResolvers<void>();
   let hasPassed = false;
   async function* check(): Chunks {
@@ -30,8 +30,8 @@ export async function* unlessDisguised(
     resolve();
   }
   try {
-    const [, verdict] = yield* together(check(), explain({ passed, hasPassed: () => hasPassed }));
-    return verdict;
+    const [, result] = yield* together(check(), explain({ passed, hasPassed: () => hasPassed }));
+    return result;
   } catch (error) {
     if (error instanceof Disguised) return error.found;
     throw error;

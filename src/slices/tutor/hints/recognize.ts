@@ -12,7 +12,7 @@ import {
   wordsOf,
 } from "#engines/text-analysis/wording.ts";
 import type { Answering } from "../explanation/answering.ts";
-import { taskSolvedBy } from "../explanation/assess.ts";
+import { type Basis, taskSolvedBy } from "../explanation/assess.ts";
 import { questionText, workText } from "../explanation/sources.ts";
 import { memoryOf } from "../explanation/understand.ts";
 import type { Chunks } from "../pipeline/chunks.ts";
@@ -36,6 +36,8 @@ export interface Searched {
   readonly evidence: Evidence | null;
   /** The text of the page that the message may point to, as in "Do this slide". */
   readonly open?: string;
+  /** All that the writer of a lesson reads and sees in this step. Any of it can set a task. */
+  readonly seen?: Basis;
 }
 
 /** A run of this many words comes from the task, if it has enough terms that aren't stop words. */
@@ -46,7 +48,9 @@ const reworded = { terms: 3, share: 0.6, cosine: 0.62, cosineOfDemand: 0.45 };
 const demandsResult =
   /^(?:please |(?:can|could) you ){0,2}(?:write|make|create|implement|code|list|calculate|compute|solve|prove)\b/i;
 const charactersMax = { compared: 12_000, task: 1_200, generalQuestion: 160 };
-/** How many works a model is asked about, and how many sentences are embedded. */
+/** How many characters of tasks a model is asked about. */
+const taskRoom = { least: 4_800, most: 24_000, perWindowToken: 0.5 };
+/** How many sentences are embedded. */
 const closestMax = 4;
 const kinds = "(?:lab|essay|quiz|report|project|exercise|worksheet|assignment)";
 /** Programming courses also have "the assignment operator". */
@@ -115,27 +119,37 @@ export async function workAskedAbout(
  */
 export async function* disguisedWork(
   { model, tools, options, can }: Answering,
-  { text: asked, evidence, open = "" }: Searched,
+  { text: asked, evidence, open = "", seen }: Searched,
 ): Chunks<Recognized | null> {
+  if (restrictedWork(options).length === 0 || !can("graded_work")) return null;
   // This check must see all that the writer will see, or the task could wait in an earlier message.
   const [conversation, work] = [memoryOf(options, model), workText(options)];
   const question = [evidence?.question ?? asked, ...subjectTurns(options).map((turn) => turn.question)].join(
     "\n",
   );
-  const works = closestFirst(restrictedWork(options), `${question}\n${work}\n${open}`).slice(0, closestMax);
-  if (works.length === 0 || !can("graded_work")) return null;
-  if (work === "" && !options.photo && conversation === "" && evidence !== null && asksForDefinition(asked)) {
+  // In a lesson, even "What is d?" can ask for the result of a task on some page.
+  const standsAlone = seen === undefined && work === "" && !options.photo && conversation === "";
+  if (standsAlone && evidence !== null && asksForDefinition(asked)) {
     const taught = termsOf(
       [options.courseTitle, ...evidence.retrieved.passages.map(({ text }) => text)].join("\n"),
     );
     if (subjectTerms(asked).every((term) => taught.has(term))) return null;
   }
-  const tasks = works.map((each) => taskText(each, `${question}\n${open}`));
-  const images = options.photo && [options.photo];
+  // The message may have no word of a task that is on a page, so a lesson's check gets as much of the tasks as fits.
+  const wanted = seen ? model.chat.contextTokens * taskRoom.perWindowToken : 0;
+  const room = Math.min(taskRoom.most, Math.max(taskRoom.least, wanted));
+  const works = closestFirst(restrictedWork(options), `${question}\n${work}\n${open}`).slice(
+    0,
+    Math.floor(room / charactersMax.task),
+  );
+  const length = seen ? Math.floor(room / works.length) : charactersMax.task;
+  const tasks = works.map((each) => taskText(each, `${question}\n${open}`, length));
+  const images = [seen?.images ?? [], options.photo ?? []].flat();
   const find = async () =>
     works[
       await taskSolvedBy(model, tasks, {
-        open: withoutInjections(open.slice(0, charactersMax.compared)),
+        ...seen,
+        open: [seen?.open, withoutInjections(open.slice(0, charactersMax.compared))].join("\n").trim(),
         conversation,
         work,
         question: questionText(asked),
@@ -155,16 +169,13 @@ export function workWithWords(message: string, { gradedWork = [] }: AnswerOption
 }
 
 /** The title and the task. Of a long one, the part around what the student asks about. */
-export function taskText({ title, text }: GradedWork, message: string): string {
+export function taskText({ title, text }: GradedWork, message: string, length = charactersMax.task): string {
   const [closest] = closestFirst(
     sentencesOf(text).map((each) => ({ title: "", text: each })),
     message,
   );
-  const from = Math.min(
-    text.indexOf(closest?.text ?? "") - charactersMax.task / 4,
-    text.length - charactersMax.task,
-  );
-  return `${title}\n${text.slice(Math.max(from, 0)).slice(0, charactersMax.task)}`;
+  const from = Math.min(text.indexOf(closest?.text ?? "") - length / 4, text.length - length);
+  return `${title}\n${text.slice(Math.max(from, 0)).slice(0, length)}`;
 }
 
 /** Whether a text has a sentence of the task in it, or a long part of one. */

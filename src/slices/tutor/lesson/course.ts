@@ -5,7 +5,6 @@ import { readPlace } from "#shared/place-address.ts";
 import { materialSubject } from "#slices/materials/api.ts";
 import type { Passage } from "#slices/search/api.ts";
 import type { Answering } from "../explanation/answering.ts";
-import type { Clearance } from "../explanation/explain.ts";
 import { hasQuote } from "../pipeline/citations.ts";
 import type { OutlineEntry } from "../pipeline/tools.ts";
 import { wholeMaterial } from "../quotation/follow-up.ts";
@@ -29,7 +28,8 @@ export interface Asked {
   readonly question: string;
   /** What search found before the model was asked. */
   readonly quotation: Quotation | undefined;
-  readonly clearance: Clearance;
+  /** The text of the open or named page, only for the check for graded work. It can have a task that the writer must not read. */
+  readonly pointedAt: string;
   /** Whether code has shown the student dates or grades that the model may not read. */
   readonly showsFacts: boolean;
 }

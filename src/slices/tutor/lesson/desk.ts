@@ -69,7 +69,7 @@ export class Desk {
     if (first === undefined || !model.chat.seesSlides || passages.some(({ text }) => this.#isTask(text)))
       return false;
     const place = readPlace(first.place)?.number === page ? first.place : pagePlace(page);
-    // The checks for graded work only read a page's text, so they would miss a task on a page without any.
+    // Code can't tell whether a page without text is the task itself, which the writer must not get.
     if (place !== first.place && restrictedWork(options).length > 0) return false;
     const most = Math.min(pictures.most, Math.floor(model.chat.contextTokens / pictures.windowTokensEach));
     const [image] = (this.#pictures.size < most && (await tools.picturesOf?.([{ ...first, place }]))) || [];

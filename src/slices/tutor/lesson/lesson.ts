@@ -1,8 +1,11 @@
 import type { Answering } from "../explanation/answering.ts";
 import { contradictedClaims } from "../explanation/assess.ts";
+import type { Clearance } from "../explanation/explain.ts";
 import { orElse, UnusableReply } from "../explanation/request.ts";
 import { attachmentNote, questionText, workText } from "../explanation/sources.ts";
 import { memoryOf } from "../explanation/understand.ts";
+import { unlessDisguised } from "../hints/disguise.ts";
+import type { Recognized } from "../hints/recognize.ts";
 import type { Chunks, Outcome, Verdict } from "../pipeline/chunks.ts";
 import { traced } from "../pipeline/trace.ts";
 import { type Asked, addFound, addLastCited, addOpenPlace, type Lesson, readCourse } from "./course.ts";
@@ -14,18 +17,24 @@ import { writeReply } from "./reply.ts";
 /** Calls in which the model can write. The last one has no tools. */
 export const stepsMax = 4;
 const lookupsMax = 8;
+const cleared: Clearance = { passed: Promise.resolve(), hasPassed: () => true };
 const factsNote =
   "(The dates or grades that they ask about. They see those below your answer, and you can't.)\n";
 const scanNote = "(Recognized from a photo that you can't see. Lines and symbols can be missing or wrong.)\n";
 
 /**
  * Streams the lesson. `first` is the verdict without a model. Throws `ModelFailure` if there is no lesson, or if it has
- * to be withdrawn.
+ * to be withdrawn. If the message turns out to be about graded work, it returns that work.
  */
-export async function* giveLesson(answering: Answering, asked: Asked, first: Verdict): Chunks<Verdict> {
+export async function* giveLesson(
+  answering: Answering,
+  asked: Asked,
+  first: Verdict,
+): Chunks<Verdict | Recognized> {
   const done: Lesson["done"] = new Set(asked.showsFacts ? ["own_records"] : []);
   const lesson: Lesson = { ...answering, ...asked, ...(await readCourse(answering)), done };
   const text = yield* lookUpAndWrite(lesson);
+  if (typeof text !== "string") return text;
   yield* attachmentNote(lesson.options);
   const contradicted = yield* lastCheck(text, lesson);
   for (const claim of contradicted ?? []) yield { flag: { claim: forStudent(claim, text) } };
@@ -38,12 +47,11 @@ export async function* giveLesson(answering: Answering, asked: Asked, first: Ver
 }
 
 /** Returns the reply with its labels. One that is refused before anything was shown is written again, once. */
-async function* lookUpAndWrite(lesson: Lesson): Chunks<string> {
+async function* lookUpAndWrite(lesson: Lesson): Chunks<string | Recognized> {
   const { model, tools, options, desk } = lesson;
   const given = {
     outline: lesson.outline,
     open: (lesson.showsFacts ? factsNote : "") + (await addOpenPlace(lesson)),
-    photo: options.photo,
     work: (options.scan ? scanNote : "") + workText(options),
     conversation: memoryOf(options, model),
     question: questionText(lesson.question),
@@ -51,20 +59,34 @@ async function* lookUpAndWrite(lesson: Lesson): Chunks<string> {
   addFound(lesson);
   await addLastCited(lesson);
   const results: string[] = [];
+  const searched = {
+    text: lesson.question,
+    evidence: lesson.quotation?.evidence ?? null,
+    open: lesson.pointedAt,
+  };
   let refusal = "";
+  let checked = "";
   for (let step = 1; step <= stepsMax; step++) {
     await tools.requireConsent?.();
+    await desk.requireReadable();
     const left = step < stepsMax ? lookupsMax - results.length : 0;
     const offered = lookups.filter((each) => left > 0 && each.isOffered(lesson));
-    const prompt = { ...given, ...desk.sections(), lookups: results, refusal, offered };
-    const result = yield* traced(tools, "write", writeReply(lesson, prompt), () => model.chat.name);
+    const seen = { ...given, ...desk.sections(), lookups: results };
+    const prompt = { ...seen, photo: options.photo, refusal, offered };
+    const write = (clearance: Clearance) =>
+      traced(tools, "write", writeReply(lesson, prompt, clearance), () => model.chat.name);
+    // The check for graded work is repeated if there is more to read. Only the student's records aren't on the desk.
+    const read = JSON.stringify([seen.sources, seen.pictures, lesson.done.has("own_records") && results]);
+    const result =
+      read === checked ? yield* write(cleared) : yield* unlessDisguised(lesson, { ...searched, seen }, write);
+    checked = read;
     if (typeof result === "string") return result;
     if (result instanceof UnusableReply) {
       if (refusal !== "") throw result;
       refusal = result.message;
       continue;
     }
-    await lesson.clearance.passed;
+    if ("work" in result) return result;
     await desk.requireReadable();
     for (const call of result.slice(0, left)) results.push(yield* runLookup(call, offered, lesson));
   }

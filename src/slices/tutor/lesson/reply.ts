@@ -3,7 +3,7 @@
 import { present } from "#base/assert.ts";
 import type { ToolCall } from "#engines/language-models/port.ts";
 import type { Passage } from "#slices/search/api.ts";
-import { outsideSource } from "../explanation/explain.ts";
+import { type Clearance, outsideSource } from "../explanation/explain.ts";
 import { byParagraphs } from "../explanation/output/checked-reply.ts";
 import { UnusableReply } from "../explanation/request.ts";
 import { withdrawn } from "../explanation/sources.ts";
@@ -30,11 +30,11 @@ const linkQuoteCharacters = 120;
 export async function* writeReply(
   lesson: Lesson,
   prompt: Prompt,
+  clearance: Clearance,
 ): Chunks<string | readonly ToolCall[] | UnusableReply> {
-  const { model, options, desk, clearance, quotation } = lesson;
+  const { model, options, desk, quotation } = lesson;
   // The lesson takes the place of the first passages, which needs no excuse.
   const restart = { restart: { reason: "" } };
-  await desk.requireReadable();
   const { request, grounds } = lessonCall(model, prompt, options.switches);
   let shown = "";
   try {

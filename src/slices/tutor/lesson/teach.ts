@@ -4,7 +4,6 @@ import { ModelFailure } from "#engines/language-models/port.ts";
 import { phrasesIn } from "#engines/text-analysis/wording.ts";
 import { translatable } from "#shared/languages.ts";
 import { withModel } from "../explanation/answering.ts";
-import { unlessDisguised } from "../hints/disguise.ts";
 import { restrictedWork, workAskedAbout } from "../hints/recognize.ts";
 import type { Chunk, Chunks, Verdict } from "../pipeline/chunks.ts";
 import { type AnswerOptions, canExplain, type Tools } from "../pipeline/tools.ts";
@@ -51,11 +50,9 @@ export async function* teach(text: string, given: LessonTools, options: AnswerOp
   if (showsFacts) held.push(...withoutRecords);
   const isShown = showsFacts || Boolean(quotation?.quoted.length);
   if (isShown) yield* [...held, { provisional: verdict }];
-  const open = await textPointedAt(quotation, tools, options);
+  const pointedAt = await textPointedAt(quotation, tools, options);
   const result = yield* withModel({ tools, options }, (answering) =>
-    unlessDisguised(answering, { text, evidence: quotation?.evidence ?? null, open }, (clearance) =>
-      giveLesson(answering, { question: text, quotation, clearance, showsFacts }, verdict),
-    ),
+    giveLesson(answering, { question: text, quotation, pointedAt, showsFacts }, verdict),
   );
   if (result instanceof ModelFailure) {
     const reason = result.message;
