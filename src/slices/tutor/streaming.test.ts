@@ -187,11 +187,25 @@ test("the model reads the slides that it asks for, and the student sees which", 
 });
 
 test("a model that keeps looking things up runs out of room and steps, and has to answer", async () => {
+  let to = 100;
   const { calls, verdict } = await ask({
-    lookups: { ...calling("read_pages", { material: 1 }), isEndless: true },
+    lookups: {
+      get calls() {
+        return calling("read_pages", { material: 1, to: to++ }).calls;
+      },
+      isEndless: true,
+    },
   });
   assert.deepEqual([calls.length, verdict?.outcome], [stepsMax + 1, "written"]);
   assert(JSON.stringify(calls).includes("no room for more") && !JSON.stringify(calls).includes("Herons"));
+});
+
+test("a model that repeats a lookup has to answer in its next step", async () => {
+  const { prompts, trace } = await ask({
+    lookups: { ...calling("calculate", { formula: "1" }), isEndless: true },
+  });
+  assert.deepEqual(prompts, ["teach", "teach", "teach", "judge-answer"]);
+  assert.equal(trace.filter(({ name }) => name === "calculate").length, 1);
 });
 
 test("a reply isn't marked as checked if the judge's answer can't be read", async () => {

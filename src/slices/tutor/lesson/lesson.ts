@@ -10,7 +10,7 @@ import type { Chunks, Outcome, Verdict } from "../pipeline/chunks.ts";
 import { traced } from "../pipeline/trace.ts";
 import { type Asked, addFound, addLastCited, addOpenPlace, type Lesson, readCourse } from "./course.ts";
 import { declines, forStudent, namedIn, paragraphsOf, quizzes } from "./labels.ts";
-import { runLookup } from "./lookup.ts";
+import { keyOf, runLookup } from "./lookup.ts";
 import { lookups } from "./lookups.ts";
 import { writeReply } from "./reply.ts";
 
@@ -64,12 +64,14 @@ async function* lookUpAndWrite(lesson: Lesson): Chunks<string | Recognized> {
     evidence: lesson.quotation?.evidence ?? null,
     open: lesson.pointedAt,
   };
+  const called = new Set<string>();
+  let isRepeating = false;
   let refusal = "";
   let checked = "";
   for (let step = 1; step <= stepsMax; step++) {
     await tools.requireConsent?.();
     await desk.requireReadable();
-    const left = step < stepsMax ? lookupsMax - results.length : 0;
+    const left: number = step < stepsMax && !isRepeating ? lookupsMax - results.length : 0;
     const offered = lookups.filter((each) => left > 0 && each.isOffered(lesson));
     const seen = { ...given, ...desk.sections(), lookups: results };
     const prompt = { ...seen, photo: options.photo, refusal, offered };
@@ -88,7 +90,11 @@ async function* lookUpAndWrite(lesson: Lesson): Chunks<string | Recognized> {
     }
     if ("work" in result) return result;
     await desk.requireReadable();
-    for (const call of result.slice(0, left)) results.push(yield* runLookup(call, offered, lesson));
+    for (const call of result.slice(0, left)) {
+      if (called.has(keyOf(call))) isRepeating = true;
+      else results.push(yield* runLookup(call, offered, lesson));
+      called.add(keyOf(call));
+    }
   }
   throw new UnusableReply("The model didn't get to an answer.");
 }

@@ -60,6 +60,13 @@ export async function* runLookup(call: ToolCall, offered: readonly Lookup[], les
   return withoutInjections(result.slice(0, resultCharactersMax).toWellFormed());
 }
 
+/** The same for two calls of one tool with the same arguments, in any order. */
+export const keyOf = (call: ToolCall) =>
+  JSON.stringify([
+    call.name,
+    Object.entries(argumentsOf(call)).sort(([one], [other]) => (one < other ? -1 : 1)),
+  ]);
+
 /** Some models send null for an argument that they leave out. */
 function argumentsOf({ input }: ToolCall): object {
   return Object.fromEntries(Object.entries(jsonIn(input) ?? {}).filter(([, value]) => value !== null));
