@@ -336,3 +336,18 @@ test("the model still has what its last reply cited, whatever search finds for t
   const { calls } = await ask({ options: { history: [{ ...last, question, answer: "" }] } });
   assert.match(calls[0]?.messages.at(-1)?.text ?? "", /slide 42 › Ending\nHerons wade/);
 });
+
+test("with two slides on a page, the one that is named comes first, and a page number isn't quoted", async () => {
+  const all = await course.tools().browse("lecture", 100);
+  const [upper, number, lower] = [all[0], all[1], all.at(-1)];
+  assert(upper && number && lower);
+  const browse = async () =>
+    [upper, { ...number, text: "4", markdown: "4" }, lower].map((each) => ({
+      ...each,
+      place: "page=3&slides=4-5",
+    }));
+  const shown = async (question: string) =>
+    (await ask({ question, tools: { browse, can: () => false } })).citations.map(({ heading }) => heading);
+  assert.deepEqual(await shown("Show slide 4"), ["While loops", "Ending"]);
+  assert.deepEqual(await shown("Show slide 5"), ["Ending", "While loops"]);
+});

@@ -75,7 +75,7 @@ async function findPages(asked: Asked, tools: Tools, options: AnswerOptions): Pr
       options.page === undefined
         ? sourceId === last?.sourceId && place === last.place
         : readPlace(place)?.number === options.page;
-    return passages.filter(isPage).filter(isShown);
+    return withoutPageNumbers(passages.filter(isPage).filter(isShown));
   }
   // A material's own title counts for more than its module's.
   const named = bestNamed(outline, ({ title, within }) =>
@@ -84,7 +84,7 @@ async function findPages(asked: Asked, tools: Tools, options: AnswerOptions): Pr
   const materials = [named, current].find(({ length }) => length > 0) ?? outline;
   const pages = await Array.fromAsync(materials.slice(0, materialsMax), async ({ materialId, title }) => {
     const all = (await wholeMaterial(materialId, tools)).filter(isPage).map((each) => ({ ...each, title }));
-    return pagesNumbered(asked, all);
+    return withoutPageNumbers(pagesNumbered(asked, all));
   });
   return pages.flat();
 }
@@ -93,12 +93,30 @@ async function findPages(asked: Asked, tools: Tools, options: AnswerOptions): Pr
 function pagesNumbered({ kind, number }: NamedPlace, all: readonly Passage[]): Passage[] {
   const wanted = Number(number);
   if (kind === "slide" && all.some(({ place }) => readPlace(place)?.slides))
-    return all.filter(({ place }) => {
-      const slides = readPlace(place)?.slides;
-      return slides !== undefined && slides.first <= wanted && wanted <= slides.last;
-    });
+    return [...Map.groupBy(all, ({ place }) => place).values()].flatMap((page) => fromSlide(wanted, page));
   const printed = all.filter(({ place }) => readPlace(place)?.label === number);
   return printed.length > 0 ? printed : all.filter(({ place }) => readPlace(place)?.number === wanted);
+}
+
+/**
+ * The passages of a page, starting with those of one slide. Empty if it isn't on that page. It starts after the number of
+ * the slide before, or else at its share of the passages. That can be wrong, so the others follow.
+ */
+function fromSlide(wanted: number, page: readonly Passage[]): Passage[] {
+  const slides = readPlace(page[0]?.place ?? "")?.slides;
+  if (slides === undefined || wanted < slides.first || wanted > slides.last) return [];
+  const share = (wanted - slides.first) / (slides.last - slides.first + 1);
+  const texts = withoutPageNumbers(page);
+  const end = page.findIndex(({ text }) => text.trim().split("\n").at(-1) === String(wanted - 1));
+  const next = share > 0 && end >= 0 ? texts.findIndex((each) => page.indexOf(each) > end) : -1;
+  const start = next > 0 ? next : Math.floor(share * texts.length);
+  return [...texts.slice(start), ...texts.slice(0, start)];
+}
+
+/** A passage that is only a number stays if there is no other, because it still shows the page. */
+function withoutPageNumbers(passages: readonly Passage[]): Passage[] {
+  const others = passages.filter(({ text }) => !/^\d{1,4}$/.test(text.trim()));
+  return others.length > 0 ? others : passages.slice(0, 1);
 }
 
 /** Every week can have its "Slides". Such materials get their module's title too, or else a number. */
