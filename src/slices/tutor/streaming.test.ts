@@ -10,6 +10,7 @@ import type { Completion, ToolCall } from "#engines/language-models/port.ts";
 import { wholeAnswer } from "#shared/whole-answer.ts";
 import { openCourse } from "../../../eval/course.ts";
 import { answer } from "./answer.ts";
+import { chunksToKeep } from "./conversations/store-turn.ts";
 import { agreeableReply } from "./explanation/testing.ts";
 import { stepsMax } from "./lesson/lesson.ts";
 import type { Chunk } from "./pipeline/chunks.ts";
@@ -106,6 +107,11 @@ test("the first paragraph is shown during the first call, and a later one can wi
     assert.deepEqual(parts.slice(1), isKept ? ["\n\nThen the loop ends."] : []);
     const stopped = wholeAnswer(chunks.slice(0, chunks.findIndex((chunk) => chunk.explanation) + 1));
     assert.deepEqual([stopped.citations.length, stopped.verdict?.outcome], [1, "quoted"]);
+    const stored = [chunks.slice(0, -1), chunks].map((some) => wholeAnswer(chunksToKeep(some)));
+    assert.deepEqual(
+      stored.map((each) => each.verdict?.isUnfinished),
+      [true, undefined],
+    );
   }
 });
 
@@ -183,7 +189,7 @@ test("the model reads the slides that it asks for, and the student sees which", 
     calls.map((call) => JSON.stringify(call).includes("Herons")),
     [false, true, false],
   );
-  assert.equal(trace.find(({ name }) => name === "read_pages")?.detail, "Lecture 3, 41–42");
+  assert.equal(trace.find(({ name }) => name === "read_pages")?.detail, "Lecture 3, pages 41–42");
 });
 
 test("a model that keeps looking things up runs out of room and steps, and has to answer", async () => {

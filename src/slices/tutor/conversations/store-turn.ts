@@ -151,12 +151,13 @@ export function chunksToKeep(chunks: readonly Chunk[]): Chunk[] {
   const others = validChunks(chunks).filter(
     ({ citation, outside, flag, choice, link }) => citation ?? outside ?? flag ?? choice ?? link,
   );
+  const hasEnded = chunks.some((chunk) => chunk.verdict !== undefined);
   return [
     ...stages,
     // Without a personal lookup, that reply can be in the text below an explanation.
     ...(mayHaveFacts && !hasRecords ? others.flatMap(withoutText) : [{ text }, ...others]),
     ...(explanation ? [{ explanation }] : []),
-    ...(verdict ? [{ verdict }] : []),
+    ...(verdict ? [{ verdict: hasEnded ? verdict : { ...verdict, isUnfinished: true } }] : []),
   ];
 }
 

@@ -49,7 +49,8 @@ function foundPages(passages: readonly Passage[], lesson: Lesson): Finding {
     .flatMap(({ place }) => readPlace(place) ?? [])
     .filter(({ kind }) => kind === "page" || kind === "slide");
   const ends = new Set([pages[0]?.number, pages.at(-1)?.number]);
-  return pages.length === 0 ? finding : { ...finding, detail: `${finding.detail}, ${[...ends].join("–")}` };
+  const range = `${ends.size === 1 ? "page" : "pages"} ${[...ends].join("–")}`;
+  return pages.length === 0 ? finding : { ...finding, detail: `${finding.detail}, ${range}` };
 }
 
 const findProblems = lookup({

@@ -101,6 +101,10 @@ export const Verdict = z
       description:
         "Whether the text starts with a line about where to get help, in case the student is in distress.",
     }),
+    isUnfinished: z
+      .boolean()
+      .optional()
+      .meta({ description: "Only in a stored answer: whether it was stopped, or is still being written." }),
     hintLevel: z.int().positive().optional().meta({ description: "1: nudge, 2: hint, 3: similar example." }),
     workId: z.string().optional().meta({ description: "The graded work that the question is about." }),
   })

@@ -11,6 +11,7 @@ import { Badge, dateTimeText } from "../../../ui/elements.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { labelOf, text } from "../../../ui/text.ts";
+import { partsOf } from "./flagged-parts.ts";
 import { Passage } from "./passage.tsx";
 import type { ShownTurn } from "./shown-turns.ts";
 import { Slide } from "./slide.tsx";
@@ -29,7 +30,7 @@ export function AnswerView({
   readonly progress: ReactNode;
   readonly onFollowLink: () => void;
 }) {
-  const { explanation, citations, outside, flags, verdict } = answer;
+  const { explanation, citations, outside, verdict } = answer;
   const { source: sources = [], further = [] } = Object.groupBy(citations, ({ role, readOn }) =>
     readOn ? "shown" : role,
   );
@@ -77,7 +78,16 @@ export function AnswerView({
             )}
           </p>
           <Lookups trace={answer.trace} />
-          {explanation !== "" && <Markdown source={withBadges(explanation)} reference={reference} />}
+          {partsOf(answer).map(({ key, markdown, isFlagged }) => {
+            const part = <Markdown key={key} source={withBadges(markdown)} reference={reference} />;
+            return isFlagged ? (
+              <Notice key={key} tone="warm" title={text("chat.flagged")}>
+                {part}
+              </Notice>
+            ) : (
+              part
+            );
+          })}
           {explanation !== "" && !progress && (
             <p className="chat-explanation-caution">
               {text(
@@ -87,13 +97,6 @@ export function AnswerView({
           )}
           {progress}
         </div>
-      )}
-      {flags.length > 0 && (
-        <Notice tone="warm" title={text("chat.flagged")}>
-          {flags.map(({ claim }) => (
-            <Markdown key={claim} source={withBadges(claim)} reference={reference} />
-          ))}
-        </Notice>
       )}
       {shown.map((citation, at) => {
         const Shown = isSlide(citation.place) || hasOriginal(citation.kind, citation.place) ? Slide : Passage;
@@ -158,7 +161,7 @@ function Lookups({ trace }: Pick<Answer, "trace">) {
     const lookup = lookupNames.find((each) => each === name);
     if (lookup === undefined) return [];
     const action = text(`chat.looked.${lookup}`);
-    return detail === "" ? action : text("chat.lookup", { action, detail });
+    return detail === "" ? action : text("chat.lookup", { action, detail: withPagesTranslated(detail) });
   });
   if (lines.length === 0) return null;
   return (
@@ -171,6 +174,15 @@ function Lookups({ trace }: Pick<Answer, "trace">) {
       ))}
     </ul>
   );
+}
+
+/** The server ends what was read with "page 3" or "pages 3–4". */
+function withPagesTranslated(detail: string): string {
+  const [, title, first = "", last] = /^(.*), pages? (\d{1,9})(?:–(\d{1,9}))?$/.exec(detail) ?? [];
+  if (title === undefined) return detail;
+  return last === undefined
+    ? text("chat.readPage", { title, page: first })
+    : text("chat.readPages", { title, first, last });
 }
 
 /** The innermost heading names a passage best. The material and the page say where it is. */

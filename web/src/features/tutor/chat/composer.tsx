@@ -31,6 +31,7 @@ export interface ComposerProps {
 export function Composer({ courseId, opening, isRunning, mayAsk, onAsk, onStop }: ComposerProps) {
   const draft = `tutor:${courseId}`;
   const field = useRef<HTMLTextAreaElement>(null);
+  const photo = useRef<File | null>(null);
   const [typed, setTyped] = useKeptState({
     name: draft,
     field: "question",
@@ -59,7 +60,8 @@ export function Composer({ courseId, opening, isRunning, mayAsk, onAsk, onStop }
   };
   function send() {
     if (!isReady) return;
-    onAsk({ question, selection, attachment });
+    const photoUrl = attachment && photo.current ? URL.createObjectURL(photo.current) : undefined;
+    onAsk({ question, selection, attachment: attachment && { ...attachment, photoUrl } });
     setTyped("");
     setSelection("");
     files.forget();
@@ -76,6 +78,7 @@ export function Composer({ courseId, opening, isRunning, mayAsk, onAsk, onStop }
     if (file === undefined) return;
     event?.preventDefault();
     files.forget();
+    photo.current = ["image/png", "image/jpeg"].includes(file.type) ? file : null;
     void shrinkPhoto(file).then((small) => files.uploads.queue.add([small]));
   }
 

@@ -18,7 +18,12 @@ export type StoredTurn = ReadOutput<"tutor.getConversation">["turns"][number];
 export interface Question {
   readonly question: string;
   readonly selection: string;
-  readonly attachment: { readonly attachmentId: string; readonly file: { readonly fileName: string } } | null;
+  readonly attachment: {
+    readonly attachmentId: string;
+    readonly file: { readonly fileName: string };
+    /** The browser's own copy of a photo, which lasts until the page is reloaded. */
+    readonly photoUrl?: string | undefined;
+  } | null;
 }
 
 /** The page that is open next to the chat. */

@@ -39,6 +39,7 @@ export function TurnView(props: TurnProps) {
         <span className="visually-hidden">{text("chat.you")}</span>
         {turn.selection !== "" && <q className="chat-selection">{turn.selection}</q>}
         <p className="preserve">{turn.question}</p>
+        {turn.attachment?.photoUrl && <img className="chat-photo" src={turn.attachment.photoUrl} alt="" />}
         {turn.attachment !== null && (
           <p className="chat-file">
             <Icon name="file" />
@@ -86,6 +87,9 @@ function noteOf({ answer, stored, live }: ShownTurn): MessageKey | null {
   if (stored?.isWithdrawn) return "chat.withdrawn";
   if (answer.verdict === null || live?.isStopped) return "chat.stopped";
   if (live?.chunks.some(({ saved }) => saved === false)) return "chat.notSaved";
+  // The stored turn can be a moment behind the one that has just arrived.
+  const isUnfinished = answer.verdict.isUnfinished && !live?.chunks.some(({ verdict }) => verdict);
+  if (isUnfinished && answer.verdict.outcome !== "distress") return "chat.unfinished";
   if (answer.verdict.outcome !== "school_facts" || live !== undefined) return null;
   return answer.text + answer.explanation === "" ? "chat.notKept" : "chat.personal";
 }
