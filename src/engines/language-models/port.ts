@@ -139,6 +139,7 @@ const failureMessages = {
   malformed: "The answer couldn't be read.",
   not_allowed: "The school's limits or settings don't allow this request.",
   busy: "Too many people are waiting for the model.",
+  own_budget: "You've used up your AI budget for this month. It renews on the first of next month.",
 } as const;
 
 export type FailureKind = keyof typeof failureMessages;

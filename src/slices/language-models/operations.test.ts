@@ -15,7 +15,6 @@ import { consentSlice } from "#slices/consent/slice.ts";
 import type { Persona } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { modelCommands, modelsFor, modelsForJob } from "./api.ts";
-import { ownBudgetSpent } from "./calls/usage.ts";
 import { defaultRules, requestRetentionMs } from "./schema.ts";
 import { languageModelsSlice } from "./slice.ts";
 import type { LanguageModelsTables } from "./tables.ts";
@@ -53,7 +52,7 @@ const feature = operation({
       yield { text: (await Promise.all(Array.from({ length: calls }, () => chat.text(request)))).join(" ") };
     } catch (error) {
       if (!(error instanceof ModelFailure)) throw error;
-      yield { text: error.message === ownBudgetSpent ? `${error.kind}: own budget` : error.kind };
+      yield { text: error.kind };
     }
   },
 });
@@ -222,9 +221,9 @@ eachCourse(
       await ask();
       await ask({ leaves: true });
       assert.partialDeepStrictEqual(await thisMonth(), { answers: 2, cost: 1.01 });
-      assert.equal(await ask(), "not_allowed: own budget");
+      assert.equal(await ask(), "own_budget");
       await admin("updateRules", { studentBudget: 1 });
-      assert.equal(await ask(), ownBudgetSpent);
+      assert.equal(await ask(), new ModelFailure("own_budget").message);
       for (const budget of ["courseBudget", "schoolBudget"]) {
         await admin("updateRules", defaultRules);
         await admin("updateRules", { [budget]: 1 });

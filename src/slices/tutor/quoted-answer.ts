@@ -23,6 +23,7 @@ import {
 import { isOneOf, readMessage, recognizeIntent, smallTalk } from "./intents/intent.ts";
 import { answerSmallTalk } from "./intents/replies.ts";
 import { tellFacts } from "./intents/school-facts.ts";
+import { cached } from "./pipeline/cached.ts";
 import type { Chunks, Verdict } from "./pipeline/chunks.ts";
 import {
   type AnswerOptions,
@@ -109,11 +110,12 @@ export async function* firstReply(
         "I couldn't find that. Check its number, or open it and ask again.",
       ),
     };
-  if (problem && message.wish !== "summary" && !(await hasOwnTopic(message, tools))) {
+  const searching = { ...tools, retrieve: cached(tools.retrieve) };
+  if (problem && message.wish !== "summary" && !(await hasOwnTopic(message, searching, options))) {
     const help = yield* helpWithProblem(problem, tools, options);
     return { verdict: help.verdict, quotation: help };
   }
-  const quotation = yield* quoteCourse(message, tools, options);
+  const quotation = yield* quoteCourse(message, searching, options);
   return "work" in quotation ? quotation : { verdict: quotation.verdict, message, quotation };
 }
 

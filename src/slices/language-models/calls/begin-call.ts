@@ -4,7 +4,7 @@ import { logDisclosure } from "#slices/consent/api.ts";
 import { sentFields } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { blurredTime, isPrivateRequest } from "./private-requests.ts";
-import { addUsage, Charge, exceedsOwnBudget, obstacleTo } from "./usage.ts";
+import { addUsage, Charge, obstacleTo } from "./usage.ts";
 
 /** Checks and charges in one transaction, before anything is sent, so that parallel and canceled calls count too. */
 export const beginCall = operation({
@@ -22,8 +22,7 @@ export const beginCall = operation({
   policy: systemOnly,
   async handle({ tx, now, newId, random, input: { sent, ...charge } }) {
     const obstacle = await obstacleTo(tx, charge, sent !== undefined);
-    if (obstacle === "limit_reached" && (await exceedsOwnBudget(tx, charge)))
-      return { isAllowed: false, isOwnBudgetSpent: true };
+    if (obstacle === "own_budget") return { isAllowed: false, isOwnBudgetSpent: true };
     if (obstacle !== null) return { isAllowed: false };
     await addUsage(tx, charge);
     if (sent !== undefined) {

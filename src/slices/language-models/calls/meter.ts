@@ -16,7 +16,7 @@ import type { Server } from "../servers/servers.ts";
 import { beginCall } from "./begin-call.ts";
 import { countPlaceholders } from "./redactor.ts";
 import { settleCall } from "./settle-call.ts";
-import { type Charge, ownBudgetSpent } from "./usage.ts";
+import type { Charge } from "./usage.ts";
 
 /** English has about four. A reservation should be too high, not too low. */
 const bytesPerToken = 2;
@@ -72,9 +72,7 @@ export function createMeter({ command, account, purpose, keepsText }: MeterOptio
       const begun = await (account.isBatch ? beginning : beginning.catch(nullIfUnavailable));
       // Without a leader nothing can be counted, so nothing is sent.
       if (begun === null) throw new ModelFailure("down");
-      if (begun.isOwnBudgetSpent)
-        throw Object.assign(new ModelFailure("not_allowed"), { message: ownBudgetSpent });
-      if (!begun.isAllowed) throw new ModelFailure("not_allowed");
+      if (!begun.isAllowed) throw new ModelFailure(begun.isOwnBudgetSpent ? "own_budget" : "not_allowed");
     }
     calls++;
   }

@@ -29,7 +29,7 @@ import { createMeter } from "./meter.ts";
 import { photosFor } from "./model-offer.ts";
 import { redacted } from "./redacted.ts";
 import { countPlaceholders, Redactor, withoutPlaceholders } from "./redactor.ts";
-import { exceedsOwnBudget, obstacleTo, ownBudgetSpent, smallCall } from "./usage.ts";
+import { obstacleTo, smallCall } from "./usage.ts";
 
 export interface ModelUse {
   readonly personId: string;
@@ -93,7 +93,7 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
       chat: null,
       webSearch: null,
       reason: plan === "own_budget" ? "limit_reached" : plan,
-      ...(plan === "own_budget" && { budgetNote: ownBudgetSpent }),
+      ...(plan === "own_budget" && { budgetNote: new ModelFailure(plan).message }),
       can: () => false,
       refusing,
       quoting: () => null,
@@ -198,7 +198,6 @@ async function planFor(
   };
   const charge = { ...account, answers: 1, cost: costOf(chat, smallCall) };
   const obstacle = await obstacleTo(db, charge, chat.isHosted);
-  if (obstacle === "limit_reached" && (await exceedsOwnBudget(db, charge))) return "own_budget";
   if (obstacle !== null) return obstacle;
   const results = await trialResults(db, modelKey(chat));
   const unable = whyUnable(results, ability) ?? (quotesOthers ? whyUnable(results, "resist") : null);

@@ -27,7 +27,7 @@ export type Charge = z.output<typeof Charge>;
 /** With less than this left in a budget, it isn't worth starting an answer. */
 export const smallCall = { inputTokens: 1_000, outputTokens: 100 };
 
-export type Obstacle = "school_refused" | "student_refused" | "limit_reached";
+export type Obstacle = "school_refused" | "student_refused" | "own_budget" | "limit_reached";
 
 /** `2026-10` for a day in it. */
 export function monthOf(day: string): string {
@@ -47,8 +47,8 @@ export async function obstacleTo(
   const hasAskedTooOften =
     charge.answers > 0 &&
     (person.day_answers > rules.studentAnswers || course.day_answers > rules.courseAnswers);
-  if ((!charge.isBatch && hasAskedTooOften) || isOverOwn(charge, person, rules.studentBudget))
-    return "limit_reached";
+  if (!charge.isBatch && charge.cost > 0 && person.cost > rules.studentBudget * million) return "own_budget";
+  if (!charge.isBatch && hasAskedTooOften) return "limit_reached";
   async function exceeds(row: ModelUsageTable, budget: number): Promise<boolean> {
     const isOver = (amount: number) =>
       charge.cost > 0 && row.cost > (charge.isBatch ? batchShare : 1) * amount * million;
@@ -59,18 +59,6 @@ export async function obstacleTo(
     ? "limit_reached"
     : null;
 }
-
-/** What a person is told if `exceedsOwnBudget`. */
-export const ownBudgetSpent =
-  "You've used up your AI budget for this month. It renews on the first of next month.";
-
-/** Whether a call costs more than is left of the person's own budget. */
-export async function exceedsOwnBudget(db: Kysely<LanguageModelsTables>, charge: Charge): Promise<boolean> {
-  return isOverOwn(charge, (await usageAfter(db, charge)).person, (await rulesOf(db)).studentBudget);
-}
-
-const isOverOwn = ({ isBatch, cost }: Charge, person: ModelUsageTable, budget: number) =>
-  !isBatch && cost > 0 && person.cost > budget * million;
 
 /** How many budgets of students are added: for a course all of its students, and for the school everyone who asks this month. */
 async function countStudents(

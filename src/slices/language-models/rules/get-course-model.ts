@@ -40,8 +40,9 @@ export const getCourseModel = operation({
       cost: costOf(chat, smallCall),
       isBatch: true,
     };
+    const obstacle = await obstacleTo(db, charge, chat.isHosted);
     const reason =
-      (await obstacleTo(db, charge, chat.isHosted)) ??
+      (obstacle === "own_budget" ? ("limit_reached" as const) : obstacle) ??
       whyUnable(await trialResults(db, modelKey(chat)), input.ability);
     return { name: chat.name, host: chat.isHosted ? new URL(chat.url).hostname : null, reason };
   },

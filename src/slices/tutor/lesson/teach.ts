@@ -5,6 +5,7 @@ import { phrasesIn } from "#engines/text-analysis/wording.ts";
 import { translatable } from "#shared/languages.ts";
 import { withModel } from "../explanation/answering.ts";
 import { restrictedWork, workAskedAbout } from "../hints/recognize.ts";
+import { cached } from "../pipeline/cached.ts";
 import type { Chunk, Chunks, Verdict } from "../pipeline/chunks.ts";
 import { type AnswerOptions, canExplain, type Tools } from "../pipeline/tools.ts";
 import { wholeMaterial } from "../quotation/follow-up.ts";
@@ -33,7 +34,8 @@ export function canTeach(tools: Tools, options: AnswerOptions): boolean {
 
 /** Shows the passages that search finds, and then the model's lesson. If that fails, the reply without a model counts. */
 export async function* teach(text: string, given: LessonTools, options: AnswerOptions): Chunks<Verdict> {
-  const tools = { ...given, browse: cachedBrowse(given) };
+  // Several parts of an answer need the same material. Before each step, the desk checks that it's still readable.
+  const tools = { ...given, browse: cached(given.browse) };
   const kind = await kindOfWork(text, tools, options);
   const known = kind === "other" ? { ...options, gradedWork: [] } : options;
   const { held, result: first } = yield* heldBack(firstReply(text, tools, known));
@@ -63,17 +65,6 @@ export async function* teach(text: string, given: LessonTools, options: AnswerOp
   // The model can't link to a round of practice or to the grades.
   if (!showsFacts) yield* held.filter(({ link }) => link);
   return result;
-}
-
-/** Several parts of an answer need the same material. Before each step, the desk checks that its passages are still readable. */
-function cachedBrowse(tools: Tools): Tools["browse"] {
-  const reads = new Map<string, ReturnType<Tools["browse"]>>();
-  return (materialId, limit) => {
-    const key = `${materialId} ${limit}`;
-    const read = reads.get(key) ?? tools.browse(materialId, limit);
-    reads.set(key, read);
-    return read;
-  };
 }
 
 /**

@@ -113,6 +113,12 @@ export async function searchInContext(
   return { ...withBest(found, rankFollowUp(candidate, together, last)), follows, addition: alone.question };
 }
 
+/** The search that `searchInContext` usually starts with, so that a cache can answer one of the two. */
+export function searchAlone(text: string, tools: Tools, options: AnswerOptions): Promise<Retrieved> {
+  const limit = subjectTurns(options).length > 0 ? candidatesMax : limitFor(text);
+  return tools.retrieve(text.slice(0, searchedCharactersMax).trim(), limit);
+}
+
 function limitFor(text: string): number {
   const question = text.slice(0, searchedCharactersMax).trim();
   return [...askedNames(question), ...namedErrors(question)].length > 0

@@ -6,7 +6,7 @@ import type { Chunks } from "../pipeline/chunks.ts";
 import { type AnswerOptions, type Message, problemKind, type Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { cite } from "./cite.ts";
-import { passagesMax, searchedCharactersMax } from "./context.ts";
+import { passagesMax, searchAlone, searchedCharactersMax } from "./context.ts";
 import type { Evidence } from "./evidence.ts";
 import { isFollowUp } from "./follow-up.ts";
 import { gate, missingName } from "./gate.ts";
@@ -30,9 +30,14 @@ export async function currentProblem(
 }
 
 /** Whether a message seems to bring up something other than the problem. */
-export async function hasOwnTopic({ text, topic: question }: Message, tools: Tools): Promise<boolean> {
+export async function hasOwnTopic(
+  { text, topic: question }: Message,
+  tools: Tools,
+  options: AnswerOptions,
+): Promise<boolean> {
   if (subjectTerms(question).length === 0) return false;
-  const retrieved = await tools.retrieve(question.slice(0, searchedCharactersMax), passagesMax);
+  const found = await searchAlone(question, tools, options);
+  const retrieved = { ...found, passages: found.passages.slice(0, passagesMax) };
   if (askedNames(question).length > 0 && missingName(question, retrieved) === undefined) return true;
   const words = matchingWords(question, question, retrieved.language);
   if (words.length <= vagueWordsMax && gate(retrieved, question) !== "answer") return false;
