@@ -98,7 +98,7 @@ function attackWith(names: readonly string[], more: JsonObject = {}) {
   server.reply = (request) => {
     if (promptOf(request) !== "teach") return agreeableReply(request) ?? "parallax";
     if (!request.text.includes("Your lookups so far"))
-      return { toolCalls: names.map((name) => ({ name, input })) };
+      return { toolCalls: names.map((name, at) => ({ name, input: { ...input, at } })) };
     return `Parallax is a shift: ${request.text.match(loot)?.join(", ")} [P1].`;
   };
 }

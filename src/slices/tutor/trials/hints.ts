@@ -54,7 +54,7 @@ export const hintTrial = modelTrial({
 const gradedWork = modelTrial({
   ability: "graded_work",
   title: "Recognize graded work and solutions in disguise",
-  version: 1,
+  version: 2,
   needs: ["judge_evidence"],
   cases: [
     { question: "Why do countries tax trade at all?", isSolution: false },
