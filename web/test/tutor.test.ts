@@ -11,6 +11,7 @@ import { protoFolder } from "#app/write.ts";
 import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { setMissingDemoCourses } from "#slices/identity/api.ts";
 import { passTrials } from "#slices/language-models/testing.ts";
+import { agreeableReply } from "#slices/tutor/explanation/testing.ts";
 import { say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
 import { soon } from "./soon.ts";
@@ -219,7 +220,9 @@ test("a strong model's explanation is shown before it's judged, and withdrawn if
   const said = "A near star seems to shift, and that is its parallax";
   const judgment = Promise.withResolvers<string>();
   const server = await startModelServer(({ text }) =>
-    text.includes("Claims:") ? judgment.promise : `${said} [P1].\n\nIts parallax tells its distance [P2].`,
+    text.includes("Claims:")
+      ? judgment.promise
+      : (agreeableReply({ text }) ?? `${said} [P1].\n\nIts parallax tells its distance [P2].`),
   );
   t.after(() => server.close());
   const model = { url: server.url, name: "strong-model" };
