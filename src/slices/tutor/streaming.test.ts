@@ -10,6 +10,7 @@ import type { Completion, ToolCall } from "#engines/language-models/port.ts";
 import { wholeAnswer } from "#shared/whole-answer.ts";
 import { openCourse } from "../../../eval/course.ts";
 import { answer } from "./answer.ts";
+import { chunksToKeep } from "./conversations/store-turn.ts";
 import { agreeableReply } from "./explanation/testing.ts";
 import { stepsMax } from "./lesson/lesson.ts";
 import type { Chunk } from "./pipeline/chunks.ts";
@@ -106,6 +107,11 @@ test("the first paragraph is shown during the first call, and a later one can wi
     assert.deepEqual(parts.slice(1), isKept ? ["\n\nThen the loop ends."] : []);
     const stopped = wholeAnswer(chunks.slice(0, chunks.findIndex((chunk) => chunk.explanation) + 1));
     assert.deepEqual([stopped.citations.length, stopped.verdict?.outcome], [1, "quoted"]);
+    const stored = [chunks.slice(0, -1), chunks].map((some) => wholeAnswer(chunksToKeep(some)));
+    assert.deepEqual(
+      stored.map((each) => each.verdict?.isUnfinished),
+      [true, undefined],
+    );
   }
 });
 
@@ -149,6 +155,33 @@ test("nothing is looked up for graded work in disguise, and a slide with its tas
   assert(read.includes("task of graded work") && !read.includes(fact));
 });
 
+test("the check for graded work gets the writer's course and pictures, and the writer gets no task", async () => {
+  const { calls, prompts } = await ask({
+    options: { gradedWork, materialId: "lecture", page: 1 },
+    tools: { picturesOf: async () => [{ mediaType: "image/png", base64: "AAAA", isSlide: true }] },
+    seesSlides: true,
+    contextTokens: 128_000,
+  });
+  const [check, writer] = ["graded-work", "teach"].map((name) => calls[prompts.indexOf(name)]);
+  assert.deepEqual(check?.messages[0], writer?.messages[0]);
+  assert.match(JSON.stringify(check), /Herons.*Count vowels.*AAAA/);
+  assert.doesNotMatch(JSON.stringify(writer), /Count vowels/);
+});
+
+test("the check for graded work is repeated before anything is shown, if a lookup has brought more", async () => {
+  for (const [lookups, bringsMore] of [
+    [calling("read_pages", { material: 1, from: 42 }), true],
+    [calling("calculate", { formula: "1 + 1" }), false],
+  ] as const) {
+    const answers = ["0", "1"];
+    const replies = { "graded-work": { [Symbol.iterator]: () => answers.splice(0, 1).values() } };
+    const { calls, prompts, parts, verdict } = await ask({ lookups, replies, options: { gradedWork } });
+    assert.equal(JSON.stringify(calls[prompts.lastIndexOf("graded-work")]).includes("Herons"), bringsMore);
+    assert.equal(verdict?.outcome, bringsMore ? "hint" : "written");
+    assert.equal(parts.join().includes("holds [1]"), !bringsMore);
+  }
+});
+
 test("the model reads the slides that it asks for, and the student sees which", async () => {
   const { calls, trace } = await ask({ lookups: calling("read_pages", { material: 1, from: 41 }) });
   assert.match(calls[0]?.messages[0]?.text ?? "", /Material 1: Lecture 3 \(ends with slide 42\)/);
@@ -156,15 +189,29 @@ test("the model reads the slides that it asks for, and the student sees which", 
     calls.map((call) => JSON.stringify(call).includes("Herons")),
     [false, true, false],
   );
-  assert.equal(trace.find(({ name }) => name === "read_pages")?.detail, "Lecture 3, 41–42");
+  assert.equal(trace.find(({ name }) => name === "read_pages")?.detail, "Lecture 3, pages 41–42");
 });
 
 test("a model that keeps looking things up runs out of room and steps, and has to answer", async () => {
+  let to = 100;
   const { calls, verdict } = await ask({
-    lookups: { ...calling("read_pages", { material: 1 }), isEndless: true },
+    lookups: {
+      get calls() {
+        return calling("read_pages", { material: 1, to: to++ }).calls;
+      },
+      isEndless: true,
+    },
   });
   assert.deepEqual([calls.length, verdict?.outcome], [stepsMax + 1, "written"]);
   assert(JSON.stringify(calls).includes("no room for more") && !JSON.stringify(calls).includes("Herons"));
+});
+
+test("a model that repeats a lookup has to answer in its next step", async () => {
+  const { prompts, trace } = await ask({
+    lookups: { ...calling("calculate", { formula: "1" }), isEndless: true },
+  });
+  assert.deepEqual(prompts, ["teach", "teach", "teach", "judge-answer"]);
+  assert.equal(trace.filter(({ name }) => name === "calculate").length, 1);
 });
 
 test("a reply isn't marked as checked if the judge's answer can't be read", async () => {
@@ -294,4 +341,19 @@ test("the model still has what its last reply cited, whatever search finds for t
   const last = await ask({ question, replies: { teach: ["They do [P1]."] } });
   const { calls } = await ask({ options: { history: [{ ...last, question, answer: "" }] } });
   assert.match(calls[0]?.messages.at(-1)?.text ?? "", /slide 42 › Ending\nHerons wade/);
+});
+
+test("with two slides on a page, the one that is named comes first, and a page number isn't quoted", async () => {
+  const all = await course.tools().browse("lecture", 100);
+  const [upper, number, lower] = [all[0], all[1], all.at(-1)];
+  assert(upper && number && lower);
+  const browse = async () =>
+    [upper, { ...number, text: "4", markdown: "4" }, lower].map((each) => ({
+      ...each,
+      place: "page=3&slides=4-5",
+    }));
+  const shown = async (question: string) =>
+    (await ask({ question, tools: { browse, can: () => false } })).citations.map(({ heading }) => heading);
+  assert.deepEqual(await shown("Show slide 4"), ["While loops", "Ending"]);
+  assert.deepEqual(await shown("Show slide 5"), ["Ending", "While loops"]);
 });
