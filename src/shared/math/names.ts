@@ -1,5 +1,4 @@
 /** Splits letters into variables, constants and functions. With the variables `v_0` and `t`, `v0tsin` is three names. */
-import { distance } from "fastest-levenshtein";
 import { constants, functions, greekLetters } from "./vocabulary.ts";
 
 export interface Names {
@@ -117,10 +116,14 @@ export function variablesLike(name: string, variables: readonly string[]): strin
   );
 }
 
-/** The variables and functions that are one typo away from a word. */
-export const namesNear = (word: string, variables: readonly string[]): string[] =>
-  [...variables, ...functions.keys()].filter(
-    (each) =>
-      each.length > 1 &&
-      distance(each.replace("_", "").toLowerCase(), word.replace("_", "").toLowerCase()) <= 1,
+/** The variables and functions that are a typo away from a word: they are equal once each has lost at most one letter. */
+export function namesNear(word: string, variables: readonly string[]): string[] {
+  const shortened = (name: string) => {
+    const plain = name.replace("_", "").toLowerCase();
+    return [plain, ...[...plain].map((_, at) => plain.slice(0, at) + plain.slice(at + 1))];
+  };
+  const typed = new Set(shortened(word));
+  return [...variables, ...functions.keys()].filter(
+    (each) => each.length > 1 && shortened(each).some((form) => typed.has(form)),
   );
+}

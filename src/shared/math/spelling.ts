@@ -1,5 +1,5 @@
 /** Spells TeX's commands and Unicode's signs as plain text, so that one grammar reads them all. */
-import { plainDigits } from "../text/typed-number.ts";
+import { plainDigits, raisedComma } from "../text/typed-number.ts";
 import { Unclear } from "./unclear.ts";
 import { functions, greekLetters, phrases, texCommands } from "./vocabulary.ts";
 
@@ -51,7 +51,7 @@ function withoutUnicode(text: string): string {
     .replaceAll("√", " sqrt ")
     .replaceAll("∛", " cbrt ");
   // Unicode's normal form would make it the letter R.
-  return marked.split("ℝ").map(plainDigits).join("ℝ");
+  return marked.split("ℝ").map(plainDigits).join("ℝ").replaceAll(raisedComma, ".");
 }
 
 /** `[1 2; 3 4]`, as in MATLAB. */

@@ -1,5 +1,5 @@
 /** Takes a typed quantity apart: `v = 3×10⁸ m/s` has a label, a number and a unit. It needs no table of units. */
-import { exactReadings, plainDigits } from "../text/typed-number.ts";
+import { exactReadings, plainDigits, raisedComma } from "../text/typed-number.ts";
 
 export interface QuantityParts {
   readonly label: string;
@@ -31,6 +31,7 @@ export function plainQuantity(typed: string): string {
     .replaceAll(/\\([a-z]{2,6}) ?/gi, (command, name: string) => texSigns.get(name) ?? command)
     .replaceAll(/[{}]/g, "");
   return plainDigits(text)
+    .replace(raisedComma, ",")
     .replace(/10 ?(?:\^|\*\*|hoch) ?(?:\(([+-]?\d{1,3})\)|([+-]?) ?(?=\d))/, "10^$1$2")
     .replace(/(?<=[\d.])(?: ?(?:[x×*·]|mal) ?10(?:\^|(?=-\d))| 10\^)/i, "×10^");
 }

@@ -5,7 +5,7 @@ type Row = readonly [symbol: string, names: string, factor?: number, of?: string
 /** These take prefixes. A row without a definition is a dimension of its own. */
 export const metricUnits: readonly Row[] = [
   ["m", "meter metre metro"],
-  ["g", "gram gramm gramme gramo"],
+  ["g", "gr gram gramm gramme gramo"],
   ["s", "second sec sekunde sek segundo seg seconde"],
   ["A", "ampere amp amperio"],
   ["K", "kelvin"],
@@ -15,7 +15,7 @@ export const metricUnits: readonly Row[] = [
   ["bit", "bit"],
   ["B", "byte", 8, "bit"],
   ["bps", "", 1, "bit s^-1"],
-  ["Hz", "hertz hercio", 1, "s^-1"],
+  ["Hz", "hz hertz hercio", 1, "s^-1"],
   ["Bq", "becquerel", 1, "s^-1"],
   ["N", "newton", 1, "kg m s^-2"],
   ["Pa", "pascal", 1, "N m^-2"],
@@ -125,6 +125,7 @@ export const phrases: readonly (readonly [RegExp, string])[] = [
   [/(?:°|\b(?:degrees?|deg|grados?|grad)) ?C\b/gi, "°C"],
   [/(?:°|\b(?:degrees?|deg|grados?|grad)) ?F\b/gi, "°F"],
   [/\b(?:kmh(?![-^])|kph|stundenkilometer)\b/gi, "km/h"],
+  [/\bK(?=(?:g|Hz|Pa|cal|Wh)(?![a-z]))|^K(?=[mJNVW](?![a-z]|\/W))/g, "k"],
   [/(?<=newton)(?=meter|sekunde)| de /gi, " "],
   [/(?<=electron)[ -]/gi, ""],
   [/\bkilos?\b(?![ -])/gi, "kg"],

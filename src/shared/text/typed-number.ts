@@ -78,6 +78,9 @@ function plainSigns(text: string): string {
     .replaceAll("\u060c", ",");
 }
 
+/** In Spain, people also write 7,5 as 7'5. Before three digits, it separates thousands, as in Switzerland. */
+export const raisedComma = /(?<=\d)'(?=\d{1,2}(?![\d"']))/g;
+
 /** NFKC alone would turn 10³ into 103, and 1½ into 11/2. */
 export const plainDigits = (text: string) =>
   plainSigns(text)
