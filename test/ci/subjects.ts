@@ -22,6 +22,7 @@ export const reachedSlices: Readonly<Record<string, readonly string[]>> = {
   "web/test/cluster.test.ts": ["cluster"],
   "web/test/content/*.test.ts": ["materials"],
   "web/test/course-life.test.ts": ["courses"],
+  "web/test/assignments/typed-math.test.ts": ["question-bank", "quizzes"],
   "web/test/daily.test.ts": ["forum", "search", "calendar", "notifications", "quizzes"],
   "web/test/discuss/forum.test.ts": ["forum", "moderation"],
   "web/test/editor/editor.test.ts": ["forum", "assignments"],

@@ -38,4 +38,5 @@ export { isBlank, responseProblem } from "./item/response.ts";
 export { score } from "./item/score.ts";
 export { show } from "./item/show.ts";
 export { chanceOf, type Variant, variantOf } from "./item/variant.ts";
-export { ItemImage, ItemPool, itemIdField, type ListedItem, StoredItem } from "./schema.ts";
+export { itemWarnings } from "./item/warnings.ts";
+export { ItemImage, ItemPool, itemIdField, type ListedItem, type StoredItem } from "./schema.ts";

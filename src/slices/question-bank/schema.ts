@@ -1,6 +1,7 @@
 /** The API's types for the question bank, and its limits. The content of an item is in `item/`. */
 import { z } from "zod";
 import { lineField } from "#kernel/declare/line-field.ts";
+import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { idField } from "#slices/courses/api.ts";
 import { ItemContent, ItemType } from "./item/content.ts";
@@ -80,10 +81,13 @@ export const ListedItem = z
 export type ListedItem = z.output<typeof ListedItem>;
 
 export const warningsField = z
-  .array(z.string())
+  .array(serverText)
   .meta({ description: "Probable mistakes that don't prevent saving." });
 
-export const StoredItem = ListedItem.extend({ content: ItemContent, warnings: warningsField }).meta({
+/** A stored item as its authors get it. */
+export const ItemWithWarnings = ListedItem.extend({ content: ItemContent, warnings: warningsField }).meta({
   id: "StoredItem",
 });
-export type StoredItem = z.output<typeof StoredItem>;
+export type ItemWithWarnings = z.output<typeof ItemWithWarnings>;
+/** Finding the warnings takes too long to do it whenever a quiz loads an item. */
+export type StoredItem = Omit<ItemWithWarnings, "warnings">;

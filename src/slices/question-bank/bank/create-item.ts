@@ -1,8 +1,9 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { changedBy, courseIdField } from "#slices/courses/api.ts";
+import { itemWarnings } from "../item/warnings.ts";
 import { editsBank } from "../policy.ts";
-import { NewItem, StoredItem } from "../schema.ts";
+import { ItemWithWarnings, NewItem } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { addItems, addingRefusals } from "./add-items.ts";
 import { currentItems } from "./look-ups.ts";
@@ -13,13 +14,14 @@ export const createItem = operation({
   summary: "Adds a question to the question bank.",
   kind: "command",
   input: z.strictObject({ courseId: courseIdField, ...NewItem.shape }),
-  output: StoredItem,
+  output: ItemWithWarnings,
   policy: editsBank,
   refusals: addingRefusals,
   async handle(context) {
     const { courseId, ...item } = context.input;
     const ids = await addItems(context, { courseId, by: changedBy(context.actor), items: [item] });
     const [stored] = (await currentItems(context.tx, courseId, ids)).values();
-    return present(stored, "it was just added");
+    const added = present(stored, "it was just added");
+    return { ...added, warnings: itemWarnings(added.content) };
   },
 });

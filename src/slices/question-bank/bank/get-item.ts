@@ -1,6 +1,7 @@
 import { z } from "zod";
+import { itemWarnings } from "../item/warnings.ts";
 import { editsItem } from "../policy.ts";
-import { ItemImage, itemIdField, StoredItem } from "../schema.ts";
+import { ItemImage, ItemWithWarnings, itemIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { imagesFor } from "./images.ts";
 import { itemAt } from "./look-ups.ts";
@@ -15,10 +16,13 @@ export const getItem = operation({
     itemId: itemIdField,
     version: z.int().min(1).optional().meta({ description: "Default: the newest." }),
   }),
-  output: z.object({ item: StoredItem, images: z.array(ItemImage) }),
+  output: z.object({ item: ItemWithWarnings, images: z.array(ItemImage) }),
   policy: editsItem,
   async handle({ input, found: { row }, db }) {
     const item = await itemAt(db, row, input.version);
-    return { item, images: await imagesFor(db, row.course_id, item.content) };
+    return {
+      item: { ...item, warnings: itemWarnings(item.content) },
+      images: await imagesFor(db, row.course_id, item.content),
+    };
   },
 });

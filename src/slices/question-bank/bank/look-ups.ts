@@ -4,7 +4,6 @@ import { present } from "#base/assert.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { ItemContent } from "../item/content.ts";
-import { itemWarnings } from "../item/warnings.ts";
 import type { ItemPool, ListedItem, StoredItem } from "../schema.ts";
 import type { ItemsTable, QuestionBankTables } from "../tables.ts";
 import { joinNames, listedItemOf, tidyTags, versionIdOf } from "./rows.ts";
@@ -28,7 +27,6 @@ function storedItemOf(row: ItemsTable & { content: ItemContent; shown: number })
     version: row.shown,
     type: content.type,
     content,
-    warnings: itemWarnings(content),
   };
 }
 

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { versionField } from "#slices/courses/api.ts";
 import { editsItem } from "../policy.ts";
-import { itemIdField, StoredItem } from "../schema.ts";
+import { ItemWithWarnings, itemIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { itemAt } from "./look-ups.ts";
 import { saveItem, savingRefusals } from "./save-item.ts";
@@ -16,7 +16,7 @@ export const restoreItemVersion = operation({
     version: versionField("the question"),
     fromVersion: z.int().min(1).meta({ description: "The version to restore." }),
   }),
-  output: StoredItem,
+  output: ItemWithWarnings,
   policy: editsItem,
   refusals: savingRefusals,
   async handle(context) {

@@ -6,7 +6,7 @@ import type { FoundRow } from "#slices/courses/api.ts";
 import { itemsChanged } from "../events.ts";
 import { itemWarnings } from "../item/warnings.ts";
 import { itemRows } from "../policy.ts";
-import { type NewItem, type StoredItem, versionsMax } from "../schema.ts";
+import { type ItemWithWarnings, type NewItem, versionsMax } from "../schema.ts";
 import type { ItemsTable, QuestionBankTables } from "../tables.ts";
 import { keepImages } from "./images.ts";
 import { itemAt } from "./look-ups.ts";
@@ -24,7 +24,7 @@ export async function saveItem(
     "tx" | "actor" | "now" | "input" | "emit"
   > & { readonly found: FoundRow<ItemsTable> },
   change: (current: NewItem) => NewItem,
-): Promise<StoredItem> {
+): Promise<ItemWithWarnings> {
   const { tx, input } = context;
   const { row } = context.found;
   await itemRows.requireVersion(tx, row, input.version);

@@ -3,13 +3,9 @@ import { serverText } from "#kernel/declare/server-text.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { ItemResponse, ItemScore, ItemSolution, ShownItem } from "../item/answering.ts";
 import { ItemContent, tidied } from "../item/content.ts";
-import { problemsOf } from "../item/problems.ts";
+import { KeyReadings } from "../item/key-readings.ts";
 import { SampleVariant, samplesOf } from "../item/samples.ts";
-import { score } from "../item/score.ts";
-import { show } from "../item/show.ts";
-import { solutionOf } from "../item/solution.ts";
-import { variantOf } from "../item/variant.ts";
-import { itemWarnings } from "../item/warnings.ts";
+import { MathExplanation, trialOf } from "../item/trial.ts";
 import { editsBank } from "../policy.ts";
 import { warningsField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -28,6 +24,10 @@ export const tryItem = operation({
     content: ItemContent,
     seed: z.int().min(0).default(1).meta({ description: "Chooses the variant." }),
     response: ItemResponse.optional(),
+    withReadings: z
+      .boolean()
+      .default(false)
+      .meta({ description: "Also sends how the keys are read, even if there are problems." }),
   }),
   chunks: {
     problem: z.object({ field: z.string(), message: serverText }),
@@ -39,25 +39,21 @@ export const tryItem = operation({
         hints: z.array(z.string()),
         samples: z.array(SampleVariant),
         warnings: warningsField,
+        explanations: z.array(MathExplanation),
       })
       .meta({ description: "Only if there are no problems." }),
+    readings: KeyReadings,
   },
   policy: editsBank,
   async *handle({ input }) {
     const content = tidied(input.content);
-    const problems = problemsOf(content);
+    const { problems, readings, trial } = trialOf({
+      content,
+      seed: input.seed,
+      response: input.response ?? null,
+    });
     for (const problem of problems) yield { problem };
-    if (problems.length > 0) return;
-    const variant = variantOf(content, input.seed);
-    yield {
-      trial: {
-        shown: show(variant, { shuffle: true }),
-        score: score(variant, input.response ?? null),
-        solution: solutionOf(variant),
-        hints: variant.hints,
-        samples: await samplesOf(content),
-        warnings: itemWarnings(content),
-      },
-    };
+    if (input.withReadings) yield { readings };
+    if (trial !== null) yield { trial: { ...trial, samples: await samplesOf(content) } };
   },
 });

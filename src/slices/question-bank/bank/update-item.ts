@@ -6,9 +6,9 @@ import { editsItem } from "../policy.ts";
 import {
   categoryField,
   Difficulty,
+  ItemWithWarnings,
   itemIdField,
   pointsField,
-  StoredItem,
   tagsField,
   titleField,
 } from "../schema.ts";
@@ -31,7 +31,7 @@ export const updateItem = operation({
     difficulty: Difficulty.optional(),
     points: pointsField.optional(),
   }),
-  output: StoredItem,
+  output: ItemWithWarnings,
   policy: editsItem,
   refusals: savingRefusals,
   handle: (context) =>

@@ -48,7 +48,7 @@ export type ShownItem = z.output<typeof ShownItem>;
 
 export const answerLanguageField = z
   .string()
-  .regex(/^[a-z]{2,3}(?:-[A-Z]{2})?$/, "Write it like de or es-MX.")
+  .regex(/^[a-z]{2,3}(?:-[A-Z]{2}|-\d{3})?$/, "Write it like de or es-MX.")
   .optional()
   .meta({ description: "The writer's language, which decides what 2,5 and 1.250 mean." });
 

@@ -115,3 +115,18 @@ test("an answer isn't scored by the key for other numbers or units", () => {
   const choice = { type: "single_choice", parameters: parameters("2 + 3"), options: options("{{sum}}", "9") };
   assert.equal(regraded(choice, { parameters: parameters("2 + 2") }, chose("a")), "unfit");
 });
+
+test("a regrade uses the newer variables and constant, also in steps and with random values", () => {
+  const parameters = [{ name: "a", kind: "list", values: [-3] }];
+  const key = { text: "{{a}}^2*abs(x)" };
+  const variables = [{ name: "x", kind: "positive" }];
+  const answers = [{ ...key, constant: "optional" }];
+  const math = { type: "math", parameters, answers: [key] };
+  assert.equal(regraded(math, { variables }, { text: "9x+1" }), 0);
+  assert.equal(regraded(math, { answers }, { text: "9x+1" }), 0);
+  assert.equal(regraded(math, { variables, answers }, { text: "9x+1" }), 1);
+  const step = { id: "1", kind: "math", prompt: "First?", answers: [key] };
+  const steps = { type: "steps", parameters, gaps: [step] };
+  const given = { parts: [{ id: "1", value: "9x+1" }] };
+  assert.equal(regraded(steps, { variables, gaps: [{ ...step, answers }] }, given), 1);
+});

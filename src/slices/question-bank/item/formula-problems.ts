@@ -13,7 +13,7 @@ function parameterProblem(
   { name, kind, min, max, values }: ItemParameter,
   earlier: readonly ItemParameter[],
 ) {
-  if (earlier.some((other) => other.name === name)) return "Another variable has this name.";
+  if (earlier.some((other) => other.name === name)) return "Another random value has this name.";
   if (kind === "formula") return null;
   if (kind === "range") return min > max ? "The lowest value is above the highest." : null;
   if (values.length === 0) return "List at least one value.";

@@ -103,7 +103,7 @@ function resultOf(expression: jsep.Expression, values: Values): number {
   if (node.type === "Literal" && typeof node.value === "number") return node.value;
   if (node.type === "Identifier") {
     const value = values.get(node.name) ?? constants.get(node.name);
-    if (value === undefined) throw new BadFormula(`There is no variable named ${node.name}.`);
+    if (value === undefined) throw new BadFormula(`There is no random value named ${node.name}.`);
     return Number(value);
   }
   if (node.type === "UnaryExpression" && "+-".includes(node.operator))

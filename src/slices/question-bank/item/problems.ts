@@ -14,8 +14,8 @@ import { variantOf } from "./variant.ts";
 
 const itemBytesMax = 128 * 1024;
 const itemImagesMax = 50;
-const stepsMax = 12;
-const mathAnswersMax = 8;
+export const stepsMax = 12;
+export const mathAnswersMax = 8;
 
 const when = (isWrong: boolean, field: string, message: string): Problem[] =>
   isWrong ? [{ field, message }] : [];
@@ -271,7 +271,7 @@ function patternProblems(content: ItemContent): Problem[] {
       const field = `${place === 0 ? "" : `gaps.${place - 1}.`}answers.${at}.text`;
       // A variable could become a count, and make the pattern larger than we measured.
       if (content.parameters.length > 0 && text.includes("{{"))
-        return [{ field, message: "A pattern can't use variables." }];
+        return [{ field, message: "A pattern can't use random values." }];
       // As it will run. An invisible character could hide a count.
       const source = patternSource(text);
       const pattern = compilePattern(source, isCaseSensitive);

@@ -1,14 +1,26 @@
 /** What can be saved, but is probably a mistake. The editor, imports and publishing a quiz all ask here. */
 import type { ItemContent } from "./content.ts";
+import { keyReadingsOf } from "./key-readings.ts";
 
 const everyBox = "Selecting every option earns full points. Give the wrong options a negative credit.";
 
-/** Sentences for the author. Empty for nearly all items. */
-export function itemWarnings({ type, scoring, options }: ItemContent): string[] {
+/** Sentences for the author. Empty for nearly all items. It evaluates mathematical keys, so only ask for staff. */
+export function itemWarnings(content: ItemContent): string[] {
+  const { type, scoring, options } = content;
   const isFreeToGuess =
     type === "multiple_choice" &&
     scoring !== "all_or_nothing" &&
     options.some(({ credit }) => credit === 0) &&
     options.every(({ credit }) => credit >= 0);
-  return isFreeToGuess ? [everyBox] : [];
+  return isFreeToGuess ? [everyBox] : keyWarnings(content);
+}
+
+function keyWarnings(content: ItemContent): string[] {
+  const warningsFor = (seed: number) =>
+    new Set(keyReadingsOf(content, seed).keys.flatMap(({ warnings }) => warnings));
+  const first = warningsFor(1);
+  if (first.size === 0 || content.parameters.length === 0) return [...first];
+  // In one variant, a random 0 can cancel a variable.
+  const second = warningsFor(2);
+  return [...first].filter((warning) => second.has(warning));
 }

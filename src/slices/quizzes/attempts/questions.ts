@@ -99,8 +99,8 @@ export function checkedResult(
 }
 
 /** Feedback often names the correct answer. */
-export function withoutFeedback({ fraction, parts }: ItemScore): ItemScore {
-  return { fraction, feedback: "", parts: parts.map((part) => ({ ...part, feedback: "" })) };
+export function withoutFeedback({ parts, ...score }: ItemScore): ItemScore {
+  return { ...score, feedback: "", parts: parts.map((part) => ({ ...part, feedback: "" })) };
 }
 
 /** An attempt, as `loadKeys` needs it. */

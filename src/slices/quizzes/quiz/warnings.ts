@@ -5,6 +5,7 @@ import type { Database } from "#engines/store/port.ts";
 import {
   currentItems,
   itemsInPools,
+  itemWarnings,
   leadingItems,
   listedItems,
   usesOfItems,
@@ -32,7 +33,7 @@ export async function quizWarnings(
     (use) => use.id !== quiz.id && (pending.includes(use) || (isPending && use.state === "open")),
   );
   return [
-    ...(await itemWarnings(looking.database, quiz)),
+    ...(await questionWarnings(looking.database, quiz)),
     ...others.slice(0, othersMax).map(({ id, title, state }) => {
       if (state === "open" && !quiz.published && id < quiz.id)
         return `“${title}” has some of the same questions, and can show their answers until you publish this quiz.`;
@@ -44,7 +45,7 @@ export async function quizWarnings(
 }
 
 /** A sentence for each question that has a warning, with its title. Draws can reach the whole bank, so it looks at no more than a quiz can have. */
-async function itemWarnings(database: Database, quiz: QuizzesTable): Promise<string[]> {
+async function questionWarnings(database: Database, quiz: QuizzesTable): Promise<string[]> {
   const { parts } = quiz;
   const pools = parts
     .flatMap(({ slots }) => slots.flatMap(({ draw }) => draw?.pool ?? []))
@@ -65,6 +66,8 @@ async function itemWarnings(database: Database, quiz: QuizzesTable): Promise<str
   const items = await currentItems(database, quiz.course_id, ids);
   return ids.flatMap((id) => {
     const item = items.get(id);
-    return item === undefined ? [] : item.warnings.map((warning) => `“${item.title}”: ${warning}`);
+    return item === undefined
+      ? []
+      : itemWarnings(item.content).map((warning) => `“${item.title}”: ${warning}`);
   });
 }

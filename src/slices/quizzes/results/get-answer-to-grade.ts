@@ -19,6 +19,7 @@ import {
   criteriaOf,
   ItemImage,
   ItemResponse,
+  ItemScore,
   imagesFor,
   itemIdField,
   ShownItem,
@@ -27,6 +28,8 @@ import {
   variantOf,
 } from "#slices/question-bank/api.ts";
 import { placeOf } from "../attempts/attempts.ts";
+import { keyScoresOf } from "../attempts/key-scores.ts";
+import { withoutFeedback } from "../attempts/questions.ts";
 import { isStaffOfQuiz } from "../policy.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { openRegradeRequests } from "../regrade-requests/requests.ts";
@@ -59,6 +62,9 @@ const AnswerToGrade = z
     title: z.string(),
     item: ShownItem,
     response: ItemResponse.nullable(),
+    score: ItemScore.nullable().meta({
+      description: "By the key, with how the answer was read. It has no feedback.",
+    }),
     files: z.array(z.object({ fileId: z.string(), file: FileReference })),
     solution: z.string().meta({ description: "A correct answer or the model answer, in Markdown." }),
     graderNotes: z.string(),
@@ -145,6 +151,7 @@ export const getAnswerToGrade = operation({
       graderNotes: variant.graderNotes,
     };
     const { response } = answer;
+    const { saved } = keyScoresOf(answer);
     const requests = await requestsAbout(db, { work_id: answer.attempt_id, part_id: answer.item_id });
     const open =
       requests[0]?.state === "open" && inCourse.access === found.access
@@ -161,6 +168,7 @@ export const getAnswerToGrade = operation({
       studentName: names.nameOf(answer.student_id),
       title: newest.title,
       response,
+      score: saved && withoutFeedback(saved),
       files: files
         .filter((row) => response?.fileIds.includes(row.id))
         .map((row) => ({ fileId: row.id, file: shownFile(names, row) })),

@@ -11,6 +11,7 @@ export type ItemPool = Pick<StoredItem, "category" | "tags"> &
   Pick<InputOf<"question-bank.listItems">, "difficulty" | "type">;
 
 export type Trial = NonNullable<OutputOf<"question-bank.tryItem">["trial"]>;
+export type KeyReadings = NonNullable<OutputOf<"question-bank.tryItem">["readings"]>;
 export type ShownItem = Trial["shown"];
 export type ItemScore = Trial["score"];
 export type ItemSolution = Trial["solution"];

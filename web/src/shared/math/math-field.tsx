@@ -1,10 +1,13 @@
 /** A field for an expression or equation: plain typing, keys for the signs that phones hide, and a preview of what is read. */
-import { useQuery } from "@tanstack/react-query";
 import { useId, useRef } from "react";
 import { flushSync } from "react-dom";
+import { Button } from "../../ui/button.tsx";
 import { useSettled } from "../../ui/settled.ts";
 import { text } from "../../ui/text.ts";
 import { Formula } from "../markdown/formula.tsx";
+import { ReadAs } from "./read-as.tsx";
+import { TypingHelp } from "./typing-help.tsx";
+import { usePreview } from "./use-preview.ts";
 import "./math.css";
 import "./messages.ts";
 
@@ -18,9 +21,15 @@ const keys = {
   root: ["√", "sqrt(", ")"],
   open: ["(", "("],
   close: [")", ")"],
+  absolute: ["|x|", "abs(", ")"],
   equals: ["=", "="],
   less: ["<", "<"],
   greater: [">", ">"],
+  atMost: ["≤", "≤"],
+  atLeast: ["≥", "≥"],
+  plusMinus: ["±", "±"],
+  union: ["∪", "∪"],
+  infinity: ["∞", "∞"],
   pi: ["π", "pi"],
 } as const;
 
@@ -29,12 +38,14 @@ interface MathFieldProps {
   readonly value: string;
   readonly onChange: (value: string) => void;
   readonly maxLength: number;
+  /** The names that the server reads the answer with. */
+  readonly variables?: readonly string[] | undefined;
+  /** The language that the server gets with the answer. */
+  readonly language: string | undefined;
   /** The id of the question. */
   readonly describedBy?: string;
   /** What else the answer needs. */
   readonly hint?: string | undefined;
-  /** True if words are a fine answer too. Then there is no complaint, and no preview of them. */
-  readonly takesWords?: boolean;
 }
 
 export function MathField({
@@ -42,21 +53,18 @@ export function MathField({
   value,
   onChange,
   maxLength,
+  variables = [],
+  language,
   describedBy = "",
   hint,
-  takesWords = false,
 }: MathFieldProps) {
   const input = useRef<HTMLInputElement>(null);
   const previewId = useId();
-  const settled = useSettled(value.trim());
-  const typed = takesWords && !/[\d^/()=+*]/.test(settled) ? "" : settled;
-  const { data: tex } = useQuery({
-    queryKey: ["typed math", typed],
-    enabled: typed !== "",
-    staleTime: Number.POSITIVE_INFINITY,
-    placeholderData: (earlier) => earlier,
-    queryFn: async () => (await import("./as-tex.ts")).asTex(typed),
-  });
+  const typed = useSettled(value.trim());
+  const previewOf = usePreview();
+  const preview = typed === "" ? undefined : previewOf?.(typed, { variables, language });
+  const unclear = preview?.unclear;
+  const suggestions = preview?.suggestions.filter(({ source }) => source.length <= maxLength) ?? [];
 
   function insert(before: string, after = "") {
     const { selectionStart = null, selectionEnd = null } = input.current ?? {};
@@ -67,7 +75,11 @@ export function MathField({
     input.current?.setSelectionRange(start.length, start.length);
   }
 
-  const isUnreadable = typed !== "" && tex === null && !takesWords;
+  function accept(suggestion: string) {
+    onChange(suggestion);
+    input.current?.focus();
+  }
+
   return (
     <div className="field math-field">
       <label className="field">
@@ -90,7 +102,7 @@ export function MathField({
         {(Object.keys(keys) as (keyof typeof keys)[]).map((name) => {
           const [shown, before, after] = keys[name];
           return (
-            // A keyboard has these signs already. The field keeps the focus, so that a phone's keyboard stays open.
+            // A keyboard can type all of these. The field keeps the focus, so that a phone's keyboard stays open.
             <button
               key={name}
               type="button"
@@ -104,16 +116,39 @@ export function MathField({
           );
         })}
       </fieldset>
-      <p id={previewId} aria-live="polite" className={isUnreadable ? "field-error" : "field-hint"}>
-        {typed !== "" && tex ? (
-          <>
-            {text("math.readAs")} <Formula tex={`\\displaystyle ${tex}`} isBlock={false} />
-          </>
-        ) : (
-          text(isUnreadable ? "math.unreadable" : "math.hint")
+      <div id={previewId} aria-live="polite" className="field">
+        {unclear && (
+          <p className="field-error">
+            {text(`math.unclear.${unclear.kind}`, { about: unclear.about || typed })}
+          </p>
         )}
-      </p>
+        {!unclear &&
+          (preview?.tex ? <ReadAs tex={preview.tex} /> : <p className="field-hint">{text("math.hint")}</p>)}
+        {suggestions.length > 0 && (
+          <div className="math-suggestions">
+            <span className={unclear ? "field-label" : "field-hint"}>
+              {text(unclear ? "math.meant" : "math.orMeant")}
+            </span>
+            {suggestions.map(({ source, tex }) => (
+              <Button
+                key={source}
+                {...(!unclear && { look: "quiet" })}
+                aria-label={text("math.suggestion", { source })}
+                onPress={() => accept(source)}
+              >
+                {tex === "" ? (
+                  <code dir="ltr">{source}</code>
+                ) : (
+                  <Formula tex={`\\displaystyle ${tex}`} isBlock={false} scrolls={false} />
+                )}
+              </Button>
+            ))}
+          </div>
+        )}
+        {unclear && <p className="field-hint">{text("math.ifUnclear")}</p>}
+      </div>
       {hint !== undefined && <p className="field-hint">{hint}</p>}
+      <TypingHelp />
     </div>
   );
 }

@@ -34,7 +34,7 @@ export function readV2(item: Xml, reading: Reading, open: (address: string) => X
   if (item.attribute("adaptive") === "true")
     throw new Unconvertible("This is an adaptive question, which changes while it's answered.");
   if (item.child("templateDeclaration"))
-    throw new Unconvertible("Its values come from a QTI template. Create it in Lyceum with variables.");
+    throw new Unconvertible("Its values come from a QTI template. Create it in Lyceum with random values.");
   const declarations = new Map(
     item
       .children("responseDeclaration", "outcomeDeclaration")

@@ -214,7 +214,7 @@ function AnswerForm({
   }
   return (
     <form className="stack-tight" onSubmit={submit}>
-      {isKeyInWords ? <TextField {...field} isRequired /> : <MathField {...field} takesWords />}
+      {isKeyInWords ? <TextField {...field} isRequired /> : <MathField {...field} language={undefined} />}
       {answers.at(-1) === typed.trim() && (
         <Notice tone="warm" title={text("problem.wrong")}>
           <p>{text("problem.wrongLead")}</p>

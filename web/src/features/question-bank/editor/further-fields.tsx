@@ -1,4 +1,4 @@
-/** What all types have: feedback, variables, and where the question is filed. */
+/** What all types have: feedback, random values, and where the question is filed. */
 import { useContext } from "react";
 import { useRead } from "../../../client/data.ts";
 import type { CriterionDraft } from "../../../shared/grading/rubric-draft.ts";
@@ -62,12 +62,12 @@ export function ParameterFields({ slot }: Props) {
     return numbers.every(Number.isFinite) ? numbers : null;
   }
   return (
-    <Fold title={text("bank.variables")} isUsed={parameters.length > 0}>
-      <p className="field-hint">{text("bank.variablesHint", { plain: "{{a}}", formula: "{{=a*b}}" })}</p>
+    <Fold title={text("bank.parameters")} isUsed={parameters.length > 0}>
+      <p className="field-hint">{text("bank.parametersHint", { plain: "{{a}}", formula: "{{=a*b}}" })}</p>
       <Rows
         slot={field(slot, "parameters")}
-        nameOf={(number) => text("bank.variable", { number })}
-        add={{ label: text("bank.addVariable"), row: blank }}
+        nameOf={(number) => text("bank.parameter", { number })}
+        add={{ label: text("bank.addParameter"), row: blank }}
       >
         {(row, name) => {
           const { kind } = row.value;

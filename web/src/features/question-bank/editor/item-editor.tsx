@@ -88,6 +88,7 @@ export function ItemEditor(props: ItemEditorProps) {
   // Fields aren't marked as wrong before people try to save.
   const [wasRefused, setRefused] = useState(false);
   const problems = wasRefused ? (tried.data?.problems ?? []) : [];
+  const readings = tried.data?.readings ?? null;
   const editor = useRef<HTMLDivElement>(null);
   const imageIds = imageIdsIn(content);
   const loaded = useQuery({
@@ -109,7 +110,9 @@ export function ItemEditor(props: ItemEditorProps) {
   }
 
   return (
-    <EditorContext value={{ courseId, problems, images: loaded.data?.images ?? props.images ?? [] }}>
+    <EditorContext
+      value={{ courseId, problems, readings, images: loaded.data?.images ?? props.images ?? [] }}
+    >
       <div className="bank-editor" ref={editor}>
         <Form draft={draft} version={version} onSubmit={save}>
           {({ isPending }) => (

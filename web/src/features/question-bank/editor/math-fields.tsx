@@ -1,12 +1,15 @@
 /** The keys of a mathematical answer, and the steps of a question. */
+import { useContext } from "react";
+import { ReadAs } from "../../../shared/math/read-as.tsx";
+import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import type { ItemContent } from "../item-types.ts";
 import { type Gap, newAnswer, newKey } from "./blanks.ts";
 import { AnswerFields, keyOf, NumberFields, OptionFields } from "./key-fields.tsx";
 import { MarkdownField } from "./markdown-field.tsx";
 import { FeedbackRows, Rows } from "./rows.tsx";
-import { field, type Slot } from "./slot.ts";
-import { Amount, Choice, Line } from "./slot-fields.tsx";
+import { EditorContext, field, type Slot } from "./slot.ts";
+import { Amount, Choice, Line, useProblem } from "./slot-fields.tsx";
 
 export function MathFields({ slot }: { readonly slot: Slot<Gap["answers"]> }) {
   return (
@@ -17,19 +20,60 @@ export function MathFields({ slot }: { readonly slot: Slot<Gap["answers"]> }) {
         nameOf={(number) => text("bank.answer", { number })}
         add={{ label: text("bank.addAnswer"), row: newAnswer }}
       >
-        {(row, name) => (
-          <>
-            <Line label={name} placeholder="(x+1)(x-2)" slot={field(row, "text")} />
-            <Choice
-              label={text("bank.form")}
-              slot={{ ...field(row, "form"), value: row.value.form ?? "any" }}
-              values={["any", "simplified", "factored", "expanded"]}
-              nameOf={(form) => text(`bank.form.${form}`)}
-            />
-          </>
-        )}
+        {(row, name) => <KeyFields slot={row} name={name} />}
       </FeedbackRows>
       <p className="field-hint">{text("bank.mathHint")}</p>
+    </>
+  );
+}
+
+function KeyFields({ slot, name }: { readonly slot: Slot<Gap["answers"][number]>; readonly name: string }) {
+  const typed = field(slot, "text");
+  const key = useContext(EditorContext).readings?.keys.find((each) => `content.${each.field}` === slot.path);
+  const isMarked = useProblem(typed.path).problem !== undefined;
+  return (
+    <>
+      <div className="bank-key">
+        <Line
+          label={name}
+          placeholder="(x+1)(x-2)"
+          dir="ltr"
+          autoCapitalize="none"
+          spellCheck={false}
+          slot={typed}
+        />
+        <div className="stack-tight" aria-live="polite">
+          {key && typed.value.trim() !== "" && (
+            <>
+              {key.reading !== "" && <ReadAs tex={key.reading} />}
+              {key.problem !== null && !isMarked && <p className="field-hint">{key.problem}</p>}
+              {key.isComplex && <p className="field-hint">{text("bank.keyIsComplex")}</p>}
+              {key.isPair && (
+                <p className="field-hint">
+                  {text("bank.keyIsPair", { point: "<1; 2>", interval: "1 < x < 2" })}
+                </p>
+              )}
+              {key.warnings.map((warning) => (
+                <Notice key={warning} tone="warm">
+                  {warning}
+                </Notice>
+              ))}
+            </>
+          )}
+        </div>
+      </div>
+      <Choice
+        label={text("bank.form")}
+        slot={{ ...field(slot, "form"), value: slot.value.form ?? "any" }}
+        values={["any", "simplified", "factored", "expanded"]}
+        nameOf={(form) => text(`bank.form.${form}`)}
+      />
+      <Choice
+        label={text("bank.constant")}
+        slot={{ ...field(slot, "constant"), value: slot.value.constant ?? key?.constant ?? "none" }}
+        values={["none", "optional", "required"]}
+        nameOf={(constant) => text(`bank.constant.${constant}`)}
+      />
     </>
   );
 }

@@ -1,7 +1,7 @@
 /** A place in the item being edited, so that a field needs only one prop to read and change it. */
 import { createContext } from "react";
 import type { FieldProblem } from "../../../client/client.ts";
-import type { ItemImage } from "../item-types.ts";
+import type { ItemImage, KeyReadings } from "../item-types.ts";
 
 export interface Slot<Value> {
   readonly value: Value;
@@ -36,4 +36,5 @@ export const EditorContext = createContext<{
   readonly courseId: string;
   readonly images: readonly ItemImage[];
   readonly problems: readonly FieldProblem[];
-}>({ courseId: "", images: [], problems: [] });
+  readonly readings: KeyReadings | null;
+}>({ courseId: "", images: [], problems: [], readings: null });

@@ -14,7 +14,8 @@ import { useSettled } from "../../../ui/settled.ts";
 import { Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
 import { ItemInput } from "../inputs/item-input.tsx";
-import type { ItemContent, ItemResponse, Trial } from "../item-types.ts";
+import type { ItemContent, ItemResponse, KeyReadings, Trial } from "../item-types.ts";
+import { Explanation } from "./explanation.tsx";
 import { EditorContext } from "./slot.ts";
 import { Fold } from "./slot-fields.tsx";
 import "../bank/messages.ts";
@@ -22,6 +23,7 @@ import "../bank/messages.ts";
 export interface Tried {
   readonly problems: readonly FieldProblem[];
   readonly trial: Trial | null;
+  readonly readings: KeyReadings | null;
 }
 
 /** Asks the server. What its schema refuses is a problem like any other. */
@@ -31,20 +33,22 @@ export async function tryItem(
 ): Promise<Tried> {
   const problems: FieldProblem[] = [];
   let trial: Trial | null = null;
+  let readings: KeyReadings | null = null;
   try {
     for await (const chunk of stream("question-bank.tryItem", input, signal))
       if (chunk.problem) problems.push({ ...chunk.problem, field: `content.${chunk.problem.field}` });
+      else if (chunk.readings) readings = chunk.readings;
       else trial = chunk.trial;
   } catch (error) {
     if (!(error instanceof CallError) || error.problems.length === 0) throw error;
     problems.push(...error.problems);
   }
-  return { problems, trial };
+  return { problems, trial, readings };
 }
 
 /** Tries the content whenever people pause. The last result stays until the next one arrives. */
 export function useTrial(courseId: string, content: ItemContent, seed: number) {
-  const input = useSettled(JSON.stringify({ courseId, content, seed }));
+  const input = useSettled(JSON.stringify({ courseId, content, seed, withReadings: true }));
   return useQuery({
     queryKey: ["trial", input],
     queryFn: ({ signal }) => tryItem(JSON.parse(input), signal),
@@ -75,7 +79,7 @@ export interface TryItProps {
   readonly onSeed: (seed: number) => void;
 }
 
-export function TryIt({ content, tried: { trial, problems }, seed, onSeed }: TryItProps) {
+export function TryIt({ content, tried: { trial, problems, readings }, seed, onSeed }: TryItProps) {
   const { images } = useContext(EditorContext);
   if (trial === null)
     return (
@@ -88,11 +92,15 @@ export function TryIt({ content, tried: { trial, problems }, seed, onSeed }: Try
       </>
     );
   const { samples } = trial;
+  // Those about a key are shown under it.
+  const warnings = trial.warnings.filter(
+    (each) => !readings?.keys.some((key) => key.warnings.includes(each)),
+  );
   const clashes = samples.filter(({ hasClash }) => hasClash).length;
   return (
     <>
       <Answering key={JSON.stringify(trial.shown)} content={content} trial={trial} seed={seed} />
-      {trial.warnings.map((warning) => (
+      {warnings.map((warning) => (
         <Notice key={warning} tone="warm">
           {warning}
         </Notice>
@@ -152,6 +160,7 @@ function Answering({
   const input = JSON.stringify({ courseId, content, seed, response });
   // A result is only shown for the key and the answer that it's about.
   const score = check.variables === input ? check.data?.trial?.score : undefined;
+  const explanations = check.data?.trial?.explanations ?? [];
   const hint = score?.fraction === 1 ? undefined : trial.hints[tries - 1];
   return (
     <>
@@ -176,6 +185,14 @@ function Answering({
             source={`${score.feedback}\n\n${hint ?? trial.solution.feedback}`}
             imageUrl={imageUrlOf(images)}
           />
+          {explanations.length > 0 && (
+            <div className="stack-tight">
+              <h3 className="field-label">{text("bank.why")}</h3>
+              {explanations.map((each) => (
+                <Explanation key={each.step} {...each} />
+              ))}
+            </div>
+          )}
         </Notice>
       )}
       {trial.shown.type !== "file_upload" && (

@@ -11,6 +11,7 @@ import { MathFields, StepFields } from "./math-fields.tsx";
 import { FeedbackRows, Rows } from "./rows.tsx";
 import { entries, field, type Slot } from "./slot.ts";
 import { Amount, Choice, Fold, Line, Parsed, Percent, Toggle } from "./slot-fields.tsx";
+import { VariableFields } from "./variable-fields.tsx";
 import "../bank/messages.ts";
 
 interface Props {
@@ -47,12 +48,18 @@ export function TypeFields({ slot }: Props) {
         </>
       );
     case "math":
-      return <MathFields slot={field(slot, "answers")} />;
+      return (
+        <>
+          <MathFields slot={field(slot, "answers")} />
+          <VariableFields slot={slot} />
+        </>
+      );
     case "steps":
       return (
         <>
           <StepFields slot={slot} />
           {scoring}
+          {slot.value.gaps.some(({ kind }) => kind === "math") && <VariableFields slot={slot} />}
         </>
       );
     case "matching":

@@ -14,6 +14,8 @@ export interface ControlProps {
   /** Replaces the whole response. Null if it can't be changed. */
   readonly answer: ((fields: Partial<ItemResponse>) => void) | null;
   readonly scores: ItemScore["parts"];
+  /** Has how the server read typed mathematics. */
+  readonly readings: Pick<ItemScore, "reading" | "parts"> | null | undefined;
   readonly regions: ItemSolution["regions"];
   readonly imageUrl: (id: string) => string | null;
   /** The element with the question, which screen readers read with the control. */
@@ -79,7 +81,7 @@ export function PartScore({
   if (score === undefined) return null;
   return (
     <div className="answer-score">
-      <Verdict fraction={score.fraction} />
+      {score.needsPerson ? <Badge>{text("input.needsPerson")}</Badge> : <Verdict fraction={score.fraction} />}
       {score.feedback !== "" && <Markdown source={score.feedback} imageUrl={of.imageUrl} />}
     </div>
   );

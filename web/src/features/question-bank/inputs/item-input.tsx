@@ -2,6 +2,7 @@
 import { type ReactNode, useId } from "react";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { imageUrlOf } from "../../../shared/markdown/markdown-image.tsx";
+import { answerLanguage } from "../../../shared/math/answer-language.ts";
 import { text } from "../../../ui/text.ts";
 import type { ItemImage, ItemResponse, ItemScore, ItemSolution, ShownItem } from "../item-types.ts";
 import { Choices } from "./choices.tsx";
@@ -21,7 +22,9 @@ export interface ItemInputProps {
   /** Gets null for an empty answer. Without it, the answer can't be changed. */
   readonly onChange?: ((response: ItemResponse | null) => void) | undefined;
   /** Shows a verdict and feedback at each option, prompt or gap. */
-  readonly score?: Pick<ItemScore, "fraction" | "parts"> | null | undefined;
+  readonly score?: Pick<ItemScore, "fraction" | "parts" | "reading"> | null | undefined;
+  /** Shows how mathematics was read, where there should be no verdicts. By default, `score` says so. */
+  readonly readings?: ControlProps["readings"];
   /** Outlines these on a hotspot's image. */
   readonly regions?: ItemSolution["regions"];
   /** For a second answer to the same question, such as the solution. */
@@ -44,12 +47,15 @@ const controls: Readonly<Record<ShownItem["type"], (props: ControlProps) => Reac
   steps: Steps,
 };
 
+const typesWithNumbers: readonly ShownItem["type"][] = ["numeric", "gap_text", "math", "steps"];
+
 export function ItemInput({
   item,
   images,
   response,
   onChange,
   score,
+  readings = score,
   regions = [],
   hidesQuestion,
 }: ItemInputProps) {
@@ -60,7 +66,10 @@ export function ItemInput({
   const scores = score?.parts.filter(({ feedback }) => score.fraction !== 1 || feedback !== "") ?? [];
   function answer(fields: Partial<ItemResponse>) {
     const next = { ...blankResponse, ...fields };
-    onChange?.(JSON.stringify(next) === JSON.stringify(blankResponse) ? null : next);
+    if (JSON.stringify(next) === JSON.stringify(blankResponse)) return onChange?.(null);
+    // An answer keeps its language, so that 1.250 doesn't change its value on another device.
+    const language = response?.language ?? answerLanguage;
+    onChange?.(typesWithNumbers.includes(item.type) ? { ...next, language } : next);
   }
   return (
     <div className="answer stack">
@@ -74,6 +83,7 @@ export function ItemInput({
         response={response ?? blankResponse}
         answer={onChange === undefined ? null : answer}
         scores={scores}
+        readings={readings}
         regions={regions}
         imageUrl={imageUrl}
         questionId={questionId}

@@ -2,8 +2,10 @@
 import { useId } from "react";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { MathField } from "../../../shared/math/math-field.tsx";
+import { ReadAs } from "../../../shared/math/read-as.tsx";
+import { usePreview } from "../../../shared/math/use-preview.ts";
 import { text } from "../../../ui/text.ts";
-import type { ShownItem } from "../item-types.ts";
+import type { ItemResponse, ShownItem } from "../item-types.ts";
 import { type ControlProps, PartScore, partOf, typedLengthMax, unaided } from "./control.tsx";
 import { OptionSelect } from "./option-select.tsx";
 import { Written } from "./typed.tsx";
@@ -11,18 +13,45 @@ import { Written } from "./typed.tsx";
 const formHint = (form: ShownItem["form"]) =>
   form === undefined || form === "any" ? undefined : text(`input.form.${form}`);
 
-export function MathAnswer({ item, response, answer, questionId }: ControlProps) {
-  if (answer === null) return <Written value={response.text} />;
+export function MathAnswer({ item, response, answer, readings, questionId }: ControlProps) {
+  if (answer === null) return <WrittenMath value={response.text} reading={readings?.reading} />;
   return (
     <MathField
       label={text("input.answer")}
       describedBy={questionId}
       hint={formHint(item.form)}
+      variables={item.variables}
+      language={response.language}
       maxLength={typedLengthMax}
       value={response.text}
       onChange={(typed) => answer({ text: typed })}
     />
   );
+}
+
+/** The reading is the stored one, which was graded. Today's grammar might read the text differently. */
+function WrittenMath({ value, reading }: { readonly value: string; readonly reading: string | undefined }) {
+  return (
+    <div className="stack-tight">
+      <Written value={value} />
+      {reading !== undefined && value.trim() !== "" && <ReadAs tex={reading} />}
+    </div>
+  );
+}
+
+/** Returns a test for whether the response to the item at a position has mathematics that can't be read. */
+export function useIsUnclear(items: readonly ShownItem[]) {
+  const previewOf = usePreview(items.some(({ type }) => type === "math" || type === "steps"));
+  return (position: number, response: ItemResponse | null): boolean => {
+    const item = items[position];
+    if (previewOf === undefined || item === undefined || response === null) return false;
+    const isUnclear = ({ variables = [] }: Pick<ShownItem, "variables">, typed = "") =>
+      typed.trim() !== "" && previewOf(typed, { variables, language: response.language }).unclear !== null;
+    if (item.type === "math") return isUnclear(item, response.text);
+    return item.gaps.some(
+      (gap) => gap.kind === "math" && isUnclear(gap, response.parts.find(({ id }) => id === gap.id)?.value),
+    );
+  };
 }
 
 export function Steps(props: ControlProps) {
@@ -50,13 +79,18 @@ function Step({
   function control() {
     if (step.kind === "dropdown")
       return <OptionSelect of={of} partId={step.id} options={step.options} aria-label={label} />;
-    if (onChange === null) return <Written value={value} />;
+    if (onChange === null)
+      return (
+        <WrittenMath value={value} reading={of.readings?.parts.find(({ id }) => id === step.id)?.reading} />
+      );
     if (step.kind === "math")
       return (
         <MathField
           label={label}
           describedBy={promptId}
           hint={formHint(step.form)}
+          variables={step.variables}
+          language={of.response.language}
           maxLength={typedLengthMax}
           value={value}
           onChange={onChange}

@@ -175,6 +175,7 @@ function ReviewedQuestion({
         images={images}
         response={response}
         score={hidesVerdict ? null : score}
+        readings={result?.score}
       />
       <AnswerFileList files={question.files} response={response} />
       {name !== null && (

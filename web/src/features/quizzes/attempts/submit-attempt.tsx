@@ -7,6 +7,7 @@ import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { listText } from "../../../ui/list-text.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
+import { useIsUnclear } from "../../question-bank/inputs/math.tsx";
 import { lacksNumber } from "../../question-bank/inputs/typed.tsx";
 import type { Entry } from "./answer-queue.ts";
 import { anchorOf } from "./attempt-elements.tsx";
@@ -32,6 +33,7 @@ interface OverviewProps {
 export function Overview({ sitting: { attemptId, queue }, questions, entries, isUploading }: OverviewProps) {
   const [isAsking, setAsking] = useState(false);
   const submitAttempt = useCommand("quizzes.submitAttempt");
+  const isUnclear = useIsUnclear(questions.map(({ item }) => item));
   async function submit(key: string) {
     // People can submit without a refused answer, once they've been told.
     const unsaved = (await queue.flush()).find(
@@ -45,7 +47,7 @@ export function Overview({ sitting: { attemptId, queue }, questions, entries, is
     setAsking(true);
   }
   function warning(
-    about: "Unanswered" | "Unreadable" | "Flagged" | "Unsaved",
+    about: "Unanswered" | "Unreadable" | "Unclear" | "Flagged" | "Unsaved",
     applies: (entry: Entry) => boolean,
   ) {
     const numbers = entries.filter(applies).map(({ answer }) => answer.position + 1);
@@ -84,6 +86,7 @@ export function Overview({ sitting: { attemptId, queue }, questions, entries, is
           const item = questions[answer.position]?.item;
           return item !== undefined && lacksNumber(item, answer.response?.text ?? "");
         })}
+        {isAsking && warning("Unclear", ({ answer }) => isUnclear(answer.position, answer.response))}
         {warning("Flagged", ({ answer }) => answer.isFlagged)}
         {warning("Unsaved", ({ state }) => state === "waiting" || state === "refused")}
         {isUploading && <Notice tone="warm" title={text("take.uploading")} />}

@@ -175,7 +175,13 @@ function Work({ answer, hidesNames }: { readonly answer: Answer; readonly hidesN
             {points === null ? text("results.notGraded") : gradeText(points, answer.pointsMax)}
           </Badge>
         </div>
-        <ItemInput item={item} response={response} images={images} />
+        <ItemInput
+          item={item}
+          response={response}
+          images={images}
+          score={points === null ? answer.score : null}
+          readings={answer.score}
+        />
         {response === null && <p className="faint">{text("grader.blank")}</p>}
         {answer.files
           .filter(({ file }) => /\.(?:png|jpe?g|webp|gif)$/i.test(file.fileName))
