@@ -130,17 +130,16 @@ export function MathField({
               {text(unclear ? "math.meant" : "math.orMeant")}
             </span>
             {suggestions.map(({ source, tex }) => (
-              <Button
-                key={source}
-                {...(!unclear && { look: "quiet" })}
-                aria-label={text("math.suggestion", { source })}
-                onPress={() => accept(source)}
-              >
-                {tex === "" ? (
-                  <code dir="ltr">{source}</code>
-                ) : (
-                  <Formula tex={`\\displaystyle ${tex}`} isBlock={false} scrolls={false} />
-                )}
+              <Button key={source} {...(!unclear && { look: "quiet" })} onPress={() => accept(source)}>
+                {/* Browsers leave MathML out of names. */}
+                <span className="visually-hidden">{text("math.suggestion", { source })}</span>
+                <span aria-hidden="true">
+                  {tex === "" ? (
+                    <code dir="ltr">{source}</code>
+                  ) : (
+                    <Formula tex={`\\displaystyle ${tex}`} isBlock={false} scrolls={false} />
+                  )}
+                </span>
               </Button>
             ))}
           </div>
