@@ -40,6 +40,7 @@ const labels: Readonly<Record<keyof ItemContent | Exclude<keyof NewItem, "conten
   feedbackIfWrong: "feedback if wrong",
   hints: "hints",
   parameters: "variables",
+  variables: "kinds and ranges of variables",
   options: "options",
   answers: "accepted answers",
   isCaseSensitive: "case sensitivity",

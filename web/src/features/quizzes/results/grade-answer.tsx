@@ -91,7 +91,8 @@ function Fields({ answer, part, section, onSaved, onReset }: Props & { readonly 
   const isContested = draftVersion !== version && !keepsMine;
   const isDisabled = !isOpenCourse || isContested;
   const byPoints = typed.trim() === "" && deductionIds.length > 0 ? pointsMax : pointsOf(typed, pointsMax);
-  const hasKey = answer.item.type !== "essay" && answer.item.type !== "file_upload";
+  const hasKey =
+    answer.item.type !== "essay" && answer.item.type !== "file_upload" && answer.score?.fraction !== null;
   const place = useRef<HTMLFieldSetElement>(null);
   useEffect(() => {
     const first = place.current?.querySelector<HTMLInputElement>("[type=radio], [name=points]");
