@@ -1,7 +1,7 @@
 /** Spells TeX's commands and Unicode's signs as plain text, so that one grammar reads them all. */
 import { plainDigits, raisedComma } from "../text/typed-number.ts";
 import { Unclear } from "./unclear.ts";
-import { functions, greekLetters, phrases, texCommands } from "./vocabulary.ts";
+import { functions, greekLetters, greekVariants, phrases, texCommands } from "./vocabulary.ts";
 
 const greekByName = new Map([...greekLetters].map(([letter, name]) => [name, letter]));
 
@@ -42,6 +42,7 @@ function withoutTex(typed: string): string {
 
 function withoutUnicode(text: string): string {
   const marked = text
+    .replaceAll(/(?<![\p{L}\d)])³√/gu, "∛")
     .replaceAll(/[⁽⁾⁺⁻⁰¹²³⁴-⁹ⁿⁱˣʸᵃ-ᵛ]{1,20}/g, (raised) => `^(${raised.normalize("NFKC")})`)
     .replaceAll(/[₀-₉ₐ-ₜᵢ-ᵥ]{1,20}/g, "_{$&}")
     .replaceAll(/[¼-¾⅐-⅞]/g, (fraction) => ` frac{${fraction.normalize("NFKC").replace("⁄", "}{")}}`)
@@ -82,8 +83,10 @@ export function plainSpelling(typed: string): string {
     // The set of all x with a condition says the same as that condition.
     .replace(/\{ ?[a-z] ?(?:(?:∈|in) ?ℝ ?)?[|:](?=[^|]{0,99}[<>≤≥≠=])/, "{")
     .replaceAll(/\b(?:square root of|wurzel aus|ra[ií]z (?:cuadrada )?de|racine de)\b/gi, "sqrt")
+    .replaceAll(/(?<=[\p{L}\d)])\.(?=[\p{L}(])(?!e-?\d)/gu, "*")
+    .replaceAll(/[a-z]{3,9}/g, (typed) => greekVariants.get(typed) ?? typed)
     // Only a space between two results: x=1 y=2.
-    .replaceAll(/(?<== ?-?[\d.,/]{0,20}\d) (?:e )?(?=\p{L}_?\d?\*? ?=)/gu, "; ")
+    .replaceAll(/(?<==[^=]{0,40}[\d)%]) (?:e )?(?=\p{L}_?\d?\*? ?=)/gu, "; ")
     .replace(/[([]([-\d.,/ ;]{7,200})[)\]]$/, matrixWithSpaces)
     .trim();
   return phrases.get(text.toLowerCase()) ?? text;

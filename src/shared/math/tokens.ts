@@ -76,21 +76,24 @@ function wordAt({ before, rest, variables, isKey }: Place): Found | null {
 /** What an answer calls its value, as in `f'(x) =`, `dy/dx =`, `x1,2 =` or `MC =`. It needn't be among the variables. */
 function labelAt({ rest, variables, isKey }: Place): Found | null {
   const [typed, name = "", mark = ""] =
-    /^(\p{L}{1,12}(?:_?\{?\d(?:[./]\d|\d?)\}?|_\{?\p{L}{1,12}\}?)?)\*?((?:'{0,3}|\^\(?-1\)?)(?:\((?:\p{L}(?:, ?\p{L})?|\d)\))?|(?<=^d.)\/d\p{L})(?= ?[=≈](?![</]))/u.exec(
+    /^(\p{L}{1,12}(?:_?\{?\d(?:[./]\d|\d?)\}?|_\{?\p{L}{1,12}\}?)?)\*?((?:'{0,3}|\^\(?-1\)?)(?:\((?:\p{L}_?\d?(?:, ?\p{L}_?\d?){0,3}|\d)\))?|(?<=^d.)\/d\p{L})(?= ?[=≈](?![</]))/u.exec(
       rest,
     ) ?? [];
   if (typed === undefined) return null;
   const names = namesAt(name, { variables, isKey });
-  if (names.some(({ kind }) => kind === "function")) return null;
+  if (
+    names.some(({ kind, value }) => kind === "function" && (mark !== "" || !["Max", "Min"].includes(value)))
+  )
+    return null;
   const areKnown = names.every(
-    ({ kind, value }) => isKey || kind === "constant" || variables.includes(value),
+    ({ kind, value }) => kind !== "function" && (isKey || kind === "constant" || variables.includes(value)),
   );
   // The left side of pV = nRT is a product, and that of x2 = 3 is the second solution.
   if (mark === "" && areKnown && names.length > 1 && !typed.endsWith("*")) return null;
   const [only] = names.filter(({ kind, length }) => kind === "variable" && length === name.length);
   return {
     kind: "variable",
-    value: (only?.value ?? variableName(name)) + mark.replace(" ", ""),
+    value: (only?.value ?? variableName(name)) + mark.replaceAll(" ", ""),
     length: typed.length,
   };
 }

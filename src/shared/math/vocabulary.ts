@@ -84,6 +84,13 @@ export const greekLetters = bySpelling({
   hbar: "ħ",
 });
 
+export const greekVariants = bySpelling({
+  alpha: "alfa",
+  epsilon: "eps",
+  theta: "teta, tita",
+  lambda: "lamda",
+});
+
 /** Words that stand for a sign, in lowercase. */
 export const words = bySpelling({
   "∨": "or, oder, ou, ó, أو",

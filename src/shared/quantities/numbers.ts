@@ -32,6 +32,7 @@ export function plainQuantity(typed: string): string {
     .replaceAll(/[{}]/g, "");
   return plainDigits(text)
     .replace(raisedComma, ",")
+    .replace(/(?<=\d),-(?= ?[€E]|$)/, "")
     .replace(/10 ?(?:\^|\*\*|hoch) ?(?:\(([+-]?\d{1,3})\)|([+-]?) ?(?=\d))/, "10^$1$2")
     .replace(/(?<=[\d.])(?: ?(?:[x×*·]|mal) ?10(?:\^|(?=-\d))| 10\^)/i, "×10^");
 }

@@ -126,6 +126,7 @@ export const phrases: readonly (readonly [RegExp, string])[] = [
   [/(?:°|\b(?:degrees?|deg|grados?|grad)) ?F\b/gi, "°F"],
   [/\b(?:kmh(?![-^])|kph|stundenkilometer)\b/gi, "km/h"],
   [/\bK(?=(?:g|Hz|Pa|cal|Wh)(?![a-z]))|^K(?=[mJNVW](?![a-z]|\/W))/g, "k"],
+  [/\bkwh\b/gi, "kWh"],
   [/(?<=newton)(?=meter|sekunde)| de /gi, " "],
   [/(?<=electron)[ -]/gi, ""],
   [/\bkilos?\b(?![ -])/gi, "kg"],

@@ -131,6 +131,8 @@ function compareSystems(keys: readonly Member[], answers: readonly Member[], dom
           .map((each) => ({ name, value: each }))
       : { name, value },
   );
+  // Several results without a sign between them look like one calculation.
+  if (given.some(({ value }) => isA(value, "Equal")) && given.length < keys.length) return "unsure";
   if (given.length !== keys.length) return "different";
   const inOrder = () =>
     allSame(keys, (key, at) => {

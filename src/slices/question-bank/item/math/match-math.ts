@@ -61,7 +61,12 @@ function mayBeRight(
       ) === "same"
     );
   if (isCondition(key) || (wanted.length < 2 && !contains(key, "Pi"))) return false;
-  // Other letters for free constants: A and B for c1 and c2, or nπ for kπ.
+  // Other letters for free constants: c2 and c1, or A and B, for c1 and c2, or nπ for kπ.
+  const swapped = substitute(answer, (name) =>
+    name.replace(/(?<=^[CK]_)[12]$/i, (index) => String(3 - Number(index))),
+  );
+  if (contains(key, "ExponentialE", "Exp", "Sin", "Power") && compare(swapped, setting) === "same")
+    return true;
   const missing = wanted.filter((name) => !given.includes(name));
   const own = given.filter((name) => !setting.names.includes(name));
   if (own.length > 0 && own.length === missing.length)

@@ -44,7 +44,7 @@ for (const [key, ...lists] of [
     "9.8 m/s",
     "9.8 m/",
   ],
-  ["20 m/s", "72 km/h; 72 Kilometer pro Stunde; 20 metros por segundo", "20 km/h", "72 Km/h"],
+  ["20 m/s", "72 km/h; 72 Km/h; 72 Kilometer pro Stunde; 20 metros por segundo", "20 km/h", "72 KM/H"],
   ["5 N·m", "5 Nm; 5 N*m; 5 Newtonmeter; 5 kgm^2/s^2", "5 N; 5 N/m", "5 nm"],
   ["4180 J/(kg·K)", "4.18 kJ/(kg K); 4180 J/kgK; 4.18 J/g°C; 4180 J kg⁻¹ K⁻¹", "4180 J/kg"],
   ["1000 kg/m³", "1 g/cm3; 10^3 kg m^-3; 1 kg/l"],
