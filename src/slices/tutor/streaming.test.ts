@@ -353,9 +353,9 @@ test("with two slides on a page, the one that is named comes first, and a page n
       place: "page=3&slides=4-5",
     }));
   const shown = async (question: string) =>
-    (await ask({ question, tools: { browse, stillReadable: browse, can: () => false } })).citations.map(
-      ({ heading }) => heading,
-    );
+    (
+      await ask({ question, options: { materialId: "lecture" }, tools: { browse, can: () => false } })
+    ).citations.map(({ heading }) => heading);
   assert.deepEqual(await shown("Show slide 4"), ["While loops", "Ending"]);
   assert.deepEqual(await shown("Show slide 5"), ["Ending", "While loops"]);
 });
