@@ -155,3 +155,6 @@ function blobRefusal(error: BlobError): Refusal {
 function isRefusalKind(code: string): code is RefusalKind {
   return Object.hasOwn(failureTable, code) && code !== "unavailable" && code !== "bug";
 }
+
+/** Thrown by a command with `preparesOnDemand` that can't go on without its `prepare`. */
+export class NeedsFacts extends Error {}

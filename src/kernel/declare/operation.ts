@@ -251,6 +251,11 @@ export interface CommandSpec<
    * refuse. Without it, `facts` is undefined.
    */
   prepare?(context: PrepareContext<Tables, z.output<Input>, Found>): Promise<Facts>;
+  /**
+   * For a frequent command that rarely has slow work. `handle` first runs without `facts`. Only if it throws `NeedsFacts`,
+   * its changes are undone, `prepare` runs, and it's called again.
+   */
+  readonly preparesOnDemand?: true;
   /** Makes the changes in the transaction and returns the output without its secret fields. Can run twice. */
   handle(
     context: CommandContext<Tables, z.output<Input>, Facts, Found>,
@@ -313,6 +318,7 @@ export interface Operation {
   readonly returns: Returns | null;
   /** What a command does before its transaction. */
   readonly prepare: ((context: PrepareContext<never, never>) => Promise<unknown>) | null;
+  readonly preparesOnDemand: boolean;
   /** What a read does before its snapshot. */
   readonly prepareRead: ((context: ReadPrepareContext<never, never>) => Promise<unknown>) | null;
   readonly handle: (context: never) => Promise<unknown> | AsyncGenerator<unknown, void>;
@@ -421,6 +427,7 @@ export function operationFor<Tables>() {
       accepts: spec.kind === "command" ? (spec.accepts ?? null) : null,
       returns: spec.kind === "read" ? (spec.returns ?? null) : null,
       prepare: spec.kind === "command" ? (spec.prepare?.bind(spec) ?? null) : null,
+      preparesOnDemand: spec.kind === "command" && spec.preparesOnDemand === true,
       prepareRead: spec.kind === "read" ? (spec.prepare?.bind(spec) ?? null) : null,
       handle: spec.handle.bind(spec),
       secrets: spec.kind === "command" ? (spec.secrets ?? {}) : {},

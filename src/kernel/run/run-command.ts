@@ -23,7 +23,15 @@ import {
 } from "../audit/idempotency-records.ts";
 import { gather } from "../contributions/point.ts";
 import { type Actor, actorKey } from "../declare/actor.ts";
-import { asRefusal, type Failure, invalidField, Refusal, refusalOf, toFailure } from "../declare/errors.ts";
+import {
+  asRefusal,
+  type Failure,
+  invalidField,
+  NeedsFacts,
+  Refusal,
+  refusalOf,
+  toFailure,
+} from "../declare/errors.ts";
 import type { CommandContext, Identified } from "../declare/operation.ts";
 import { refusalOfDecision } from "../declare/policy.ts";
 import { stepIn } from "../declare/step.ts";
@@ -43,6 +51,24 @@ export async function runCommand(
   one: Call,
   upload: UploadFacts | null,
 ): Promise<CallAnswer> {
+  const run = (skipsPrepare: boolean) => runOnce(dependencies, kernel, one, { upload, skipsPrepare });
+  if (!one.operation.preparesOnDemand) return run(false);
+  return run(true).catch((error: unknown) =>
+    error instanceof NeedsFacts ? run(false) : Promise.reject(error),
+  );
+}
+
+interface Preparing {
+  readonly upload: UploadFacts | null;
+  readonly skipsPrepare: boolean;
+}
+
+async function runOnce(
+  dependencies: CallDependencies,
+  kernel: Kernel,
+  one: Call,
+  preparing: Preparing,
+): Promise<CallAnswer> {
   const { operation, request, now } = one;
   // An input that was never validated can't be compared with that of a retry.
   const given = one.denial === undefined ? request.idempotencyKey : null;
@@ -52,7 +78,7 @@ export async function runCommand(
       `An idempotency key must have 1 to ${idempotencyKeyLengthMax} characters.`,
     );
   const countPost = postCounter(kernel.services.limiter, now);
-  const prepared = { ...(await prepare(dependencies, kernel, one, upload)), countPost };
+  const prepared = { ...(await prepare(dependencies, kernel, one, preparing)), countPost };
   // Nor can one without its file. The key stays as it is, for when the file has been sent again.
   const key = prepared.refusal?.code === uploadMissing ? null : given;
   const inputHash =
@@ -126,7 +152,9 @@ function commit<T>(
   // retries, so we only look if the command fails, as it does when its key is taken.
   const run = () =>
     write(false).catch((error: unknown) =>
-      hasKey && !(error instanceof Unavailable) ? write(true) : Promise.reject(error),
+      hasKey && !(error instanceof Unavailable || error instanceof NeedsFacts)
+        ? write(true)
+        : Promise.reject(error),
     );
   return queue === null ? run() : turns.take(queue, currentCaller(), run);
 }
@@ -143,12 +171,12 @@ async function prepare(
   dependencies: CallDependencies,
   kernel: Kernel,
   one: Call,
-  upload: UploadFacts | null,
+  { upload, skipsPrepare }: Preparing,
 ): Promise<Prepared> {
   const { operation, request, input, now } = one;
   let blob: UploadedBlob | null = null;
   if (one.denial !== undefined) return { facts: undefined, blob, refusal: one.denial };
-  if (operation.prepare === null && operation.accepts === null)
+  if ((operation.prepare === null || skipsPrepare) && operation.accepts === null)
     return { facts: undefined, blob, refusal: null };
   // A new leader may not have applied everything that was confirmed before. This read waits for it. A single node has
   // everything.

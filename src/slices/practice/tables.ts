@@ -5,11 +5,11 @@ import { integer, json, real, text, textList } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import { ItemContent, ItemResponse, TermQuestion } from "#slices/question-bank/api.ts";
+import { ItemContent, TermQuestion } from "#slices/question-bank/api.ts";
 import type { StepOutcome, StepReason } from "./path/next-steps.ts";
 import type { QuestionReason } from "./rounds/plan-round.ts";
 import type { Goal, RoundKind, Rule, RuleKind, TermStatus } from "./schema.ts";
-import { CardReview } from "./stored-values.ts";
+import { CardReview, ScoredResponse } from "./stored-values.ts";
 
 export const practiceTables = declareTables({
   /** What an instructor has pinned, allowed or excluded. */
@@ -151,7 +151,7 @@ export const practiceTables = declareTables({
       skill_id: text,
       reason: text.as<QuestionReason>(),
       /** Null if the student didn't know. */
-      response: json(ItemResponse).orNull,
+      response: json(ScoredResponse).orNull,
       /** From 0 to 1. Null until it's answered, like `answered_at`. */
       credit: real.orNull,
       answered_at: integer.orNull,

@@ -4,7 +4,13 @@ import type { Slice } from "#kernel/declare/slice.ts";
 import { askCoach, getCoach, noteCoaching } from "./coach/ask-coach.ts";
 import { coachingForTutor } from "./coach/coached-parts.ts";
 import { coachTrial } from "./coach/trial.ts";
-import { lastSolved, problemEvidence, problemsForTutor, problemsLife } from "./contributions.ts";
+import {
+  earlierProblemKeys,
+  lastSolved,
+  problemEvidence,
+  problemsForTutor,
+  problemsLife,
+} from "./contributions.ts";
 import { migrations } from "./migrations.ts";
 import { addSheetFromMaterial, uploadSheet } from "./sheets/add-sheet.ts";
 import { getSheet, getSheetStrips, listSheets } from "./sheets/get-sheet.ts";
@@ -73,5 +79,13 @@ export const problemsSlice = {
   tables: problemsTables,
   course: problemsLife,
   jobs: [readSheet, cutSheet],
-  contributes: [problemEvidence, problemsForTutor, lastSolved, coachTrial, coachingForTutor, sheetsOfWork],
+  contributes: [
+    problemEvidence,
+    problemsForTutor,
+    lastSolved,
+    coachTrial,
+    coachingForTutor,
+    sheetsOfWork,
+    earlierProblemKeys,
+  ],
 } as const satisfies Slice;

@@ -28,14 +28,23 @@ export { questionsFromText } from "./generation/writing/from-text.ts";
 export { visibleText } from "./generation/writing/model-text.ts";
 export { gapMark, optionsOf } from "./generation/writing/question.ts";
 export { TermQuestion, termAsker, withOptions } from "./generation/writing/term-questions.ts";
-export { ItemResponse, ItemScore, ItemSolution, ShownItem } from "./item/answering.ts";
+export { answerLanguageField, ItemResponse, ItemScore, ItemSolution, ShownItem } from "./item/answering.ts";
 export { ItemContent, type ItemContentInput, ItemType, isGradedByHand } from "./item/content.ts";
 export { fitsCorrectedKey, withCorrectedKey } from "./item/corrected-key.ts";
 export { calculate } from "./item/formula.ts";
-export { matchMath } from "./item/math/match-math.ts";
+export {
+  askAgain,
+  hasMath,
+  matchResultInPool,
+  scoreInPool,
+  scoreWithoutMath,
+  unclearRefusals,
+  undecidedScore,
+} from "./item/math-pool.ts";
 export { criteriaOf } from "./item/part-ids.ts";
 export { isBlank, responseProblem } from "./item/response.ts";
-export { score } from "./item/score.ts";
+export { lacksKey } from "./item/score.ts";
 export { show } from "./item/show.ts";
 export { chanceOf, type Variant, variantOf } from "./item/variant.ts";
+export { ChangedKey, changedKeysIn, earlierKeys, typedItemIds } from "./rereading/changed-keys.ts";
 export { ItemImage, ItemPool, itemIdField, type ListedItem, StoredItem } from "./schema.ts";

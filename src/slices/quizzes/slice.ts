@@ -25,6 +25,7 @@ import { reviewAttempt } from "./attempts/review-attempt.ts";
 import { saveAnswer } from "./attempts/save-answer.ts";
 import { startAttempt } from "./attempts/start-attempt.ts";
 import { submitAttempt } from "./attempts/submit-attempt.ts";
+import { scoreAttemptJob } from "./attempts/unscored-answers.ts";
 import { quizEvidence } from "./contributions/evidence.ts";
 import { lastAttempts, quizKind } from "./contributions/kind.ts";
 import { quizNotifications } from "./contributions/notifications.ts";
@@ -52,6 +53,8 @@ import { setQuizParts } from "./quiz/set-quiz-parts.ts";
 import { updateQuiz } from "./quiz/update-quiz.ts";
 import { declineAnswerRegrade, reopenAnswerRegrade } from "./regrade-requests/answer-request.ts";
 import { requestAnswerRegrade } from "./regrade-requests/request-answer-regrade.ts";
+import { listRereadings } from "./rereading/list-rereadings.ts";
+import { previewRereading, rereadAnswers, rereadJob } from "./rereading/reread-answers.ts";
 import { claimAnswer } from "./results/answers-to-grade.ts";
 import { exportResults } from "./results/export-results.ts";
 import { getAnswerToGrade } from "./results/get-answer-to-grade.ts";
@@ -102,6 +105,9 @@ export const quizzesSlice = {
     gradeAnswer,
     previewRegrade,
     regradeItem,
+    listRereadings,
+    previewRereading,
+    rereadAnswers,
     getQuizStatistics,
     gradeEqualAnswers,
     requestAnswerRegrade,
@@ -208,7 +214,7 @@ export const quizzesSlice = {
   rooms: [presenceRoom],
   endpoints: examEndpoints,
   schedules: [submitOverdue],
-  jobs: [regradeJob, reopenJob],
+  jobs: [regradeJob, reopenJob, scoreAttemptJob, rereadJob],
   contributes: [
     ...quizWebhooks,
     quizFeedback,

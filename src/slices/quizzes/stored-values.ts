@@ -9,5 +9,9 @@ export const KeyScores = z.object({
   checked: ItemScore.nullable(),
   /** The fraction of each try. */
   tries: z.array(z.number().nullable()).readonly(),
+  /** Set while the saved response has mathematics that hasn't been scored. */
+  isUnscored: z.literal(true).optional(),
+  /** Missing if Lyceum 0.4 gave any of these scores. It read numbers and mathematics differently. */
+  reader: z.literal(2).optional(),
 });
 export type KeyScores = z.output<typeof KeyScores>;

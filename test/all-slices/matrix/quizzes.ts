@@ -87,6 +87,9 @@ export async function quizInputs(
     reopenAnswerRegrade: { regradeRequestId, version: 2 },
     previewRegrade,
     regradeItem: { ...previewRegrade, itemVersion: 1 },
+    listRereadings: { courseId },
+    previewRereading: { quizId },
+    rereadAnswers: { quizId },
     getQuizStatistics: { quizId },
   };
 }

@@ -3,6 +3,7 @@ import { threadId } from "node:worker_threads";
 import { reportProgress, serveThread } from "../thread.ts";
 
 const functions = {
+  start() {},
   double(value: number) {
     reportProgress(1);
     return value * 2;

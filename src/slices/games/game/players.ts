@@ -122,7 +122,13 @@ export async function addSimulatedPlayers(
     const answers = questions.map((question, at) => {
       const limitMs = timeLimitMs(question, settings);
       const { answer, elapsedMs } = simulateAnswer(question, { index, seed: `${game.id} ${at}`, limitMs });
-      const scored = scoreAnswer(question, answer, { settings, elapsedMs, timeFactor: 1, streak });
+      const scored = scoreAnswer(question, answer, {
+        settings,
+        elapsedMs,
+        timeFactor: 1,
+        streak,
+        isSimulated: true,
+      });
       streak = scored.streak;
       return newAnswerRow(player, at + 1, scored);
     });

@@ -138,7 +138,7 @@ function updatePlayer(player: Player, changes: Partial<GamePlayersTable>, room: 
 /** Only the server's clock counts. The question reached the player half a round trip late, and so did the answer. */
 function answer(game: LiveGame, input: Extract<GameInput, { type: "answer" }>, room: Room): void {
   const player = requirePlayer(game, input.member);
-  const { number, optionIds, text } = input.data;
+  const { number, ...given } = input.data;
   const { row } = game;
   if (number > row.number || row.phase === "lobby" || (number === row.number && row.phase === "countdown"))
     throw new Refusal("too_early", "This question isn't open yet.");
@@ -147,7 +147,7 @@ function answer(game: LiveGame, input: Extract<GameInput, { type: "answer" }>, r
   if (number !== row.number || row.phase !== "question") throw tooLate();
   const delayMs = Math.min(input.roundTripMs, delayMsMax);
   const elapsedMs = Math.max(0, Math.round(input.receivedAt - row.phase_started_at - delayMs));
-  record(game, player, { answer: { optionIds, text }, elapsedMs }, room);
+  record(game, player, { answer: given, elapsedMs }, room);
   closeIfAllAnswered(game, room);
 }
 
@@ -162,6 +162,7 @@ function record(
     elapsedMs: given.elapsedMs,
     timeFactor: player.row.time_percent / 100,
     streak: player.streak,
+    isSimulated: player.row.simulated,
   });
   game.answered += 1;
   stopAwaiting(game, player);

@@ -1,5 +1,6 @@
 /** What an answer is worth. Totals are sums of these, so anyone can recount them. */
 import { Refusal } from "#kernel/declare/errors.ts";
+import { askAgain, unclearRefusals } from "#slices/question-bank/api.ts";
 import type { GameScoring, GameSettings } from "../schema.ts";
 import { answerProblem, checkAnswer, type Question, timeLimitMs } from "./questions.ts";
 import type { GameAnswer, GameOutcome } from "./views.ts";
@@ -38,15 +39,21 @@ interface Circumstances {
   readonly timeFactor: number;
   /** Correct answers in a row before this one. */
   readonly streak: number;
+  /** A simulated player can't be asked again. */
+  readonly isSimulated?: boolean;
 }
 
-export const answerRefusals = { too_late: "failed_precondition", invalid_answer: "invalid_input" } as const;
+export const answerRefusals = {
+  ...unclearRefusals,
+  too_late: "failed_precondition",
+  invalid_answer: "invalid_input",
+} as const;
 
-/** Scores an answer. Refuses one that doesn't fit the question, or comes after the player's time is up. */
+/** Scores an answer. Refuses one that doesn't fit the question, isn't understood, or comes after the player's time is up. */
 export function scoreAnswer(
   question: Question,
   response: GameAnswer,
-  { settings, elapsedMs, timeFactor, streak }: Circumstances,
+  { settings, elapsedMs, timeFactor, streak, isSimulated = false }: Circumstances,
 ): ScoredAnswer {
   const limitMs = timeLimitMs(question, settings) ?? Infinity;
   const ownMs = elapsedMs / timeFactor;
@@ -55,7 +62,9 @@ export function scoreAnswer(
   if (problem !== null) throw new Refusal("invalid_answer", problem, { kind: "invalid_input" });
   if (question.variant === null)
     return { response, fraction: null, points: 0, bonus: 0, streak, elapsedMs, feedback: "" };
-  const { fraction, feedback } = checkAnswer(question.variant, response);
+  const { fraction: checked, feedback } = checkAnswer(question.variant, response);
+  if (checked === null && !isSimulated) throw askAgain({ feedback });
+  const fraction = checked ?? 0;
   const mode = modes[settings.scoring];
   const timeUsed = ownMs <= reactionMs ? 0 : ownMs / limitMs;
   const bonus = fraction === 1 ? Math.min(streak, streakStepsMax) * mode.bonus : 0;

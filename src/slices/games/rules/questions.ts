@@ -9,8 +9,9 @@ import {
   isBlank,
   itemVersions,
   type Keys,
+  lacksKey,
   responseProblem,
-  score,
+  scoreWithoutMath,
   show,
   type Variant,
   variantOf,
@@ -86,12 +87,7 @@ export function timeLimitMs({ shown }: Question, { seconds }: Pick<GameSettings,
   return seconds === null ? null : seconds * (isSlow ? 2_000 : 1_000);
 }
 
-const asResponse = ({ optionIds, text }: GameAnswer): ItemResponse => ({
-  optionIds,
-  text,
-  parts: [],
-  fileIds: [],
-});
+const asResponse = (answer: GameAnswer): ItemResponse => ({ ...answer, parts: [], fileIds: [] });
 
 /** Why this isn't an answer to the question, or null. */
 export function answerProblem({ shown, variant }: Question, answer: GameAnswer): string | null {
@@ -103,12 +99,16 @@ export function answerProblem({ shown, variant }: Question, answer: GameAnswer):
   return isOneOption && text === "" ? null : "Choose one of the options.";
 }
 
-/** The share of the credit from 0 to 1, and the feedback for this answer. */
-export function checkAnswer(variant: Variant, answer: GameAnswer): { fraction: number; feedback: string } {
-  const { fraction, feedback, parts } = score(variant, asResponse(answer));
+/** The share of the credit from 0 to 1, or null if the answer wasn't understood, and its feedback. */
+export function checkAnswer(
+  variant: Variant,
+  answer: GameAnswer,
+): { fraction: number | null; feedback: string } {
+  const { fraction, feedback, parts } = scoreWithoutMath(variant, asResponse(answer));
   const texts = [...parts.map((part) => part.feedback), feedback].filter((text) => text !== "");
-  // Null means that the key can't be calculated, which isn't the player's fault. Games never take points away.
-  return { fraction: Math.max(0, fraction ?? 1), feedback: texts.join("\n\n") };
+  // A key that can't be calculated isn't the player's fault. Games never take points away.
+  const share = fraction ?? (lacksKey(variant) ? 1 : null);
+  return { fraction: share && Math.max(0, share), feedback: texts.join("\n\n") };
 }
 
 /** The correct answer and its explanation. */

@@ -1,5 +1,6 @@
 /** What players and hosts see of a game, live or as homework. Only `GameReveal` and `GameOutcome` tell the key. */
 import { z } from "zod";
+import { answerLanguageField } from "#slices/question-bank/api.ts";
 import { optionsMax, typedLengthMax } from "../schema.ts";
 
 /** The types of the question bank that can be answered with a thumb in seconds. */
@@ -37,6 +38,7 @@ export const GameAnswer = z
       .max(typedLengthMax)
       .default("")
       .meta({ description: "A short text, a number or a word." }),
+    language: answerLanguageField,
   })
   .meta({ id: "GameAnswer" });
 export type GameAnswer = z.output<typeof GameAnswer>;

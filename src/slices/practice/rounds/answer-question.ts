@@ -2,7 +2,16 @@ import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { courseIdField } from "#slices/courses/api.ts";
-import { ItemResponse, isBlank, keyRefusals, responseProblem, score } from "#slices/question-bank/api.ts";
+import {
+  askAgain,
+  hasMath,
+  ItemResponse,
+  isBlank,
+  keyRefusals,
+  responseProblem,
+  scoreInPool,
+  unclearRefusals,
+} from "#slices/question-bank/api.ts";
 import { practiceAnswered } from "../events.ts";
 import { practicesInCourse } from "../policy.ts";
 import { AnswerResult, positionField, roundIdField } from "../schema.ts";
@@ -27,10 +36,10 @@ export const answerQuestion = operation({
   }),
   output: AnswerResult,
   policy: practicesInCourse,
-  refusals: { ...keyRefusals, question_withdrawn: "failed_precondition" },
+  refusals: { ...keyRefusals, ...unclearRefusals, question_withdrawn: "failed_precondition" },
   /** Deciding what the student may see takes many queries, so it stays out of the transaction. */
-  prepare: ({ read, services: { slices }, ...call }) =>
-    read(async (db) => {
+  async prepare({ read, services: { slices }, ...call }) {
+    const asked = await read(async (db) => {
       const { roundId, position, response } = call.input;
       const practicing = practicingOf(db, { ...call, slices });
       const { round, rows } = await loadRound(practicing, roundId);
@@ -40,25 +49,27 @@ export const answerQuestion = operation({
       const problem = response && responseProblem(variant, response);
       if (problem) throw invalidField("response", problem);
       const keys = await requireRoundKeys(practicing, call, rows);
-      return {
-        round,
-        variant,
-        solution: keys(variant),
-        credit: Math.max(0, score(variant, response).fraction ?? 0),
-      };
-    }),
-  async handle({ input, facts: { round, credit, ...asked }, tx, now, emit, skipAudit }) {
+      return { round, variant, solution: keys(variant) };
+    });
+    return { ...asked, score: await scoreInPool(asked.variant, call.input.response) };
+  },
+  async handle({ input, facts: { round, score, ...asked }, tx, now, emit, skipAudit }) {
     const { courseId, roundId, position } = input;
     const all = await rowsOfRound(tx, round);
     const row = all.find((each) => each.position === position);
     if (row === undefined) throw withdrawn();
     skipAudit();
     if (row.answered_at !== null) return resultOf(tx, asked, row);
+    if (score.fraction === null) throw askAgain(score);
 
     const shownAt = Math.max(round.started_at, ...all.map(({ answered_at }) => answered_at ?? 0));
+    const wasRead =
+      hasMath(asked.variant) || [score, ...score.parts].some(({ reading }) => reading !== undefined);
     const answer = {
-      response: isBlank(input.response) ? null : input.response,
-      credit,
+      response: isBlank(input.response)
+        ? null
+        : input.response && { ...input.response, ...(wasRead && { score }) },
+      credit: Math.max(0, score.fraction),
       answered_at: now,
       duration_ms: Math.min(durationMsMax, Math.max(0, now - shownAt)),
     };

@@ -9,12 +9,13 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import type { InCourse } from "#slices/courses/api.ts";
 import {
+  hasMath,
   type ItemSolution,
   imagesFor,
   itemVersions,
   keysReserved,
   loadKeys,
-  score,
+  scoreWithoutMath,
   type Variant,
   variantOf,
 } from "#slices/question-bank/api.ts";
@@ -112,7 +113,14 @@ export async function resultOf(
   { variant, solution }: { readonly variant: Variant; readonly solution: ItemSolution },
   row: PracticeAnswersTable,
 ): Promise<AnswerResult> {
-  const { response } = row;
-  const feedback = { score: score(variant, response), solution };
+  const response = row.response && withoutScore(row.response);
+  const score = row.response?.score ?? (hasMath(variant) ? undefined : scoreWithoutMath(variant, response));
+  // An answer from Lyceum 0.4 keeps the credit that it got then.
+  const agrees =
+    typeof score?.fraction === "number" && Math.abs(Math.max(0, score.fraction) - (row.credit ?? 0)) < 1e-6;
+  const feedback = { score: agrees ? score : { fraction: row.credit, parts: [], feedback: "" }, solution };
   return { response, ...feedback, images: await imagesFor(db, row.course_id, feedback) };
 }
+
+const withoutScore = ({ score: _score, ...response }: NonNullable<PracticeAnswersTable["response"]>) =>
+  response;

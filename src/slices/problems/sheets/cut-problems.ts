@@ -64,6 +64,7 @@ export function cutProblems(
       statement: markdownOf(statement.map(runOf)),
       hint: own.hint,
       answer: own.answer,
+      reader: 2,
       steps: stepsOf(solution).map(markdownOf),
       text: textOf([stem, ...statement].map(runOf), textCharactersMax.part),
       solutionText: textOf(solution, textCharactersMax.part),

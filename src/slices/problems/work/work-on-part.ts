@@ -4,6 +4,12 @@ import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext, PrepareContext } from "#kernel/declare/operation.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import {
+  answerLanguageField,
+  askAgain,
+  matchResultInPool,
+  unclearRefusals,
+} from "#slices/question-bank/api.ts";
 import { answerLengthMax } from "../marks/marks.ts";
 import { worksInCourse } from "../policy.ts";
 import { partIdField } from "../schema.ts";
@@ -11,7 +17,6 @@ import type { PartWork } from "../stored-values.ts";
 import type { ProblemsTables } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { changePart, latestAttempt, nextAttempt, saveAttempt, stepCountOf } from "./attempts.ts";
-import { isRightAnswer } from "./check-answer.ts";
 import { problemFields } from "./get-problem.ts";
 import { requireOpenProblem } from "./open-problems.ts";
 
@@ -31,10 +36,10 @@ function prepare({
   input,
 }: PrepareContext<ProblemsTables, Record<"courseId" | "problemId", string>>) {
   const key = { course_id: input.courseId, person_id: personOf(actor).personId, problem_id: input.problemId };
-  return read(async (database) => ({
-    key,
-    parts: (await requireOpenProblem({ database, actor, now, slices }, input)).row.parts,
-  }));
+  return read(async (database) => {
+    const { parts, statement } = (await requireOpenProblem({ database, actor, now, slices }, input)).row;
+    return { key, parts, statement };
+  });
 }
 
 type Context = CommandContext<
@@ -67,27 +72,35 @@ export const answerPart = operation({
       .default("")
       .meta({ description: "Empty if you have worked on paper." }),
     isStuck: z.boolean().default(false),
+    language: answerLanguageField,
   }),
   output: z.object({ isRight: z.boolean().nullable().meta({ description: "Null if nothing was checked." }) }),
+  refusals: unclearRefusals,
   async prepare(context) {
-    const { answer, partId } = context.input;
+    const { answer, partId, language } = context.input;
     const facts = await prepare(context);
-    const key = facts.parts.find((part) => part.partId === partId)?.answer ?? "";
-    return { ...facts, isRight: key === "" || answer === "" ? null : isRightAnswer(key, answer) };
+    const { answer: key = "", statement = "" } = facts.parts.find((part) => part.partId === partId) ?? {};
+    const text = `${facts.statement}\n${statement}`;
+    const match =
+      key === "" || answer === "" ? null : await matchResultInPool({ key, text }, answer, language);
+    if (match?.credit === null) throw askAgain(match);
+    return { ...facts, isRight: match && match.credit === 1, reading: match?.reading ?? "" };
   },
   async handle(context) {
     const {
       input: { answer, isStuck },
-      facts: { isRight },
+      facts: { isRight, reading },
     } = context;
     await change(context, (work, part) => {
       // Once the answer is on the screen, typing it proves nothing.
       if (work.credit !== null || (work.hasTried && work.stepsShown >= stepCountOf(part))) return {};
       const wasHelped = work.answers.length > 0 || work.hasHint || work.hasCoaching || work.stepsShown > 0;
+      const kept = work.answers.slice(0, answersMax - 1);
+      const readings = [...kept.map((_, at) => work.readings?.[at] ?? ""), reading];
       return {
         hasTried: true,
         isStuck: work.isStuck || isStuck,
-        answers: answer === "" ? work.answers : [...work.answers.slice(0, answersMax - 1), answer],
+        ...(answer !== "" && { answers: [...kept, answer], readings }),
         credit: isRight ? (wasHelped ? helpedCredit : 1) : null,
       };
     });

@@ -1,8 +1,10 @@
 /** The one way into the bank, for the editor, copies, imports and generated items. */
-import { Refusal } from "#kernel/declare/errors.ts";
+
+import { type Problem, Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { itemsChanged } from "../events.ts";
 import { type ItemContent, tidied } from "../item/content.ts";
+import { hasMath, problemsInPool } from "../item/math-pool.ts";
 import { withStoredIds } from "../item/part-ids.ts";
 import { problemsOf } from "../item/problems.ts";
 import { itemsMax, type NewItem } from "../schema.ts";
@@ -13,17 +15,26 @@ import { columnsOf, insertVersion } from "./rows.ts";
 /** What operations that add items declare. */
 export const addingRefusals = { bank_full: "failed_precondition" } as const;
 
+function refuseFor(found: readonly Problem[]): void {
+  const problems = found.slice(0, 20).map(({ field, message }) => ({ field: `content.${field}`, message }));
+  if (problems[0] !== undefined) throw new Refusal("invalid_input", problems[0].message, { problems });
+}
+
+/** Refuses an item with mathematics if it has problems. Call it before the transaction, and then pass `isMathChecked`. */
+export async function checkMath(content: ItemContent | undefined): Promise<void> {
+  if (content !== undefined && hasMath(content)) refuseFor(await problemsInPool(content));
+}
+
 /** The content as it will be stored. Refuses it if it has problems. */
 export function contentToStore(
   content: ItemContent,
   previous: ItemContent | null,
-  newId: () => string,
+  { newId, isMathChecked }: { readonly newId: () => string; readonly isMathChecked: boolean },
 ): ItemContent {
-  const problems = problemsOf(content)
-    .slice(0, 20)
-    .map(({ field, message }) => ({ field: `content.${field}`, message }));
-  if (problems[0] !== undefined) throw new Refusal("invalid_input", problems[0].message, { problems });
-  return withStoredIds(tidied(content), previous, newId);
+  if (!isMathChecked || !hasMath(content)) refuseFor(problemsOf(content));
+  const stored = withStoredIds(tidied(content), previous, newId);
+  // Only keys that were written for the reader of 0.4 have no list of variables.
+  return hasMath(stored) ? { ...stored, variables: stored.variables ?? [] } : stored;
 }
 
 /** Adds items and returns their ids. Each changes two rows, and one more for each new image. */
@@ -35,6 +46,7 @@ export async function addItems(
     items,
     ids: chosenIds = [],
     areCopies = false,
+    isMathChecked = false,
   }: {
     readonly courseId: string;
     readonly by: string;
@@ -43,6 +55,7 @@ export async function addItems(
     readonly ids?: readonly string[];
     /** Stored items have been checked already, which can take long. */
     readonly areCopies?: boolean;
+    readonly isMathChecked?: boolean;
   },
 ): Promise<string[]> {
   const { count } = await tx
@@ -58,7 +71,7 @@ export async function addItems(
   for (const item of items) {
     const content = areCopies
       ? withStoredIds(item.content, null, newId)
-      : contentToStore(item.content, null, newId);
+      : contentToStore(item.content, null, { newId, isMathChecked });
     await keepImages(tx, courseId, content);
     const row = {
       ...columnsOf({ ...item, content }),

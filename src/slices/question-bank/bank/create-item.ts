@@ -4,7 +4,7 @@ import { changedBy, courseIdField } from "#slices/courses/api.ts";
 import { editsBank } from "../policy.ts";
 import { NewItem, StoredItem } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { addItems, addingRefusals } from "./add-items.ts";
+import { addItems, addingRefusals, checkMath } from "./add-items.ts";
 import { currentItems } from "./look-ups.ts";
 
 /** Adds an item. Its parts get new ids, which are in the answer. */
@@ -16,9 +16,15 @@ export const createItem = operation({
   output: StoredItem,
   policy: editsBank,
   refusals: addingRefusals,
+  prepare: ({ input }) => checkMath(input.content),
   async handle(context) {
     const { courseId, ...item } = context.input;
-    const ids = await addItems(context, { courseId, by: changedBy(context.actor), items: [item] });
+    const ids = await addItems(context, {
+      courseId,
+      by: changedBy(context.actor),
+      items: [item],
+      isMathChecked: true,
+    });
     const [stored] = (await currentItems(context.tx, courseId, ids)).values();
     return present(stored, "it was just added");
   },

@@ -3,9 +3,8 @@ import { serverText } from "#kernel/declare/server-text.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { ItemResponse, ItemScore, ItemSolution, ShownItem } from "../item/answering.ts";
 import { ItemContent, tidied } from "../item/content.ts";
-import { problemsOf } from "../item/problems.ts";
+import { problemsInPool, scoreInPool } from "../item/math-pool.ts";
 import { SampleVariant, samplesOf } from "../item/samples.ts";
-import { score } from "../item/score.ts";
 import { show } from "../item/show.ts";
 import { solutionOf } from "../item/solution.ts";
 import { variantOf } from "../item/variant.ts";
@@ -45,14 +44,14 @@ export const tryItem = operation({
   policy: editsBank,
   async *handle({ input }) {
     const content = tidied(input.content);
-    const problems = problemsOf(content);
+    const problems = await problemsInPool(content);
     for (const problem of problems) yield { problem };
     if (problems.length > 0) return;
     const variant = variantOf(content, input.seed);
     yield {
       trial: {
         shown: show(variant, { shuffle: true }),
-        score: score(variant, input.response ?? null),
+        score: await scoreInPool(variant, input.response ?? null),
         solution: solutionOf(variant),
         hints: variant.hints,
         samples: await samplesOf(content),

@@ -13,7 +13,7 @@ import {
   titleField,
 } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { contentToStore } from "./add-items.ts";
+import { checkMath, contentToStore } from "./add-items.ts";
 import { saveItem, savingRefusals } from "./save-item.ts";
 
 /** Changes what is sent. A regrade recognizes the options of earlier answers by their text. */
@@ -34,6 +34,7 @@ export const updateItem = operation({
   output: StoredItem,
   policy: editsItem,
   refusals: savingRefusals,
+  prepare: ({ input }) => checkMath(input.content),
   handle: (context) =>
     saveItem(context, (item) => {
       const { input, newId } = context;
@@ -44,7 +45,9 @@ export const updateItem = operation({
         );
       return {
         content:
-          input.content === undefined ? item.content : contentToStore(input.content, item.content, newId),
+          input.content === undefined
+            ? item.content
+            : contentToStore(input.content, item.content, { newId, isMathChecked: true }),
         title: input.title ?? item.title,
         category: input.category ?? item.category,
         tags: input.tags ?? item.tags,

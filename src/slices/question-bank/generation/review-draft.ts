@@ -2,7 +2,7 @@ import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { changedBy, idField } from "#slices/courses/api.ts";
-import { addItems, addingRefusals } from "../bank/add-items.ts";
+import { addItems, addingRefusals, checkMath } from "../bank/add-items.ts";
 import { NewItem } from "../schema.ts";
 import { operation, type QuestionBankTables } from "../tables.ts";
 import { countDrafts, updateGeneration } from "./generations.ts";
@@ -33,6 +33,8 @@ export const reviewDraft = operation({
     already_reviewed: "failed_precondition",
     too_many_drafts: "failed_precondition",
   },
+  prepare: ({ input, found }) =>
+    checkMath(input.decision === "accept" ? (input.item ?? found.row.item).content : undefined),
   async handle(context) {
     const {
       tx,
@@ -52,7 +54,12 @@ export const reviewDraft = operation({
     const item: NewItem = edited ?? row.item;
     let itemId = edited === undefined ? row.item_id : null;
     if (itemId === null && state === "accepted")
-      [itemId = null] = await addItems(context, { courseId: row.course_id, by, items: [item] });
+      [itemId = null] = await addItems(context, {
+        courseId: row.course_id,
+        by,
+        items: [item],
+        isMathChecked: true,
+      });
     else if (state === "accepted" || row.state === "accepted")
       await tx
         .updateTable("items")

@@ -43,6 +43,8 @@ async function addLine(
       courseId: row.course_id,
       by: row.applied_by ?? row.made_by,
       items: [item],
+      // By the process that read the file.
+      isMathChecked: true,
     });
     return { item_id: itemId, item: null };
   } catch (error) {

@@ -54,7 +54,7 @@ export function score(variant: Variant, response: ItemResponse | null): ItemScor
 }
 
 /** A rare draw can divide by zero. That isn't the student's fault, so a person decides. */
-function lacksKey({ numbers, gaps, values }: Variant): boolean {
+export function lacksKey({ numbers, gaps, values }: Variant): boolean {
   return [...numbers, ...gaps.flatMap((gap) => gap.numbers)]
     .filter(({ credit }) => credit > 0)
     .flatMap(formulasOf)

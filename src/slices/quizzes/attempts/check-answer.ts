@@ -1,18 +1,26 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { isSameJson } from "#base/json.ts";
-import { Refusal } from "#kernel/declare/errors.ts";
-import { isGradedByHand, keyRefusals, requireKeys } from "#slices/question-bank/api.ts";
+import { NeedsFacts, Refusal } from "#kernel/declare/errors.ts";
+import { withoutLanguage } from "#shared/questions/same-response.ts";
+import {
+  askAgain,
+  isGradedByHand,
+  keyRefusals,
+  requireKeys,
+  unclearRefusals,
+} from "#slices/question-bank/api.ts";
 import { loadReview } from "../quiz/review.ts";
 import { operation } from "../tables.ts";
 import { answerAt, contentOf } from "./attempts.ts";
 import { heldRefusals, requireHeld } from "./holder.ts";
-import { columnsAfterTry } from "./key-scores.ts";
+import { columnsAfterTry, keyScoresOf, type NewScores, saveScores } from "./key-scores.ts";
 import { ownsAttempt } from "./policy.ts";
 import { checkedResult, keysWanted } from "./questions.ts";
 import { AnswerResult, heldFields, positionField } from "./schema.ts";
+import { isUnscored, scoreSaved } from "./unscored-answers.ts";
 
-/** Uses one try on the saved answer. Checking the same answer again costs nothing. */
+/** Uses one try on the saved answer. Checking the same answer again costs nothing, nor does one that the key can't decide. */
 export const checkAnswer = operation({
   name: "quizzes.checkAnswer",
   summary: "Checks your saved answer, in a quiz that gives feedback right away.",
@@ -30,24 +38,37 @@ export const checkAnswer = operation({
   refusals: {
     ...heldRefusals,
     ...keyRefusals,
+    ...unclearRefusals,
     answer_outdated: "conflict",
     no_feedback_yet: "failed_precondition",
     nothing_to_check: "failed_precondition",
   },
+  preparesOnDemand: true,
+  async prepare({ input, read }): Promise<NewScores | null | undefined> {
+    const answer = await read((db) => answerAt(db, input));
+    const columns = await scoreSaved(read, answer);
+    return columns && { answer, columns };
+  },
   async handle(context) {
-    const { input, found, tx, now } = context;
+    const { input, found, facts, tx, now } = context;
     await requireHeld(tx, context);
+    if (facts) await saveScores(tx, facts);
     const answer = await answerAt(tx, input);
     const content = await contentOf(tx, answer);
     const { scoring } = found.row;
     if (scoring.feedback === "deferred" || isGradedByHand(content.type))
       throw new Refusal("no_feedback_yet", "This question is graded after you submit the quiz.");
     if (answer.response === null) throw new Refusal("nothing_to_check", "Answer the question first.");
-    if ((input.sequence ?? answer.sequence) !== answer.sequence)
+    if (isUnscored(answer) && facts === undefined) throw new NeedsFacts();
+    if (isUnscored(answer) || (input.sequence ?? answer.sequence) !== answer.sequence)
       throw new Refusal("answer_outdated", "The answer has changed. Check it again.", { kind: "conflict" });
     const keys = await requireKeys({ ...context, database: tx }, await keysWanted(tx, found));
     // After the last try, `saveAnswer` keeps the response as it is, so no more can be added.
-    const columns = isSameJson(answer.tries.at(-1), answer.response) ? null : columnsAfterTry(answer);
+    const isRepeated = isSameJson(withoutLanguage(answer.tries.at(-1)), withoutLanguage(answer.response));
+    const { saved } = keyScoresOf(answer);
+    // The reason can depend on the key, so graded quizzes don't give it for free.
+    if (!isRepeated && saved?.fraction === null) throw askAgain(found.parent.graded ? {} : saved);
+    const columns = isRepeated ? null : columnsAfterTry(answer);
     if (columns !== null)
       await tx
         .updateTable("quiz_answers")

@@ -6,7 +6,7 @@ import {
   ItemResponse,
   imagesFor,
   responseProblem,
-  score,
+  scoreInPool,
   staffKeys,
   variantOf,
 } from "#slices/question-bank/api.ts";
@@ -27,16 +27,16 @@ export const checkPreview = operation({
   output: AnswerResult.pick({ score: true, solution: true }).extend({ images: z.array(ItemImage) }),
   policy: isStaffOfQuiz,
   refusals: drawRefusals,
-  async handle({ input: { seed, position, response }, found: { row: quiz, ...inCourse }, db }) {
-    const drawn = (await drawItems(db, quiz, { random: seededRandom(seed).bytes }))[position];
+  async prepare({ input: { seed, position, response }, found: { row: quiz }, read }) {
+    const drawn = (await read((db) => drawItems(db, quiz, { random: seededRandom(seed).bytes })))[position];
     if (drawn === undefined) throw new Refusal("not_found", "This quiz has no such question.");
-    const variant = variantOf(await contentOf(db, drawn), drawn.seed);
+    const variant = variantOf(await read((db) => contentOf(db, drawn)), drawn.seed);
     const problem = response && responseProblem(variant, response);
     if (problem) throw invalidField("response", problem);
-    const result = {
-      score: response ? score(variant, response) : null,
-      solution: staffKeys(inCourse)(variant),
-    };
+    return { variant, score: response ? await scoreInPool(variant, response) : null };
+  },
+  async handle({ facts: { variant, score }, found: { row: quiz, ...inCourse }, db }) {
+    const result = { score, solution: staffKeys(inCourse)(variant) };
     return { ...result, images: await imagesFor(db, quiz.course_id, result) };
   },
 });

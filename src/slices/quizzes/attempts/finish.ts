@@ -3,6 +3,7 @@
 import type { Kysely } from "kysely";
 import type { School } from "#contributions/subject.ts";
 import { watchGradesInStep } from "#kernel/contributions/grade-changes.ts";
+import { NeedsFacts } from "#kernel/declare/errors.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
@@ -11,8 +12,10 @@ import { archivedSince } from "#slices/courses/api.ts";
 import { deadlineOf, loadClassRules, loadRules, type QuizRules } from "../accommodations/rules.ts";
 import { attemptSubmitted } from "../events.ts";
 import type { QuizAttemptsTable, QuizzesTables } from "../tables.ts";
+import { answersOf } from "./attempts.ts";
 import { isRunning } from "./holder.ts";
 import { scoreAttempt } from "./scoring.ts";
+import { isUnscored, scoreAttemptJob } from "./unscored-answers.ts";
 
 /** These share a commit. More would hold up the answers of students who still have time. */
 const submittedTogether = 10;
@@ -22,9 +25,15 @@ export async function finishAttempt(
   step: Step<QuizzesTables>,
   attempt: QuizAttemptsTable,
   rules: QuizRules,
+  { canPrepare = false } = {},
 ): Promise<number> {
   const { id, started_at, submitted_at } = attempt;
   if (submitted_at !== null) return submitted_at;
+  const answers = await answersOf(step.tx, id);
+  if (answers.some(isUnscored)) {
+    if (canPrepare) throw new NeedsFacts();
+    await step.enqueue(scoreAttemptJob, { attemptId: id }, { courseId: attempt.course_id });
+  }
   // An instructor can move the closing date to before the start.
   const at = Math.max(started_at, Math.min(step.now, deadlineOf(rules, started_at) ?? Infinity));
   const by = isRunning(attempt, rules, step.now) ? "student" : "deadline";
@@ -33,7 +42,7 @@ export async function finishAttempt(
     .set({ submitted_at: at, submitted_by: by })
     .where("id", "=", id)
     .execute();
-  await scoreAttempt(step, attempt);
+  await scoreAttempt(step, attempt, answers);
   step.emit(attemptSubmitted, {
     attemptId: id,
     quizId: attempt.quiz_id,

@@ -4,6 +4,7 @@ import { minuteMs } from "#base/time-units.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { preparedForRow } from "#kernel/declare/prepared.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { withoutLanguage } from "#shared/questions/same-response.ts";
 import { ItemResponse, isBlank, responseProblem } from "#slices/question-bank/api.ts";
 import type { KeyScores } from "../stored-values.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
@@ -70,7 +71,8 @@ export const saveAnswer = operation({
     const answer = await answerAt(tx, input);
     if (auditPeriodOf(answer.saved_at ?? 0) === auditPeriodOf(now)) context.skipAudit();
     const { scoring } = attempt;
-    const { response } = input;
+    const isUnchanged = isSameJson(withoutLanguage(input.response), withoutLanguage(answer.response));
+    const { response } = isUnchanged ? answer : input;
     const next: Saved = {
       position: answer.position,
       attempt_id: answer.attempt_id,
@@ -103,7 +105,8 @@ export const saveAnswer = operation({
     const problem = response && responseProblem(content, response);
     if (problem !== null) throw invalidField("response", problem);
     if (content.type === "file_upload") await keepFiles(context, answer, response?.fileIds ?? []);
-    await save(tx, { ...next, key_scores: scoresAfterSaving({ ...answer, ...next }, content) });
+    const kept = isUnchanged ? answer.key_scores : null;
+    await save(tx, { ...next, key_scores: kept ?? scoresAfterSaving({ ...answer, ...next }, content) });
     return { savedAt: now };
   },
 });

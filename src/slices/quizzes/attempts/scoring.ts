@@ -73,13 +73,14 @@ const saveScore = preparedForRow<QuizzesTables, AnswerScore & { id: string; atte
 export async function scoreAttempt(
   { tx }: Pick<Step<QuizzesTables>, "tx">,
   attempt: QuizAttemptsTable,
+  loaded?: readonly QuizAnswersTable[],
 ): Promise<QuizAttemptsTable> {
   const quiz = await tx
     .selectFrom("quizzes")
     .select("corrections")
     .where("id", "=", attempt.quiz_id)
     .executeTakeFirstOrThrow();
-  const before = await answersOf(tx, attempt.id);
+  const before = loaded ?? (await answersOf(tx, attempt.id));
   const { answers, total } = scoredAttempt(quiz, attempt, before);
   const changed = answers.filter(
     ({ fraction, points_hundredths }, at) =>

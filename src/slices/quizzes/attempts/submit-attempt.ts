@@ -2,8 +2,10 @@ import { z } from "zod";
 import { operation } from "../tables.ts";
 import { finishAttempt, gradesOfFinishing } from "./finish.ts";
 import { heldRefusals, loadAttemptState, refusalIn } from "./holder.ts";
+import { type NewScores, saveScores } from "./key-scores.ts";
 import { ownsAttempt } from "./policy.ts";
 import { heldFields } from "./schema.ts";
+import { scoreBeforeSubmitting } from "./unscored-answers.ts";
 
 /** Ends an attempt with the answers that are saved. Submitting again changes nothing. */
 export const submitAttempt = operation({
@@ -16,11 +18,18 @@ export const submitAttempt = operation({
   output: z.object({ submittedAt: z.int().meta({ description: "Milliseconds UTC." }) }),
   policy: ownsAttempt,
   refusals: { attempt_elsewhere: heldRefusals.attempt_elsewhere },
+  preparesOnDemand: true,
+  prepare: ({ read, input }): Promise<NewScores[] | undefined> =>
+    scoreBeforeSubmitting(read, input.attemptId),
   announcesGrades: ({ found: { row, parent }, ...school }) =>
     gradesOfFinishing(school, parent, row.student_id),
   async handle(context) {
     const { state, rules } = await loadAttemptState(context.tx, context);
     if (state === "elsewhere") throw refusalIn(state);
-    return { submittedAt: await finishAttempt(context, context.found.row, rules) };
+    const { tx, facts, found } = context;
+    for (const scores of facts ?? []) await saveScores(tx, scores);
+    return {
+      submittedAt: await finishAttempt(context, found.row, rules, { canPrepare: facts === undefined }),
+    };
   },
 });

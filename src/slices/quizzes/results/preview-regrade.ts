@@ -1,25 +1,16 @@
 import { z } from "zod";
-import { present } from "#base/assert.ts";
-import { pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { studentIdsOf, studentsByName } from "#slices/courses/api.ts";
+import { pageFields } from "#kernel/declare/paging.ts";
+import { studentIdsOf } from "#slices/courses/api.ts";
 import { keyVersionOf } from "../attempts/attempts.ts";
 import { managesQuiz } from "../policy.ts";
-import { operation, type QuizAnswersTable } from "../tables.ts";
-import { loadSeenVersions, requireAsked } from "./answers.ts";
-import { attemptAfter } from "./forecast.ts";
-import { gradeOf, pointsOf } from "./grade.ts";
-import { correctionsAfter, RegradeInput, regradedColumns } from "./regrade.ts";
+import { operation } from "../tables.ts";
+import { requireAsked } from "./answers.ts";
+import { forecastAttempts } from "./forecast.ts";
+import { PreviewedGrades, previewedGrades } from "./previewed-grades.ts";
+import { correctionsAfter, RegradeInput, regradedColumns, seenVersions } from "./regrade.ts";
 
-const gradeField = z.number().nullable().meta({ description: "Null while answers wait for a grader." });
-const Change = z
-  .object({ studentId: z.string(), name: z.string(), before: gradeField, after: gradeField })
-  .meta({ id: "QuizGradeChange" });
-
-const RegradePreview = pageOf(Change).extend({
+const RegradePreview = PreviewedGrades.extend({
   itemVersion: z.int().meta({ description: "Send this when you regrade." }),
-  raised: z.int().meta({ description: "How many grades go up, or are complete for the first time." }),
-  lowered: z.int().meta({ description: "How many go down, or wait for a grader again." }),
-  pending: z.int().meta({ description: "Attempts whose points change, but that still wait for a grader." }),
   gradedByHand: z.int().meta({ description: "Answers with a person's grade, which no key replaces." }),
   unfit: z
     .int()
@@ -36,65 +27,33 @@ export const previewRegrade = operation({
   name: "quizzes.previewRegrade",
   summary: "Shows whose grade would change if a question were regraded.",
   kind: "read",
-  cost: "heavy",
+  priority: "low",
   input: RegradeInput.extend(pageFields),
   output: RegradePreview,
   policy: managesQuiz,
-  async handle({ input, found: { row: quiz }, db }) {
-    const newer = await requireAsked(db, quiz, input.itemId);
-    const corrections = correctionsAfter(quiz, input);
-    const students = await studentIdsOf(db, quiz.course_id);
-    const attempts = await db
-      .selectFrom("quiz_attempts")
-      .selectAll()
-      .where("quiz_id", "=", quiz.id)
-      .orderBy("id")
-      .execute();
-    const rows = await db.selectFrom("quiz_answers").selectAll().where("quiz_id", "=", quiz.id).execute();
-    const all = rows.filter((row) => students.has(row.student_id));
-    const openIds = new Set(attempts.filter((row) => row.submitted_at === null).map(({ id }) => id));
-    const toItem = all.filter((row) => row.item_id === newer.itemId);
-    const older = toItem.filter((row) => input.action === "current_key" && keyVersionOf(row) < newer.version);
-    const seenBy = await loadSeenVersions(db, older);
-    const changedColumns = new Map(older.map((row) => [row, regradedColumns(row, seenBy(row), newer)]));
-    const fitting = older.filter((row) => changedColumns.get(row) !== null);
-    const regrade = {
-      quiz: { ...quiz, corrections },
+  async prepare({ input, found: { row: quiz }, read }) {
+    const newer = await read((db) => requireAsked(db, quiz, input.itemId));
+    const students = await read((db) => studentIdsOf(db, quiz.course_id));
+    const seenBy = seenVersions(read);
+    const counts = { gradedByHand: 0, unfit: 0, open: 0, reworded: 0 };
+    const forecasts = await forecastAttempts(read, {
+      quiz: { ...quiz, corrections: correctionsAfter(quiz, input) },
       itemId: newer.itemId,
-      columnsOf: (row: QuizAnswersTable) => changedColumns.get(row) ?? null,
-    };
-    const byAttempt = Map.groupBy(all, (row) => row.attempt_id);
-    const changes = new Map<string, { before: number | null; after: number | null }>();
-    let pending = 0;
-    for (const [studentId, own] of Map.groupBy(attempts, (row) => row.student_id)) {
-      const regraded = own.map((attempt) => {
-        const after = attemptAfter(regrade, attempt, byAttempt.get(attempt.id) ?? []);
-        const isSame =
-          after.points_hundredths === attempt.points_hundredths &&
-          after.points_max_hundredths === attempt.points_max_hundredths;
-        if (!isSame && after.ungraded > 0 && attempt.ungraded > 0) pending++;
-        return after;
-      });
-      const change = { before: pointsOf(gradeOf(quiz, own)), after: pointsOf(gradeOf(quiz, regraded)) };
-      if (change.before !== change.after) changes.set(studentId, change);
-    }
-    const page = await studentsByName(db, quiz.course_id, { ...input, among: new Set(changes.keys()) });
-    const raised = [...changes.values()].filter(({ before, after }) => (after ?? -1) > (before ?? -1)).length;
-    return {
-      items: page.items.map(({ personId, name }) => ({
-        studentId: personId,
-        name,
-        ...present(changes.get(personId), "only these were listed"),
-      })),
-      nextCursor: page.nextCursor,
-      itemVersion: newer.version,
-      raised,
-      lowered: changes.size - raised,
-      pending,
-      gradedByHand: toItem.filter((row) => row.manual_hundredths !== null).length,
-      unfit: older.length - fitting.length,
-      open: toItem.filter((row) => openIds.has(row.attempt_id)).length,
-      reworded: fitting.filter((row) => seenBy(row).text !== newer.content.text).length,
-    };
+      async columnsOf(answer, attempt) {
+        if (!students.has(answer.student_id)) return null;
+        if (answer.manual_hundredths !== null) counts.gradedByHand++;
+        if (attempt.submitted_at === null) counts.open++;
+        if (input.action !== "current_key" || keyVersionOf(answer) >= newer.version) return null;
+        const seen = await seenBy(answer);
+        const columns = await regradedColumns(answer, seen, newer);
+        if (columns === null) counts.unfit++;
+        else if (seen.text !== newer.content.text) counts.reworded++;
+        return columns;
+      },
+    });
+    return { quiz, forecasts, counts, itemVersion: newer.version };
+  },
+  async handle({ input, facts, db }) {
+    return { ...(await previewedGrades(db, facts, input)), ...facts.counts, itemVersion: facts.itemVersion };
   },
 });

@@ -2,17 +2,15 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { lanes } from "#kernel/declare/job.ts";
-import type { Step } from "#kernel/declare/step.ts";
 import { gradesInForecast } from "#slices/activities/api.ts";
-import { itemVersions, type StoredItem } from "#slices/question-bank/api.ts";
+import { itemVersions } from "#slices/question-bank/api.ts";
 import { keyVersionOf } from "../attempts/attempts.ts";
 import { managesQuiz, quizRows } from "../policy.ts";
-import { quizzesByIds } from "../quiz/quizzes.ts";
 import { job, operation, type QuizzesTables } from "../tables.ts";
-import { loadSeenVersions, requireAsked } from "./answers.ts";
+import { requireAsked } from "./answers.ts";
 import { forecastGrades } from "./forecast.ts";
-import { correctionsAfter, RegradeInput, regradedColumns } from "./regrade.ts";
-import { rescore } from "./rescore.ts";
+import { correctionsAfter, RegradeInput, regradedColumns, seenVersions } from "./regrade.ts";
+import { rescoreAnswers } from "./rescore.ts";
 
 /** Full credit and dropping also apply to later attempts. Grades that people gave are never deleted. */
 export const regradeItem = operation({
@@ -24,15 +22,15 @@ export const regradeItem = operation({
   policy: managesQuiz,
   refusals: { stale_version: "conflict" },
   async prepare({ input, found: { row: quiz }, read }) {
-    const { quizId, itemId, action } = input;
+    const { itemId, action } = input;
     const newer = await read((db) => requireAsked(db, quiz, itemId));
-    const seenBy = await read(async (db) => loadSeenVersions(db, await answersTo(db, quizId, itemId)));
+    const seenBy = seenVersions(read);
     return forecastGrades(read, {
       quiz: { ...quiz, corrections: correctionsAfter(quiz, input) },
       itemId,
-      columnsOf: (answer) =>
+      columnsOf: async (answer) =>
         action === "current_key" && keyVersionOf(answer) < newer.version
-          ? regradedColumns(answer, seenBy(answer), newer)
+          ? regradedColumns(answer, await seenBy(answer), newer)
           : null,
     });
   },
@@ -62,9 +60,14 @@ export const regradeJob = job({
       version === null || answers.length === 0
         ? []
         : await read((db) => itemVersions(db, [{ itemId, version }]));
+    const seenBy = seenVersions(read);
     for (const [done, { id }] of answers.entries()) {
       progress(done / answers.length, `${done} of ${answers.length} attempts`);
-      await write((step) => regradeAnswer(step, id, newer));
+      await rescoreAnswers({ read, write }, [{ id }], async (answer) =>
+        newer !== undefined && keyVersionOf(answer) < newer.version
+          ? regradedColumns(answer, await seenBy(answer), newer)
+          : null,
+      );
     }
     return { attempts: answers.length };
   },
@@ -73,32 +76,8 @@ export const regradeJob = job({
 function answersTo(db: Kysely<QuizzesTables>, quizId: string, itemId: string) {
   return db
     .selectFrom("quiz_answers")
-    .select(["id", "item_id", "item_version"])
+    .select("id")
     .where("quiz_id", "=", quizId)
     .where("item_id", "=", itemId)
     .execute();
-}
-
-async function regradeAnswer(
-  step: Step<QuizzesTables>,
-  id: string,
-  newer: StoredItem | undefined,
-): Promise<void> {
-  const { tx } = step;
-  const answer = await tx.selectFrom("quiz_answers").selectAll().where("id", "=", id).executeTakeFirst();
-  // The student or the course may have been erased since.
-  const [quiz] = answer === undefined ? [] : await quizzesByIds(tx, [answer.quiz_id]);
-  if (answer === undefined || quiz === undefined) return;
-  if (newer !== undefined && keyVersionOf(answer) < newer.version) {
-    const seenBy = await loadSeenVersions(tx, [answer]);
-    const columns = regradedColumns(answer, seenBy(answer), newer);
-    if (columns !== null)
-      await tx
-        .updateTable("quiz_answers")
-        .set(columns)
-        .where("attempt_id", "=", answer.attempt_id)
-        .where("id", "=", id)
-        .execute();
-  }
-  await rescore(step, quiz, answer);
 }

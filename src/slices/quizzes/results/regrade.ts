@@ -1,5 +1,6 @@
 /** What regrading one item does. The preview and the job both ask here, so that they agree. */
 import { z } from "zod";
+import type { Steps } from "#kernel/declare/step.ts";
 import {
   fitsCorrectedKey,
   type ItemContent,
@@ -7,10 +8,11 @@ import {
   type StoredItem,
   withCorrectedKey,
 } from "#slices/question-bank/api.ts";
-import { columnsForKey } from "../attempts/key-scores.ts";
+import { scoresByKey } from "../attempts/key-scores.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { Correction, quizIdField } from "../schema.ts";
-import type { QuizAnswersTable, QuizzesTable } from "../tables.ts";
+import type { QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
+import { loadSeenVersions } from "./answers.ts";
 
 export const RegradeInput = z.strictObject({
   quizId: quizIdField,
@@ -33,9 +35,20 @@ export function correctionsAfter(quiz: QuizzesTable, { itemId, action }: z.outpu
  * The columns of an answer after a newer key has scored it, or null if that key doesn't fit what the student saw and
  * chose. Their question and response stay as they are, so this also works while the attempt is open.
  */
-export function regradedColumns(answer: QuizAnswersTable, seen: ItemContent, newer: StoredItem) {
+export async function regradedColumns(answer: QuizAnswersTable, seen: ItemContent, newer: StoredItem) {
   const versions = { seen, newer: newer.content, seed: answer.seed };
   const responses = [...answer.tries, answer.response].filter((response) => response !== null);
   const content = fitsCorrectedKey(versions, responses) ? withCorrectedKey(versions) : null;
-  return content && columnsForKey(answer, content, newer.version);
+  return content && { key_version: newer.version, key_scores: await scoresByKey(answer, content) };
+}
+
+/** For calls outside a transaction: the version that an answer was given to. Each is read once. */
+export function seenVersions(read: Steps<QuizzesTables>["read"]) {
+  const known = new Map<string, ItemContent>();
+  return async (answer: QuizAnswersTable): Promise<ItemContent> => {
+    const name = `${answer.item_id}/${answer.item_version}`;
+    const content = known.get(name) ?? (await read((db) => loadSeenVersions(db, [answer])))(answer);
+    known.set(name, content);
+    return content;
+  };
 }

@@ -1,8 +1,12 @@
 /** Scores an attempt again after grading or regrading. */
-import type { Step } from "#kernel/declare/step.ts";
+
+import type { Kysely } from "kysely";
+import type { Step, Steps } from "#kernel/declare/step.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
+import { type NewScores, saveScores } from "../attempts/key-scores.ts";
 import { scoreAttempt } from "../attempts/scoring.ts";
 import { attemptRescored, quizGraded } from "../events.ts";
+import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadReview } from "../quiz/review.ts";
 import type { QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 import { gradeOf } from "./grade.ts";
@@ -26,4 +30,32 @@ export async function rescore(
   );
   if (grade !== null && grade !== gradeOf(quiz, before) && (await loadReview(tx, quiz, now)).grade)
     emit(quizGraded, { quizId: quiz.id, courseId: quiz.course_id, studentId });
+}
+
+/** For jobs, with answers of one attempt. Calls `columnsOf` outside the transaction, and again if they change meanwhile. */
+export async function rescoreAnswers(
+  { read, write }: Steps<QuizzesTables>,
+  answers: readonly Pick<QuizAnswersTable, "id">[],
+  columnsOf: (answer: QuizAnswersTable) => Promise<NewScores["columns"] | null>,
+): Promise<void> {
+  const ids = ["", ...answers.map(({ id }) => id)];
+  const load = (db: Kysely<QuizzesTables>) =>
+    db.selectFrom("quiz_answers").selectAll().where("id", "in", ids).execute();
+  for (let isDone = false; !isDone; ) {
+    const scores: NewScores[] = [];
+    for (const answer of await read(load)) {
+      const columns = await columnsOf(answer);
+      if (columns !== null) scores.push({ answer, columns });
+    }
+    isDone = await write(async (step) => {
+      const [current] = await load(step.tx);
+      // The student or the course may have been erased since.
+      const [quiz] = current === undefined ? [] : await quizzesByIds(step.tx, [current.quiz_id]);
+      if (current === undefined || quiz === undefined) return true;
+      const saved: boolean[] = [];
+      for (const each of scores) saved.push(await saveScores(step.tx, each));
+      await rescore(step, quiz, current);
+      return saved.every(Boolean);
+    });
+  }
 }

@@ -1,7 +1,9 @@
 /** One question of an open attempt. Each change is saved, and gets its tick when the server has it. */
+
 import { hashKey } from "@tanstack/react-query";
 import { memo, useId, useRef, useState } from "react";
 import { stakes } from "../../../../../src/shared/questions/certainty.ts";
+import { withoutLanguage } from "../../../../../src/shared/questions/same-response.ts";
 import { useCommand } from "../../../client/data.ts";
 import { pointsText } from "../../../shared/numbers.ts";
 import { Button } from "../../../ui/button.tsx";
@@ -37,7 +39,8 @@ export const OpenQuestion = memo(function OpenQuestion(props: OpenQuestionProps)
   const isFinal = result?.triesLeft === 0;
   // People can type while the last check is on its way, but only the checked answer counts.
   const response = isFinal ? result.response : answer.response;
-  const isChecked = result !== null && hashKey([response]) === hashKey([result.response]);
+  const isChecked =
+    result !== null && hashKey([withoutLanguage(response)]) === hashKey([withoutLanguage(result.response)]);
   function change(fields: Partial<Answer>, wishedMs = 0) {
     const at = clock.now();
     // Near the deadline, nothing is held back for long.

@@ -1,6 +1,7 @@
 /** Regrades one question, after showing whose grade changes. */
 import { useEffect, useState } from "react";
 import { Paged } from "../../../app/frame/loaded.tsx";
+import type { ReadOutput } from "../../../client/contract.ts";
 import { queryClient, useCommand, usePages } from "../../../client/data.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
@@ -37,8 +38,8 @@ export function Regrade({ item }: Props) {
 function Preview({ item: { itemId }, onClose }: Props & { readonly onClose: () => void }) {
   const { quizId, courseId, review } = useQuiz();
   const [action, setAction] = useState<(typeof actions)[number]>("current_key");
-  const preview = usePages("quizzes.previewRegrade", { quizId, itemId, action });
-  // Heavy reads aren't live, so an earlier preview must not appear again.
+  const preview = usePages("quizzes.previewRegrade", { quizId, itemId, action }, { live: false });
+  // It isn't live, so an earlier preview must not appear again.
   useEffect(
     () => () => queryClient.removeQueries({ queryKey: ["quizzes.previewRegrade"], type: "inactive" }),
     [],
@@ -54,7 +55,6 @@ function Preview({ item: { itemId }, onClose }: Props & { readonly onClose: () =
     reworded = 0,
     gradedByHand = 0,
   } = preview.data?.pages[0] ?? {};
-  const shown = (points: number | null) => (points === null ? text("results.notGraded") : pointsText(points));
 
   function apply() {
     if (itemVersion === undefined) return;
@@ -105,22 +105,7 @@ function Preview({ item: { itemId }, onClose }: Props & { readonly onClose: () =
               )}
               {changes.length > 0 && review.grade && <p>{text("regrade.notified")}</p>}
             </Notice>
-            {changes.length > 0 && (
-              <Table
-                caption={text("regrade.table")}
-                rows={changes}
-                keyOf={(row) => row.studentId}
-                columns={[
-                  { title: text("name"), isLead: true, cell: (row) => row.name },
-                  { title: text("regrade.before"), align: "end", cell: (row) => shown(row.before) },
-                  {
-                    title: text("regrade.after"),
-                    align: "end",
-                    cell: (row) => <strong>{shown(row.after)}</strong>,
-                  },
-                ]}
-              />
-            )}
+            {changes.length > 0 && <ChangedGrades changes={changes} />}
           </div>
         )}
       </Paged>
@@ -137,5 +122,30 @@ function Preview({ item: { itemId }, onClose }: Props & { readonly onClose: () =
         </Button>
       </div>
     </>
+  );
+}
+
+/** Each student's grade before and after a regrade. */
+export function ChangedGrades({
+  changes,
+}: {
+  readonly changes: readonly ReadOutput<"quizzes.previewRegrade">["items"][number][];
+}) {
+  const shown = (points: number | null) => (points === null ? text("results.notGraded") : pointsText(points));
+  return (
+    <Table
+      caption={text("regrade.table")}
+      rows={changes}
+      keyOf={(row) => row.studentId}
+      columns={[
+        { title: text("name"), isLead: true, cell: (row) => row.name },
+        { title: text("regrade.before"), align: "end", cell: (row) => shown(row.before) },
+        {
+          title: text("regrade.after"),
+          align: "end",
+          cell: (row) => <strong>{shown(row.after)}</strong>,
+        },
+      ]}
+    />
   );
 }

@@ -1,0 +1,74 @@
+/**
+ * Keeps mathematics off the main thread. Other slices can only score through this file. Await its functions in `prepare`,
+ * a stream or a job, never in a transaction or on a snapshot. They throw `Unavailable` if the pool is too busy.
+ */
+import { assert } from "#base/assert.ts";
+import { createThreadPool } from "#engines/thread-pool.ts";
+import { type Problem, Refusal } from "#kernel/declare/errors.ts";
+import { translatable } from "#shared/languages.ts";
+import type { ItemResponse, ItemScore } from "./answering.ts";
+import type { ItemContent } from "./content.ts";
+import { matchResult } from "./match-result.ts";
+import type { MathFunctions } from "./math-worker.ts";
+import { problemsOf } from "./problems.ts";
+import { isBlank } from "./response.ts";
+import { score } from "./score.ts";
+import type { Variant } from "./variant.ts";
+
+/** Calls a function of `math-worker.ts`. Null if it runs out of time or memory. An ordinary answer takes milliseconds. */
+export const inMathPool = createThreadPool<MathFunctions>(new URL("./math-worker.ts", import.meta.url), {
+  runMsMax: 3_000,
+});
+
+/** Whether it has a mathematical key. */
+export const hasMath = ({ type, gaps }: ItemContent): boolean =>
+  type === "math" || gaps.some(({ kind }) => kind === "math");
+
+/** The score of an answer that the key hasn't decided. */
+export const undecidedScore: ItemScore = { fraction: null, parts: [], feedback: "" };
+
+/** Scores any answer. Only mathematics takes a thread, and is left to a person if it takes too long. */
+export async function scoreInPool(variant: Variant, response: ItemResponse | null): Promise<ItemScore> {
+  if (!hasMath(variant) || isBlank(response)) return score(variant, response);
+  return (await inMathPool("score", variant, response)) ?? undecidedScore;
+}
+
+/** For callers that can't wait. Ask `hasMath` first. */
+export function scoreWithoutMath(variant: Variant, response: ItemResponse | null): ItemScore {
+  assert(!hasMath(variant), "mathematics is scored with scoreInPool");
+  return score(variant, response);
+}
+
+const fewWords = /^[\p{L} ]{1,40}$/u;
+
+/** Checks a final answer in Study. A credit of null means that the student is asked again. */
+export async function matchResultInPool(
+  ...args: Parameters<typeof matchResult>
+): Promise<ReturnType<typeof matchResult>> {
+  const [{ key }, typed] = args;
+  if (fewWords.test(key) && fewWords.test(typed)) return matchResult(...args);
+  return (await inMathPool("matchResult", ...args)) ?? { credit: null, feedback: "", reading: "" };
+}
+
+/** What must be fixed before an item can be saved. */
+export async function problemsInPool(content: ItemContent): Promise<Problem[]> {
+  if (!hasMath(content)) return problemsOf(content);
+  const field = content.type === "math" ? "answers" : "gaps";
+  const message = translatable("These answers take too long to check. Use fewer or simpler ones.");
+  return (await inMathPool("problemsOf", content)) ?? [{ field, message }];
+}
+
+/** What operations that call `askAgain` declare. */
+export const unclearRefusals = { answer_unclear: "invalid_input" } as const;
+
+/** Refuses an answer that wasn't understood, so that it doesn't count as a mistake or a try. */
+export function askAgain({
+  feedback,
+  parts = [],
+}: Partial<Pick<ItemScore, "feedback" | "parts">> = {}): Refusal {
+  const message =
+    feedback ||
+    parts.find(({ needsPerson }) => needsPerson)?.feedback ||
+    translatable("We can't check this answer, so it didn't count as a try. Write it in another way.");
+  return new Refusal("answer_unclear", message, { kind: "invalid_input" });
+}

@@ -1,0 +1,158 @@
+/** What happens to typed mathematics between saving and the gradebook, and to scores from version 0.4. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
+import { slices } from "#app/slices.ts";
+import type { JsonObject } from "#base/json.ts";
+import { minuteMs } from "#base/time-units.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import type { Persona } from "#slices/courses/fixtures.ts";
+import { eachCourse } from "#slices/courses/testing.ts";
+import { buildProblem } from "#slices/problems/fixtures.ts";
+import type { ProblemsTables } from "#slices/problems/tables.ts";
+import type { QuestionBankTables } from "#slices/question-bank/tables.ts";
+import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
+import type { QuizzesTables } from "#slices/quizzes/tables.ts";
+
+const decay = { type: "math", text: "How much is left?", answers: [{ text: "N0*e^(-k*t)" }] };
+const right = { text: "N0/e^(k t)" };
+const unclear = { text: "N0 * (" };
+const others = slices.filter(({ name }) => !["identity", "courses"].includes(name));
+
+eachCourse("typed mathematics", others, (built) => {
+  const call = <Name extends OperationName>(name: Name, input: InputOf<Name>, as: Persona = "instructor") =>
+    built().test.must<OutputOf<Name>>(built().people[as].token, name, input as JsonObject);
+  const settle = () => built().test.kernel.settle();
+  const pointsOf = async (attemptId: string) => (await call("quizzes.reviewAttempt", { attemptId })).points;
+  async function newQuiz(settings: JsonObject = {}) {
+    const { itemId } = await buildItem(built(), decay);
+    return { itemId, quizId: await buildQuiz(built(), [{ itemId }], settings) };
+  }
+
+  test("practice asks again, and keeps how the answer was read", async () => {
+    const { courseId } = built().course;
+    const { itemId } = await buildItem(built(), decay);
+    await call("practice.setRule", { courseId, kind: "item", subjectId: itemId, rule: "pinned" });
+    await settle();
+    const { roundId } = await call("practice.startRound", { courseId }, "student");
+    const answer = (response: typeof right) =>
+      call("practice.answerQuestion", { courseId, roundId, position: 0, response }, "student");
+    await assert.rejects(answer(unclear), { code: "answer_unclear" });
+    assert.equal((await answer(right)).score.fraction, 1);
+    const { questions } = await call("practice.getRound", { courseId, roundId }, "student");
+    assert.match(questions[0]?.result?.score.reading ?? "", /N_\{0\}/);
+  });
+
+  test("an unclear answer costs no try, and another language is no other answer", async () => {
+    const { quizId } = await newQuiz({ feedback: "immediate" });
+    const attemptId = await buildAttempt(built(), quizId, { responses: [unclear], isOpen: true });
+    const place = { attemptId, position: 0 };
+    await assert.rejects(call("quizzes.checkAnswer", place, "student"), { code: "answer_unclear" });
+    for (const [at, language] of ["en", "de"].entries()) {
+      await call(
+        "quizzes.saveAnswer",
+        { ...place, sequence: at + 2, response: { ...right, language } },
+        "student",
+      );
+      assert.partialDeepStrictEqual(await call("quizzes.checkAnswer", place, "student"), {
+        triesUsed: 1,
+        points: 1,
+      });
+    }
+    await call("quizzes.submitAttempt", { attemptId }, "student");
+  });
+
+  test("an answer that wasn't scored by the deadline counts, and an unclear one waits for a person", async () => {
+    const { quizId, itemId } = await newQuiz({ closesAt: built().test.clock.now() + minuteMs });
+    const waiting = await buildAttempt(built(), quizId, { responses: [unclear] });
+    const late = await buildAttempt(built(), quizId, { as: "classmate", responses: [right], isOpen: true });
+    built().test.clock.advance(2 * minuteMs);
+    await settle();
+    assert.deepEqual([await pointsOf(waiting), await pointsOf(late)], [null, 1]);
+    const { answerId, toGrade } = await call("quizzes.getAnswerToGrade", { quizId, itemId });
+    await call("quizzes.gradeAnswer", { answerId, version: 0, points: 0.5 });
+    assert.deepEqual([toGrade, await pointsOf(waiting)], [1, 0.5]);
+  });
+
+  test("scores from 0.4 stay until the instructor regrades, and a person's grade stays after that", async () => {
+    const { courseId } = built().course;
+    const { itemId, content } = await buildItem(built(), decay);
+    const current = await buildItem(built(), {
+      type: "numeric",
+      text: "Which current?",
+      numbers: [{ value: "0.4" }],
+      units: [{ name: "A" }],
+    });
+    const quizId = await buildQuiz(built(), [{ itemId, points: 2 }, { itemId: current.itemId }], {
+      reviewGrade: "after_submit",
+    });
+    const attempts: string[] = [];
+    for (const as of ["student", "classmate"] as const)
+      attempts.push(await buildAttempt(built(), quizId, { as, responses: [right, { text: "7 A" }] }));
+    const { answerId } = await call("quizzes.getAnswerToGrade", { quizId, itemId });
+    await call("quizzes.gradeAnswer", { answerId, version: 0, points: 2 });
+    const listed = () => call("quizzes.listRereadings", { courseId });
+    assert.deepEqual(await listed(), { keys: [], quizzes: [] });
+
+    const { problemId, partId } = await buildProblem(built().test, courseId, built().people.instructor.id);
+    await built().test.kernel.store.write(async ({ database }) => {
+      const db = tablesOf<QuizzesTables & QuestionBankTables & ProblemsTables>(database);
+      await db
+        .updateTable("item_versions")
+        .set({ content: { ...content, variables: undefined } })
+        .where("item_id", "=", itemId)
+        .execute();
+      const { parts } = await db.selectFrom("problems").select("parts").executeTakeFirstOrThrow();
+      await db
+        .updateTable("problems")
+        .set({ parts: parts.map((part) => ({ ...part, answer: "x^0.5", reader: undefined })) })
+        .execute();
+      for (const attemptId of attempts)
+        for (const [position, text] of ["0", "400 mA"].entries())
+          await db
+            .updateTable("quiz_answers")
+            .set({
+              response: { text, optionIds: [], parts: [], fileIds: [] },
+              key_scores: {
+                saved: { fraction: 1 - position, parts: [], feedback: "" },
+                checked: null,
+                tries: [],
+              },
+            })
+            .where("attempt_id", "=", attemptId)
+            .where("position", "=", position)
+            .execute();
+    });
+    const { keys, quizzes } = await listed();
+    assert.deepEqual([keys.map(({ key }) => key), quizzes.length], [["N0*e^(-k*t)", "x^0.5"], 1]);
+    assert.partialDeepStrictEqual(await call("quizzes.previewRereading", { quizId }), {
+      raised: 1,
+      lowered: 1,
+    });
+    await assert.rejects(
+      built().test.must(built().people.instructor.token, "quizzes.rereadAnswers", {
+        quizId,
+        seenGradeChanges: "",
+      }),
+      { code: "grades_would_change" },
+    );
+    await settle();
+    assert.deepEqual(await Promise.all(attempts.map(pointsOf)), [2, 2]);
+
+    await call("quizzes.rereadAnswers", { quizId });
+    await settle();
+    assert.deepEqual(await Promise.all(attempts.map(pointsOf)), [3, 1]);
+    await call("question-bank.updateItem", {
+      itemId,
+      version: 1,
+      content: { ...content, variables: undefined },
+    });
+    assert.deepEqual(await listed(), { keys: keys.slice(1), quizzes: [] });
+
+    const answer = (typed: string) =>
+      call("problems.answerPart", { courseId, problemId, partId, answer: typed, language: "de" }, "student");
+    await assert.rejects(answer("x^("), { code: "answer_unclear" });
+    await answer("x^0,5");
+    assert.equal((await call("problems.getProblem", { courseId, problemId }, "student")).parts[0]?.credit, 1);
+  });
+});
