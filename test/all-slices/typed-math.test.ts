@@ -32,7 +32,7 @@ eachCourse("typed mathematics", others, (built) => {
   test("practice asks again, and keeps how the answer was read", async () => {
     const { courseId } = built().course;
     const { itemId } = await buildItem(built(), decay);
-    await call("practice.setRule", { courseId, kind: "item", subjectId: itemId, rule: "pinned" });
+    await call("practice.setRule", { courseId, kind: "question", subjectIds: [itemId], rule: "allowed" });
     await settle();
     const { roundId } = await call("practice.startRound", { courseId }, "student");
     const answer = (response: typeof right) =>

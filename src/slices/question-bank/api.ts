@@ -41,6 +41,7 @@ export {
   unclearRefusals,
   undecidedScore,
 } from "./item/math-pool.ts";
+export { resultField } from "./item/match-result.ts";
 export { criteriaOf } from "./item/part-ids.ts";
 export { isBlank, responseProblem } from "./item/response.ts";
 export { lacksKey } from "./item/score.ts";

@@ -49,6 +49,8 @@ const labels: Readonly<Record<keyof ItemContent | Exclude<keyof NewItem, "conten
   scoring: "how partial credit is given",
   units: "units",
   unitPenalty: "penalty for a missing unit",
+  onlyListedUnits: "rule against other units",
+  significantFigures: "required significant figures",
   prompts: "pairs",
   gaps: "gaps",
   image: "image",
@@ -68,6 +70,7 @@ const partLabels = new Map(
     feedback: "feedback on",
     credit: "partial credit for",
     text: "text of",
+    significantFigures: "significant figures in",
     weight: "weights of",
     label: "labels of",
     points: "exact outlines of",
@@ -166,10 +169,13 @@ function comparable({ content: given, ...details }: NewItem): Record<string, unk
       type === "matching" &&
       pairsOf(content).map((text, at) => ({ text, feedback: content.prompts[at]?.feedback })),
     numbers: ranges(content.numbers),
+    significantFigures: content.significantFigures ?? 0,
+    onlyListedUnits: content.onlyListedUnits ?? false,
     gaps: gaps.map((gap) => ({
       ...gap,
       weight: gap.weight / sumOf(gaps.map(({ weight }) => weight)),
       numbers: ranges(gap.numbers),
+      significantFigures: gap.significantFigures ?? 0,
       shuffle: gap.kind === "dropdown" && gap.shuffle,
     })),
   };
