@@ -52,6 +52,7 @@ export const gradeCommands: ReadonlySet<string> = new Set([
   "quizzes.deleteQuiz",
   "quizzes.regradeItem",
   "quizzes.removeAccommodation",
+  "quizzes.rereadAnswers",
   "quizzes.setAccommodation",
   "quizzes.setQuizParts",
   "quizzes.updateQuiz",

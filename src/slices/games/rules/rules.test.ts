@@ -219,3 +219,13 @@ test("a correct answer is shown even if the filter finds it rude", () => {
   const answers = ["anus", "shit"].map((text) => scoreAnswer(shortText, typed(text), usual));
   assert.deepEqual(distributionOf(shortText, answers).counts, [{ value: "anus", count: 1, isCorrect: true }]);
 });
+
+test("a number that isn't understood can be typed again, and earns a simulated player nothing", () => {
+  const asked = itemQuestion(
+    ItemContent.parse({ type: "numeric", text: "How many?", numbers: [{ value: "1250" }] }),
+    1,
+  );
+  assert.throws(() => scoreAnswer(asked, typed("12..5"), usual), { code: "answer_unclear" });
+  assert.equal(scoreAnswer(asked, typed("12..5"), { ...usual, isSimulated: true }).points, 0);
+  assert.equal(scoreAnswer(asked, { ...typed("1.250"), language: "de" }, usual).fraction, 1);
+});

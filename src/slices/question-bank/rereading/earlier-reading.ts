@@ -1,6 +1,6 @@
 /** How Lyceum 0.4 read a key, with its mistakes. It's only kept to show instructors what has changed. */
 import { LatexSyntax } from "@cortex-js/compute-engine/latex-syntax";
-import { isA, node, operandsOf, subtreesOf, type Tree } from "#shared/math/tree.ts";
+import { inequalities, isA, node, operandsOf, subtreesOf, type Tree } from "#shared/math/tree.ts";
 
 const sameAs: Readonly<Record<string, string>> = {
   InvisibleOperator: "Multiply",
@@ -111,6 +111,8 @@ function treeOf(json: unknown): Tree {
     return node(`Arc${first.operator.toLowerCase()}`, ...first.operands);
   if (["PlusMinus", "Measurement"].includes(operator) && operands.length === 2)
     return node("Add", first, node("PlusMinus", second));
+  if (inequalities.includes(operator) && operands.length === 3)
+    return node("And", node(operator, first, second), node(operator, ...operands.slice(1)));
   const shorthand = operands.length === 1 ? shorthands[operator] : undefined;
   if (shorthand !== undefined) return node(shorthand[0], first, shorthand[1]);
   return node(sameAs[operator] ?? operator, ...operands);

@@ -28,7 +28,9 @@ const answersPerCall = 20;
 function wordsOf({ response }: Pick<QuizAnswersTable, "response">): string | null {
   if (response === null || response.fileIds.length + response.optionIds.length + response.parts.length > 0)
     return null;
-  return response.text.normalize("NFC").trim() || null;
+  const words = response.text.normalize("NFC").trim();
+  // 1.250 is another number in German.
+  return /\d[.,]\d/.test(words) ? `${words} ${response.language ?? ""}` : words || null;
 }
 
 /** The ids of equal answers to the same question that no one has graded, other than the grader's own. */

@@ -1,6 +1,7 @@
 /** An open question on a player's device. Options are chosen by a tap, or with the keys 1 to 8. */
 import { type KeyboardEvent, type ReactNode, useState } from "react";
 import { plainShortText } from "../../../../../src/shared/text/short-text.ts";
+import { answerLanguage } from "../../../shared/math/answer-language.ts";
 import { limitOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import type { Answer, Question } from "../game-types.ts";
@@ -39,7 +40,9 @@ function AskTyped({ question, title, timer, onAnswer }: AskProps) {
           autoCapitalize: "none",
           maxLength: type === "word_cloud" ? wordLengthMax : typedLengthMax,
         }}
-        onSubmit={(typed) => onAnswer({ optionIds: [], text: typed, ...(type === "numeric" && { language: answerLanguage }) })}
+        onSubmit={(typed) =>
+          onAnswer({ optionIds: [], text: typed, ...(type === "numeric" && { language: answerLanguage }) })
+        }
       />
     </Scene>
   );
