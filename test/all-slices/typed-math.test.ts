@@ -67,6 +67,8 @@ eachCourse("typed mathematics", others, (built) => {
     const waiting = await buildAttempt(built(), quizId, { responses: [unclear] });
     const late = await buildAttempt(built(), quizId, { as: "classmate", responses: [right], isOpen: true });
     built().test.clock.advance(2 * minuteMs);
+    // First the schedule submits it, and then its job scores it.
+    await settle();
     await settle();
     assert.deepEqual([await pointsOf(waiting), await pointsOf(late)], [null, 1]);
     const { answerId, toGrade } = await call("quizzes.getAnswerToGrade", { quizId, itemId });

@@ -113,6 +113,10 @@ function treeOf(json: unknown): Tree {
     return node("Add", first, node("PlusMinus", second));
   if (inequalities.includes(operator) && operands.length === 3)
     return node("And", node(operator, first, second), node(operator, ...operands.slice(1)));
+  if (isA(first, ...inequalities) && inequalities.includes(operator))
+    return node("And", first, node(operator, operandsOf(first)[1] ?? 0, second));
+  if (isA(second, ...inequalities) && inequalities.includes(operator))
+    return node("And", node(operator, first, operandsOf(second)[0] ?? 0), second);
   const shorthand = operands.length === 1 ? shorthands[operator] : undefined;
   if (shorthand !== undefined) return node(shorthand[0], first, shorthand[1]);
   return node(sameAs[operator] ?? operator, ...operands);
