@@ -32,6 +32,7 @@ export { answerLanguageField, ItemResponse, ItemScore, ItemSolution, ShownItem }
 export { ItemContent, type ItemContentInput, ItemType, isGradedByHand } from "./item/content.ts";
 export { fitsCorrectedKey, withCorrectedKey } from "./item/corrected-key.ts";
 export { calculate } from "./item/formula.ts";
+export { resultField } from "./item/match-result.ts";
 export {
   askAgain,
   hasMath,
@@ -41,11 +42,11 @@ export {
   unclearRefusals,
   undecidedScore,
 } from "./item/math-pool.ts";
-export { resultField } from "./item/match-result.ts";
 export { criteriaOf } from "./item/part-ids.ts";
 export { isBlank, responseProblem } from "./item/response.ts";
 export { lacksKey } from "./item/score.ts";
 export { show } from "./item/show.ts";
 export { chanceOf, type Variant, variantOf } from "./item/variant.ts";
+export { optionWarnings } from "./item/warnings.ts";
 export { ChangedKey, changedKeysIn, earlierKeys, typedItemIds } from "./rereading/changed-keys.ts";
-export { ItemImage, ItemPool, itemIdField, type ListedItem, StoredItem } from "./schema.ts";
+export { ItemImage, ItemPool, itemIdField, type ListedItem, type StoredItem } from "./schema.ts";

@@ -1,8 +1,10 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { changedBy, courseIdField } from "#slices/courses/api.ts";
+import { tidied } from "../item/content.ts";
+import { warningsInPool } from "../item/math-pool.ts";
 import { editsBank } from "../policy.ts";
-import { NewItem, StoredItem } from "../schema.ts";
+import { ItemWithWarnings, NewItem } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { addItems, addingRefusals, checkMath } from "./add-items.ts";
 import { currentItems } from "./look-ups.ts";
@@ -13,10 +15,13 @@ export const createItem = operation({
   summary: "Adds a question to the question bank.",
   kind: "command",
   input: z.strictObject({ courseId: courseIdField, ...NewItem.shape }),
-  output: StoredItem,
+  output: ItemWithWarnings,
   policy: editsBank,
   refusals: addingRefusals,
-  prepare: ({ input }) => checkMath(input.content),
+  async prepare({ input: { content } }) {
+    await checkMath(content);
+    return { warnings: await warningsInPool(tidied(content)) };
+  },
   async handle(context) {
     const { courseId, ...item } = context.input;
     const ids = await addItems(context, {
@@ -26,6 +31,7 @@ export const createItem = operation({
       isMathChecked: true,
     });
     const [stored] = (await currentItems(context.tx, courseId, ids)).values();
-    return present(stored, "it was just added");
+    const added = present(stored, "it was just added");
+    return { ...added, warnings: context.facts.warnings };
   },
 });

@@ -1,7 +1,8 @@
 import { z } from "zod";
 import { versionField } from "#slices/courses/api.ts";
+import { warningsInPool } from "../item/math-pool.ts";
 import { editsItem } from "../policy.ts";
-import { itemIdField, StoredItem } from "../schema.ts";
+import { ItemWithWarnings, itemIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { itemAt } from "./look-ups.ts";
 import { saveItem, savingRefusals } from "./save-item.ts";
@@ -16,11 +17,12 @@ export const restoreItemVersion = operation({
     version: versionField("the question"),
     fromVersion: z.int().min(1).meta({ description: "The version to restore." }),
   }),
-  output: StoredItem,
+  output: ItemWithWarnings,
   policy: editsItem,
   refusals: savingRefusals,
-  async handle(context) {
-    const { content } = await itemAt(context.tx, context.found.row, context.input.fromVersion);
-    return saveItem(context, (item) => ({ ...item, content }));
+  async prepare({ input, found, read }) {
+    const { content } = await read((db) => itemAt(db, found.row, input.fromVersion));
+    return { content, warnings: await warningsInPool(content) };
   },
+  handle: (context) => saveItem(context, (item) => ({ ...item, content: context.facts.content })),
 });

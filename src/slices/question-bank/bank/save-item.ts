@@ -4,9 +4,8 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import type { FoundRow } from "#slices/courses/api.ts";
 import { itemsChanged } from "../events.ts";
-import { itemWarnings } from "../item/warnings.ts";
 import { itemRows } from "../policy.ts";
-import { type NewItem, type StoredItem, versionsMax } from "../schema.ts";
+import { type ItemWithWarnings, type NewItem, versionsMax } from "../schema.ts";
 import type { ItemsTable, QuestionBankTables } from "../tables.ts";
 import { keepImages } from "./images.ts";
 import { itemAt } from "./look-ups.ts";
@@ -20,18 +19,18 @@ export const savingRefusals = {
 /** Saves what `change` makes of the item, unless it has a newer version than the input names. */
 export async function saveItem(
   context: Pick<
-    CommandContext<QuestionBankTables, { readonly version: number }, unknown>,
-    "tx" | "actor" | "now" | "input" | "emit"
+    CommandContext<QuestionBankTables, { readonly version: number }, { readonly warnings: string[] }>,
+    "tx" | "actor" | "now" | "input" | "emit" | "facts"
   > & { readonly found: FoundRow<ItemsTable> },
   change: (current: NewItem) => NewItem,
-): Promise<StoredItem> {
+): Promise<ItemWithWarnings> {
   const { tx, input } = context;
   const { row } = context.found;
   await itemRows.requireVersion(tx, row, input.version);
   const current = await itemAt(tx, row);
   const item = change({ ...current, title: row.title });
   const { content } = item;
-  const warnings = itemWarnings(content);
+  const { warnings } = context.facts;
   const columns = columnsOf(item);
   context.emit(itemsChanged, { courseId: row.course_id });
   if (isDeepStrictEqual(content, current.content)) {

@@ -1,19 +1,21 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { versionField } from "#slices/courses/api.ts";
-import { ItemContent } from "../item/content.ts";
+import { ItemContent, tidied } from "../item/content.ts";
+import { warningsInPool } from "../item/math-pool.ts";
 import { editsItem } from "../policy.ts";
 import {
   categoryField,
   Difficulty,
+  ItemWithWarnings,
   itemIdField,
   pointsField,
-  StoredItem,
   tagsField,
   titleField,
 } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { checkMath, contentToStore } from "./add-items.ts";
+import { itemAt } from "./look-ups.ts";
 import { saveItem, savingRefusals } from "./save-item.ts";
 
 /** Changes what is sent. A regrade recognizes the options of earlier answers by their text. */
@@ -31,10 +33,14 @@ export const updateItem = operation({
     difficulty: Difficulty.optional(),
     points: pointsField.optional(),
   }),
-  output: StoredItem,
+  output: ItemWithWarnings,
   policy: editsItem,
   refusals: savingRefusals,
-  prepare: ({ input }) => checkMath(input.content),
+  async prepare({ input, found, read }) {
+    await checkMath(input.content);
+    const content = input.content ?? (await read((db) => itemAt(db, found.row))).content;
+    return { warnings: await warningsInPool(tidied(content)) };
+  },
   handle: (context) =>
     saveItem(context, (item) => {
       const { input, newId } = context;

@@ -62,7 +62,7 @@ export type ShownItem = z.output<typeof ShownItem>;
 
 export const answerLanguageField = z
   .string()
-  .regex(/^[a-z]{2,3}(?:-[A-Z]{2})?$/, "Write it like de or es-MX.")
+  .regex(/^[a-z]{2,3}(?:-[A-Z]{2}|-\d{3})?$/, "Write it like de or es-MX.")
   .optional()
   .meta({ description: "The writer's language, which decides what 2,5 and 1.250 mean." });
 
@@ -86,12 +86,9 @@ export const ItemResponse = z
   .meta({ id: "ItemResponse" });
 export type ItemResponse = z.output<typeof ItemResponse>;
 
-const reading = z
-  .string()
-  .optional()
-  .meta({
-    description: "How typed mathematics or a quantity was read, in TeX. Empty if it wasn't understood.",
-  });
+const reading = z.string().optional().meta({
+  description: "How typed mathematics or a quantity was read, in TeX. Empty if it wasn't understood.",
+});
 
 export const ItemScore = z
   .object({

@@ -13,10 +13,12 @@ import type { MathFunctions } from "./math-worker.ts";
 import { problemsOf } from "./problems.ts";
 import { isBlank } from "./response.ts";
 import { score } from "./score.ts";
+import { trialOf } from "./trial.ts";
 import type { Variant } from "./variant.ts";
+import { itemWarnings } from "./warnings.ts";
 
 /** Calls a function of `math-worker.ts`. Null if it runs out of time or memory. An ordinary answer takes milliseconds. */
-export const inMathPool = createThreadPool<MathFunctions>(new URL("./math-worker.ts", import.meta.url), {
+const inMathPool = createThreadPool<MathFunctions>(new URL("./math-worker.ts", import.meta.url), {
   runMsMax: 3_000,
 });
 
@@ -53,9 +55,24 @@ export async function matchResultInPool(
 /** What must be fixed before an item can be saved. */
 export async function problemsInPool(content: ItemContent): Promise<Problem[]> {
   if (!hasMath(content)) return problemsOf(content);
-  const field = content.type === "math" ? "answers" : "gaps";
-  const message = translatable("These answers take too long to check. Use fewer or simpler ones.");
-  return (await inMathPool("problemsOf", content)) ?? [{ field, message }];
+  return (await inMathPool("problemsOf", content)) ?? [tooSlow(content)];
+}
+
+const tooSlow = ({ type }: ItemContent): Problem => ({
+  field: type === "math" ? "answers" : "gaps",
+  message: translatable("These answers take too long to check. Use fewer or simpler ones."),
+});
+
+/** What can be saved, but is probably a mistake. */
+export async function warningsInPool(content: ItemContent): Promise<string[]> {
+  return hasMath(content) ? ((await inMathPool("itemWarnings", content)) ?? []) : itemWarnings(content);
+}
+
+/** All that the editor shows about an item, its keys and a tried answer. */
+export async function trialInPool(tried: Parameters<typeof trialOf>[0]): Promise<ReturnType<typeof trialOf>> {
+  if (!hasMath(tried.content)) return trialOf(tried);
+  const trial = await inMathPool("trialOf", tried);
+  return trial ?? { problems: [tooSlow(tried.content)], readings: { keys: [], variables: [] }, trial: null };
 }
 
 /** What operations that call `askAgain` declare. */

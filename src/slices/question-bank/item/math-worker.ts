@@ -1,9 +1,10 @@
 /** The thread that reads and compares mathematics. Call it through `math-pool.ts`. */
 import { serveThread } from "#base/workers/thread.ts";
 import { matchResult } from "./match-result.ts";
-import { counterexampleFor, explainKeys } from "./math/explain.ts";
 import { problemsOf } from "./problems.ts";
 import { score } from "./score.ts";
+import { trialOf } from "./trial.ts";
+import { itemWarnings } from "./warnings.ts";
 
 const functions = {
   /** Loads and compiles what the first answer would otherwise wait for. */
@@ -13,8 +14,8 @@ const functions = {
   score,
   matchResult,
   problemsOf,
-  explainKeys,
-  counterexampleFor,
+  itemWarnings,
+  trialOf,
 };
 export type MathFunctions = typeof functions;
 
