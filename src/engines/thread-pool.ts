@@ -33,7 +33,7 @@ export function createThreadPool<Functions extends ThreadFunctions<Functions> & 
   return <Name extends keyof Functions & string>(
     name: Name,
     ...args: Parameters<Functions[Name]>
-  ): Promise<Awaited<ReturnType<Functions[Name]>> | null> => {
+  ): Promise<ReturnType<Functions[Name]> | null> => {
     const askedAt = clock.monotonic();
     return turns.take(currentCaller(), async () => {
       if (clock.monotonic() - askedAt > waitMsMax) throw new Unavailable(busy, { retryAfterMs: 5_000 });

@@ -40,6 +40,7 @@ const labels: Readonly<Record<keyof ItemContent | Exclude<keyof NewItem, "conten
   feedbackIfWrong: "feedback if wrong",
   hints: "hints",
   parameters: "variables",
+  variables: "kinds and ranges of variables",
   options: "options",
   answers: "accepted answers",
   isCaseSensitive: "case sensitivity",
@@ -170,6 +171,7 @@ function comparable({ content: given, ...details }: NewItem): Record<string, unk
       pairsOf(content).map((text, at) => ({ text, feedback: content.prompts[at]?.feedback })),
     numbers: ranges(content.numbers),
     significantFigures: content.significantFigures ?? 0,
+    variables: content.variables ?? [],
     onlyListedUnits: content.onlyListedUnits ?? false,
     gaps: gaps.map((gap) => ({
       ...gap,

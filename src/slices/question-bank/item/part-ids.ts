@@ -48,8 +48,9 @@ export function withStoredIds(
 /** The same for two items that differ only in their ids. */
 export function fingerprintOf(content: ItemContent): string {
   const places = new Map(content.options.map(({ id }, at) => [`options/${id}`, at]));
+  const variables = content.variables?.length ? content.variables : undefined;
   // Parsing puts the fields in one order.
-  const plain = renamed(tidied(ItemContent.parse(content)), (list, id) =>
+  const plain = renamed(tidied(ItemContent.parse({ ...content, variables })), (list, id) =>
     String(places.get(`${list}/${id}`)),
   );
   return hash(
