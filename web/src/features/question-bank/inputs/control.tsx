@@ -15,7 +15,7 @@ export interface ControlProps {
   readonly answer: ((fields: Partial<ItemResponse>) => void) | null;
   readonly scores: ItemScore["parts"];
   /** Has how the server read typed mathematics. */
-  readonly readings: Pick<ItemScore, "reading" | "parts"> | null | undefined;
+  readonly readings?: Pick<ItemScore, "reading" | "parts"> | null | undefined;
   readonly regions: ItemSolution["regions"];
   readonly imageUrl: (id: string) => string | null;
   /** The element with the question, which screen readers read with the control. */
