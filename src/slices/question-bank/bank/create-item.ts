@@ -1,11 +1,12 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { changedBy, courseIdField } from "#slices/courses/api.ts";
-import { itemWarnings } from "../item/warnings.ts";
+import { tidied } from "../item/content.ts";
+import { warningsInPool } from "../item/math-pool.ts";
 import { editsBank } from "../policy.ts";
 import { ItemWithWarnings, NewItem } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { addItems, addingRefusals } from "./add-items.ts";
+import { addItems, addingRefusals, checkMath } from "./add-items.ts";
 import { currentItems } from "./look-ups.ts";
 
 /** Adds an item. Its parts get new ids, which are in the answer. */
@@ -17,11 +18,20 @@ export const createItem = operation({
   output: ItemWithWarnings,
   policy: editsBank,
   refusals: addingRefusals,
+  async prepare({ input: { content } }) {
+    await checkMath(content);
+    return { warnings: await warningsInPool(tidied(content)) };
+  },
   async handle(context) {
     const { courseId, ...item } = context.input;
-    const ids = await addItems(context, { courseId, by: changedBy(context.actor), items: [item] });
+    const ids = await addItems(context, {
+      courseId,
+      by: changedBy(context.actor),
+      items: [item],
+      isMathChecked: true,
+    });
     const [stored] = (await currentItems(context.tx, courseId, ids)).values();
     const added = present(stored, "it was just added");
-    return { ...added, warnings: itemWarnings(added.content) };
+    return { ...added, warnings: context.facts.warnings };
   },
 });

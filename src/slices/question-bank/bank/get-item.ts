@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { itemWarnings } from "../item/warnings.ts";
+import { warningsInPool } from "../item/math-pool.ts";
 import { editsItem } from "../policy.ts";
 import { ItemImage, ItemWithWarnings, itemIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -18,10 +18,14 @@ export const getItem = operation({
   }),
   output: z.object({ item: ItemWithWarnings, images: z.array(ItemImage) }),
   policy: editsItem,
-  async handle({ input, found: { row }, db }) {
+  async prepare({ input, found, read }) {
+    const { content } = await read((db) => itemAt(db, found.row, input.version));
+    return { warnings: await warningsInPool(content) };
+  },
+  async handle({ input, found: { row }, facts: { warnings }, db }) {
     const item = await itemAt(db, row, input.version);
     return {
-      item: { ...item, warnings: itemWarnings(item.content) },
+      item: { ...item, warnings },
       images: await imagesFor(db, row.course_id, item.content),
     };
   },

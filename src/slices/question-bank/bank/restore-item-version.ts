@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { versionField } from "#slices/courses/api.ts";
+import { warningsInPool } from "../item/math-pool.ts";
 import { editsItem } from "../policy.ts";
 import { ItemWithWarnings, itemIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -19,8 +20,9 @@ export const restoreItemVersion = operation({
   output: ItemWithWarnings,
   policy: editsItem,
   refusals: savingRefusals,
-  async handle(context) {
-    const { content } = await itemAt(context.tx, context.found.row, context.input.fromVersion);
-    return saveItem(context, (item) => ({ ...item, content }));
+  async prepare({ input, found, read }) {
+    const { content } = await read((db) => itemAt(db, found.row, input.fromVersion));
+    return { content, warnings: await warningsInPool(content) };
   },
+  handle: (context) => saveItem(context, (item) => ({ ...item, content: context.facts.content })),
 });

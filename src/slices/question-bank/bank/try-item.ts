@@ -4,8 +4,9 @@ import { courseIdField } from "#slices/courses/api.ts";
 import { ItemResponse, ItemScore, ItemSolution, ShownItem } from "../item/answering.ts";
 import { ItemContent, tidied } from "../item/content.ts";
 import { KeyReadings } from "../item/key-readings.ts";
+import { trialInPool } from "../item/math-pool.ts";
 import { SampleVariant, samplesOf } from "../item/samples.ts";
-import { MathExplanation, trialOf } from "../item/trial.ts";
+import { MathExplanation } from "../item/trial.ts";
 import { editsBank } from "../policy.ts";
 import { warningsField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -47,7 +48,7 @@ export const tryItem = operation({
   policy: editsBank,
   async *handle({ input }) {
     const content = tidied(input.content);
-    const { problems, readings, trial } = trialOf({
+    const { problems, readings, trial } = await trialInPool({
       content,
       seed: input.seed,
       response: input.response ?? null,

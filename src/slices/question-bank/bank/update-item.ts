@@ -1,7 +1,8 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { versionField } from "#slices/courses/api.ts";
-import { ItemContent } from "../item/content.ts";
+import { ItemContent, tidied } from "../item/content.ts";
+import { warningsInPool } from "../item/math-pool.ts";
 import { editsItem } from "../policy.ts";
 import {
   categoryField,
@@ -13,7 +14,8 @@ import {
   titleField,
 } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { contentToStore } from "./add-items.ts";
+import { checkMath, contentToStore } from "./add-items.ts";
+import { itemAt } from "./look-ups.ts";
 import { saveItem, savingRefusals } from "./save-item.ts";
 
 /** Changes what is sent. A regrade recognizes the options of earlier answers by their text. */
@@ -34,6 +36,11 @@ export const updateItem = operation({
   output: ItemWithWarnings,
   policy: editsItem,
   refusals: savingRefusals,
+  async prepare({ input, found, read }) {
+    await checkMath(input.content);
+    const content = input.content ?? (await read((db) => itemAt(db, found.row))).content;
+    return { warnings: await warningsInPool(tidied(content)) };
+  },
   handle: (context) =>
     saveItem(context, (item) => {
       const { input, newId } = context;
@@ -44,7 +51,9 @@ export const updateItem = operation({
         );
       return {
         content:
-          input.content === undefined ? item.content : contentToStore(input.content, item.content, newId),
+          input.content === undefined
+            ? item.content
+            : contentToStore(input.content, item.content, { newId, isMathChecked: true }),
         title: input.title ?? item.title,
         category: input.category ?? item.category,
         tags: input.tags ?? item.tags,

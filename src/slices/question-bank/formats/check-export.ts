@@ -171,6 +171,7 @@ function comparable({ content: given, ...details }: NewItem): Record<string, unk
       pairsOf(content).map((text, at) => ({ text, feedback: content.prompts[at]?.feedback })),
     numbers: ranges(content.numbers),
     significantFigures: content.significantFigures ?? 0,
+    variables: content.variables ?? [],
     onlyListedUnits: content.onlyListedUnits ?? false,
     gaps: gaps.map((gap) => ({
       ...gap,

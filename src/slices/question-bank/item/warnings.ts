@@ -4,15 +4,19 @@ import { keyReadingsOf } from "./key-readings.ts";
 
 const everyBox = "Selecting every option earns full points. Give the wrong options a negative credit.";
 
-/** Sentences for the author. Empty for nearly all items. It evaluates mathematical keys, so only ask for staff. */
+/** Sentences for the author. Empty for nearly all items. It evaluates mathematical keys, so the main thread asks `warningsInPool`. */
 export function itemWarnings(content: ItemContent): string[] {
-  const { type, scoring, options } = content;
+  return [...optionWarnings(content), ...keyWarnings(content)];
+}
+
+/** Only those that take no mathematics, for a whole quiz at once. */
+export function optionWarnings({ type, scoring, options }: ItemContent): string[] {
   const isFreeToGuess =
     type === "multiple_choice" &&
     scoring !== "all_or_nothing" &&
     options.some(({ credit }) => credit === 0) &&
     options.every(({ credit }) => credit >= 0);
-  return isFreeToGuess ? [everyBox] : keyWarnings(content);
+  return isFreeToGuess ? [everyBox] : [];
 }
 
 function keyWarnings(content: ItemContent): string[] {

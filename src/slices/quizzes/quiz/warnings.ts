@@ -5,9 +5,9 @@ import type { Database } from "#engines/store/port.ts";
 import {
   currentItems,
   itemsInPools,
-  itemWarnings,
   leadingItems,
   listedItems,
+  optionWarnings,
   usesOfItems,
 } from "#slices/question-bank/api.ts";
 import type { QuizzesTable } from "../tables.ts";
@@ -68,6 +68,6 @@ async function questionWarnings(database: Database, quiz: QuizzesTable): Promise
     const item = items.get(id);
     return item === undefined
       ? []
-      : itemWarnings(item.content).map((warning) => `“${item.title}”: ${warning}`);
+      : optionWarnings(item.content).map((warning) => `“${item.title}”: ${warning}`);
   });
 }

@@ -50,7 +50,7 @@ export function PartWork({ address, part, original }: PartWorkProps) {
   }
   const reveal = (upTo: number) => runCommand("problems.revealSteps", { ...address, upTo });
   const answer = (given: { answer?: string; isStuck?: boolean }) =>
-    runCommand("problems.answerPart", { ...address, ...given });
+    runCommand("problems.answerPart", { ...address, ...given, language: answerLanguage });
   const check = (typed: string) => send(() => answer({ answer: typed }).then(() => forgetDraft(draft)));
   const compare = () =>
     send(async () => {
