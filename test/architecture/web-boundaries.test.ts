@@ -12,7 +12,7 @@ import { assertNoCycles, filesUnder, importsOf, root } from "./imports.ts";
 const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   tutor: ["language-models"],
   "ai-grading": ["language-models"],
-  activities: ["quizzes", "courses"],
+  activities: ["courses"],
   games: ["activities", "tutor"],
   forum: ["tutor"],
   courses: ["rosters", "tutor", "notifications", "progress"],

@@ -59,6 +59,10 @@ export interface Feature {
   readonly integrations?: ByName<{ readonly path: string; readonly order: number }>;
   /** Its entries in the New menu of Work. Label: `new.<name>`. */
   readonly newWork?: ByName<NewWork>;
+  /** What instructors see at the top of Work. Each draws nothing unless it has something to say. */
+  readonly workNotices?: ByName<{
+    readonly load: () => Promise<ComponentType<{ readonly courseId: string }>>;
+  }>;
   /** Its kinds of things. Label: `kind.<name>`. */
   readonly things?: ByName<{
     readonly icon?: IconName;

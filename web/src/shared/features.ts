@@ -30,6 +30,7 @@ export const integrationPages = inOrder(all((feature) => feature.integrations));
 export const copyChoices = inOrder(all((feature) => feature.copyChoices));
 export const newWork = inOrder(all((feature) => feature.newWork));
 export const things = new Map(all((feature) => feature.things));
+export const workNotices = new Map(all((feature) => feature.workNotices));
 export const notificationKinds = new Map(all(({ notifications }) => notifications));
 export const newsKinds = new Map(all(({ news }) => news));
 export const searchKinds = [...things]

@@ -10,6 +10,9 @@ export const feature: Feature = {
     exam: { order: 21, icon: "lock", opens },
     practice_quiz: { order: 22, icon: "again", opens },
   },
+  workNotices: {
+    rereadings: { load: async () => (await import("./results/list-rereadings.tsx")).Rereadings },
+  },
   things: { quiz: { icon: "check", searchOrder: 35, beforeId: "/quizzes/" } },
   copyChoices: { quizzes: { order: 36, isDefault: true } },
   notifications: {

@@ -2,10 +2,9 @@
 import { useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { Activity } from "../../../client/contract.ts";
-import { useRead } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { useActivities } from "../../../shared/course/use-activities.ts";
-import { iconOf, things } from "../../../shared/features.ts";
+import { iconOf, things, workNotices } from "../../../shared/features.ts";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Line } from "../../../shared/short-list.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -19,9 +18,7 @@ import "../messages.ts";
 
 const ActivityMenu = lazyPart(async () => (await import("./activity-menu.tsx")).ActivityMenu);
 const NewMenu = lazyPart(async () => (await import("./new-menu.tsx")).NewMenu);
-const Rereadings = lazyPart(
-  async () => (await import("../../quizzes/results/list-rereadings.tsx")).Rereadings,
-);
+const notices = [...workNotices].map(([name, { load }]) => ({ name, Part: lazyPart(load) }));
 
 const studentFilters: readonly Filter[] = ["all", "to_do", "submitted", "graded", "missing"];
 const staffFilters: readonly Filter[] = ["all", "to_grade", "missing", "drafts", "not_counted"];
@@ -35,11 +32,6 @@ function Work({ all }: { readonly all: readonly Activity[] }) {
   const course = useCourse();
   const { courseId, mayTeach } = course;
   const factsOf = useFactsText(courseId);
-  const reread = useRead(
-    "quizzes.listRereadings",
-    { courseId },
-    { enabled: course.mayManage && isOpen(course), live: false },
-  ).data;
   const [kind, setKind] = useState("");
   const [filter, setFilter] = useState<Filter>("all");
   const rows = rowsOf(all, (each) => things.get(each)?.isPartOfParent === true);
@@ -57,7 +49,9 @@ function Work({ all }: { readonly all: readonly Activity[] }) {
 
   return (
     <div className="stack-wide">
-      {reread !== undefined && reread.keys.length + reread.quizzes.length > 0 && <Rereadings {...reread} />}
+      {course.mayManage &&
+        isOpen(course) &&
+        notices.map(({ name, Part }) => <Part key={name} courseId={courseId} />)}
       <div className="work-bar">
         {kinds.length > 1 && (
           <Select

@@ -2,7 +2,7 @@
 import { useState } from "react";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
-import { useCommand, usePages } from "../../../client/data.ts";
+import { useCommand, usePages, useRead } from "../../../client/data.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Formula } from "../../../shared/markdown/formula.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -20,7 +20,9 @@ type Listed = ReadOutput<"quizzes.listRereadings">;
 const drawn = (tex: string) =>
   tex === "" ? text("reread.unreadable") : <Formula tex={tex} isBlock={false} />;
 
-export function Rereadings({ keys, quizzes }: Listed) {
+export function Rereadings({ courseId }: { readonly courseId: string }) {
+  const { keys = [], quizzes = [] } =
+    useRead("quizzes.listRereadings", { courseId }, { live: false }).data ?? {};
   const [isOpen, setOpen] = useState(false);
   const [regradedIds, setRegradedIds] = useState<readonly string[]>([]);
   const left = quizzes.filter(({ quizId }) => !regradedIds.includes(quizId));
