@@ -6,8 +6,13 @@ import type { Translate } from "#engines/translations/translations.ts";
 /** Use it in place of `z.string()` for a text that the server writes, such as the reason why something is locked. */
 export const serverText = z.string().meta({ "x-translated": true });
 
-/** Where a value has such texts: it is one, or some of its fields have them. Lists count as their entries. */
-type Places = true | Map<string, Places> | null;
+const serverLines = z.registry<{ lines: readonly string[] }>();
+
+/** For a person's text to which the server can add some of these lines. Only those are translated. */
+export const textWithServerLines = (lines: readonly string[]) => z.string().register(serverLines, { lines });
+
+/** Where a value has such texts: it is one, or some of its lines or fields are. Lists count as their entries. */
+type Places = true | Set<string> | Map<string, Places> | null;
 
 const placesBySchema = new WeakMap<z.core.$ZodType, Places>();
 
@@ -24,6 +29,8 @@ function translateAt(places: Places, value: JsonValue, translate: Translate): Js
   if (places === null || value === null) return value;
   if (Array.isArray(value)) return value.map((entry) => translateAt(places, entry, translate));
   if (places === true) return typeof value === "string" ? translate(value) : value;
+  if (places instanceof Set)
+    return String(value).replaceAll(/.+/g, (line) => (places.has(line) ? translate(line) : line));
   if (typeof value !== "object") return value;
   return Object.fromEntries(
     Object.entries(value).map(([name, field]) => [
@@ -44,6 +51,8 @@ function placesIn(schema: z.core.$ZodType): Places {
 
 function findPlaces(schema: z.core.$ZodType): Places {
   if (z.globalRegistry.get(schema)?.["x-translated"] === true) return true;
+  const lines = serverLines.get(schema)?.lines;
+  if (lines !== undefined) return new Set(lines);
   const { def } = (schema as z.core.$ZodTypes)._zod;
   if ("innerType" in def) return placesIn(def.innerType);
   if (def.type === "array") return placesIn(def.element);

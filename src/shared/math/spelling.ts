@@ -21,7 +21,7 @@ function plainMatrix(_whole: string, body: string): string {
 function withoutTex(typed: string): string {
   return (
     typed
-      .replaceAll(/\\begin\{[pb]?matrix\}([^]{0,500}?)\\end\{[pb]?matrix\}/g, plainMatrix)
+      .replaceAll(/\\begin\{[pb]?matrix\}([\s\S]{0,500}?)\\end\{[pb]?matrix\}/g, plainMatrix)
       .replaceAll(/^\\[([]|\\[)\]]$/g, "")
       .replaceAll(/\\mathbb ?(?:\{R\}|R)/g, "ℝ")
       // In R\{0}, the backslash is a sign of its own.

@@ -37,8 +37,8 @@ function prepare({
 }: PrepareContext<ProblemsTables, Record<"courseId" | "problemId", string>>) {
   const key = { course_id: input.courseId, person_id: personOf(actor).personId, problem_id: input.problemId };
   return read(async (database) => {
-    const { parts, statement } = (await requireOpenProblem({ database, actor, now, slices }, input)).row;
-    return { key, parts, statement };
+    const { parts } = (await requireOpenProblem({ database, actor, now, slices }, input)).row;
+    return { key, parts };
   });
 }
 
@@ -79,8 +79,7 @@ export const answerPart = operation({
   async prepare(context) {
     const { answer, partId, language } = context.input;
     const facts = await prepare(context);
-    const { answer: key = "", statement = "" } = facts.parts.find((part) => part.partId === partId) ?? {};
-    const text = `${facts.statement}\n${statement}`;
+    const { answer: key = "", text = "" } = facts.parts.find((part) => part.partId === partId) ?? {};
     const match =
       key === "" || answer === "" ? null : await matchResultInPool({ key, text }, answer, language);
     if (match?.credit === null) throw askAgain(match);

@@ -101,13 +101,15 @@ export const ItemScore = z
         z.object({
           id: z.string(),
           fraction: z.number(),
-          feedback: z.string(),
+          feedback: feedbackField,
           reading,
           needsPerson: z.boolean().optional(),
         }),
       )
       .meta({ description: "For each chosen or ordered option, prompt or gap: 1 if it's correct." }),
-    feedback: z.string().meta({ description: "For this answer. The general feedback is in the solution." }),
+    feedback: feedbackField.meta({
+      description: "For this answer. The general feedback is in the solution.",
+    }),
     reading,
   })
   .meta({ id: "ItemScore" });

@@ -57,7 +57,11 @@ export const MathVariable = z
   .strictObject({
     name: z
       .string()
-      .regex(/^\p{L}{1,20}(?:_?\d{1,9}|_[\p{L}\d]{1,20})?'{0,3}$/u, "Write it like x, v0, E_kin or theta."),
+      .max(50)
+      .refine(
+        (name) => /^\p{L}{1,20}(?:_?\d{1,9}|_[\p{L}\d]{1,20})?'{0,3}$/u.test(name),
+        "Write it like x, v0, E_kin or theta.",
+      ),
     kind: z.enum(["real", "positive", "whole"]).default("real"),
     min: z.number().optional(),
     max: z.number().optional(),

@@ -73,12 +73,12 @@ export function membersOf(whole: Tree, name: string | null = null): Member[] {
 
 function compareUnnamed(key: Tree, answer: Tree, domain: Domain): Sameness {
   if (isA(answer, "Equal")) {
-    // A calculation, such as 2/6 = 1/3 ≈ 0.33. If only some of its steps are the key, it may be a list of guesses.
+    // A calculation, such as 2/6 = 1/3 ≈ 0.33. If only its start or end is the key, it may be two guesses.
     const step = (each: Tree, at = 0) =>
       compareUnnamed(key, each, at > 0 ? { ...domain, within: roundingShare } : domain);
     return allSame(operandsOf(answer), step) === "same"
       ? "same"
-      : atMostUnsure(anySame(operandsOf(answer), step));
+      : atMostUnsure(anySame([0, -1], (at) => step(operandsOf(answer).at(at) ?? 0)));
   }
   const shapes = [key, answer].map(shapeOf);
   if (shapes.includes("other")) return "different";

@@ -1,4 +1,5 @@
 /** What an instructor is told about a mathematical key, and about an answer that they try. */
+import { translatable } from "#shared/languages.ts";
 import { asTex } from "#shared/math/as-tex.ts";
 import { readMath } from "#shared/math/read.ts";
 import { contains, isA, node, operandsOf, substitute, variablesOf } from "#shared/math/tree.ts";
@@ -18,8 +19,11 @@ export function mathKeyProblems(question: MathQuestion): (string | null)[] {
     const { form = "any", constant: chosen = "none" } = question.answers[at] ?? {};
     if (unclear?.kind === "unknown_name")
       return `We don't know “${unclear.about}”. Add it as a variable, or write * between its letters.`;
-    if (unclear?.kind === "ambiguous" && suggestions.length > 1)
-      return `Write either ${suggestions[0]} or ${suggestions[1]}.`;
+    const [one, other] = suggestions;
+    if (unclear?.kind === "ambiguous" && other !== undefined)
+      return translatable(
+        `Write either ${one} or ${other}. If several letters are one name, add it as a variable.`,
+      );
     if (tree === null || compareAnswers(tree, tree, domain) !== "same")
       return "This can't be calculated. Write an expression or equation such as (x+1)/2 or y = sqrt(x).";
     if (chosen !== "none" && (constant === "none" || variablesOf(tree).length === 0))

@@ -195,7 +195,7 @@ test("very large and very small numbers hide no difference", () => {
 
 test("the instructor learns what is odd about a key, and where an answer differs", () => {
   assert.deepEqual(explainKeys(questionOf("a*x/a")).keys[0]?.withoutEffect, ["a"]);
-  assert.deepEqual(mathKeyProblems(questionOf("a/bc")), ["Write either a/(bc) or a/b*c."]);
+  assert.ok(mathKeyProblems(questionOf("a/bc"))[0]?.startsWith("Write either a/(bc) or a/b*c."));
   for (const key of ["price*2", "erf(x)", "f(x+y)"])
     assert.match(String(mathKeyProblems(questionOf(key))), /We don't know/);
   const example = counterexampleFor(questionOf("|x|"), "x");

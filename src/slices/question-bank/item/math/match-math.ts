@@ -1,10 +1,11 @@
 /** Grades a mathematical answer. What wasn't understood, or can't be decided, is left to a person and never gets a 0. */
-import { translatable } from "#shared/languages.ts";
+
 import { asTex } from "#shared/math/as-tex.ts";
 import { inOtherCase, variableName } from "#shared/math/names.ts";
 import { hasDecimalComma, readMath } from "#shared/math/read.ts";
 import { contains, node, substitute, subtreesOf, type Tree, variablesOf } from "#shared/math/tree.ts";
 import { constants } from "#shared/math/vocabulary.ts";
+import { mathFeedback } from "../feedback.ts";
 import type { MathForm, MathReason } from "../parts.ts";
 import { isCondition } from "./conditions.ts";
 import { compareUpToConstant, expressionIn, withoutConstant } from "./constant.ts";
@@ -22,19 +23,6 @@ export interface MathMatch {
   readonly reading: string;
 }
 
-const feedbackFor: Readonly<Record<MathReason, string>> = {
-  equivalent: "",
-  different: "",
-  not_factored: translatable("This has the right value, but isn't fully factored."),
-  not_expanded: translatable("This has the right value, but isn't fully expanded."),
-  not_simplified: translatable("This has the right value, but can be simplified."),
-  no_constant: translatable("The constant is missing. Add + C."),
-  rounded: translatable("This is close, but isn't the exact value."),
-  other_variables: translatable("This has a variable that isn't in the question."),
-  unreadable: translatable("This can't be read as mathematics. Check its names, brackets and signs."),
-  ambiguous: translatable("This can't be read in only one way. Check how we read it."),
-  undecided: translatable("We can't tell whether this is right in this form."),
-};
 const needPerson: readonly MathReason[] = ["unreadable", "ambiguous", "undecided"];
 
 interface Setting extends Domain {
@@ -141,24 +129,24 @@ function restsOnCase(
 }
 
 /**
- * The first accepted answer that is equivalent and has its form counts. `language` is the one that the preview used, and
- * `within` a relative tolerance. Long lists can take a second, so call it off the main thread.
+ * The first accepted answer that is equivalent and has its form counts. `language` is the one that the preview used.
+ * Long lists can take a second, so call it off the main thread.
  */
 export function matchMath(
   question: MathQuestion,
   typed: string,
-  { language, within = 0 }: { readonly language?: string | undefined; readonly within?: number } = {},
+  { language }: { readonly language?: string | undefined } = {},
 ): MathMatch {
   const keys = keysOf(question);
   const names = namesIn(question, keys);
   const described = (question.variables ?? []).map(({ name }) => variableName(name));
-  const setting = { variables: variablesIn(question, keys), within, names, described };
+  const setting = { variables: variablesIn(question, keys), names, described };
   const read = (text: string) => readMath(text, { variables: names, language });
   const { tree, suggestions } = read(typed);
   const reading = tree === null ? "" : asTex(tree, language !== undefined && hasDecimalComma(language));
   const unmatched = (reason: MathReason): MathMatch => ({
     credit: needPerson.includes(reason) ? null : 0,
-    feedback: feedbackFor[reason],
+    feedback: mathFeedback[reason],
     reason,
     reading,
   });

@@ -1,11 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ItemResponse } from "../answering.ts";
+import { withTranslatedTexts } from "#kernel/declare/server-text.ts";
+import { ItemResponse, ItemScore } from "../answering.ts";
 import { ItemContent, type ItemContentInput } from "../content.ts";
 import type { MathForm } from "../parts.ts";
 import { problemsOf } from "../problems.ts";
 import { score } from "../score.ts";
 import { show } from "../show.ts";
+import { solutionOf } from "../solution.ts";
 import { variantOf } from "../variant.ts";
 
 const itemOf = (content: Omit<ItemContentInput, "text">) =>
@@ -122,4 +124,23 @@ test("each step shows its hint, hides its key and earns its share", () => {
   const shown = JSON.stringify(show(item, { shuffle: false }));
   assert.ok(shown.includes("power rule") && !shown.includes("3x"));
   assert.equal(score(item, ItemResponse.parse({ parts: [{ id: "1", value: "x*3x" }] })).fraction, 0.5);
+});
+
+test("our feedback is translated, and the author's isn't", () => {
+  const item = itemOf({ type: "math", answers: [{ text: "x + C" }], feedbackIfWrong: "Try again." });
+  const { feedback } = score(item, ItemResponse.parse({ text: "x" }));
+  assert.deepEqual(
+    withTranslatedTexts(ItemScore, { feedback }, () => "Deutsch"),
+    { feedback: "Deutsch\n\nTry again." },
+  );
+});
+
+test("a random value is one number, whatever stands next to it", () => {
+  const parameters = [{ name: "a", kind: "list" as const, values: [-3] }];
+  const item = itemOf({ type: "math", parameters, answers: [{ text: "{{a}}^2*e^(2{{a}})" }] });
+  const typed = ["9e^(-6)", solutionOf(item).response.text, "-9e^(-1)"];
+  assert.deepEqual(
+    typed.map((text) => score(item, ItemResponse.parse({ text })).fraction),
+    [1, 1, 0],
+  );
 });

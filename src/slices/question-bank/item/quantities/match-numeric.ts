@@ -1,6 +1,7 @@
 /** Grades a numeric question or a number gap, with the instructor's tolerance. It's cheap enough for the main thread. */
-import { translatable } from "#shared/languages.ts";
+
 import { type Quantity, readQuantity } from "#shared/quantities/read.ts";
+import { quantityFeedback } from "../feedback.ts";
 import { calculate } from "../formula.ts";
 import { matchNumber } from "../match-number.ts";
 import type { AcceptedNumber } from "../parts.ts";
@@ -20,9 +21,7 @@ type Numeric = Pick<
   "text" | "numbers" | "values" | "units" | "unitPenalty" | "onlyListedUnits" | "significantFigures"
 >;
 
-const wrongFigures = translatable(
-  "This has the right value, but not the right number of significant figures.",
-);
+const wrongFigures = quantityFeedback.wrongFigures;
 
 /** Undefined for a blank answer. */
 export function matchNumeric(question: Numeric, typed: string, language: string | undefined) {

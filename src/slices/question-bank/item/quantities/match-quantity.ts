@@ -1,9 +1,10 @@
 /** The one checker of quantities. It brings an answer into the key's unit, and leaves what is unclear to a person. */
-import { translatable } from "#shared/languages.ts";
+
 import { type Precision, plainQuantity, precisionOf } from "#shared/quantities/numbers.ts";
 import { type Quantity, quantityAsTex, readQuantity } from "#shared/quantities/read.ts";
 import { readUnit, type Unit, unitsLike } from "#shared/quantities/units.ts";
 import type { ExactNumber } from "#shared/text/typed-number.ts";
+import { quantityFeedback } from "../feedback.ts";
 import type { ItemUnit } from "../parts.ts";
 
 /** Without a credit, a person grades it, or practice asks again. */
@@ -31,18 +32,16 @@ export interface QuantityQuestion {
 export const wrong: Verdict = { credit: 0, feedback: "" };
 export const unclear = (feedback: string): Verdict => ({ credit: null, feedback });
 export const isRight = ({ credit }: Verdict): boolean => (credit ?? 0) > 0;
-export const missingUnit = translatable("The unit is missing.");
-export const onlyNumber = unclear(translatable("Enter only the number, without a unit."));
-export const close = unclear(translatable("This is close. Check your rounding, or give more digits."));
-const unreadable = unclear(translatable("This can't be read as one number. Check the number and its unit."));
-const unknownUnit = unclear(
-  translatable("We can't tell what this unit means here. Check its spelling and its capitals."),
-);
-const ambiguous = unclear(translatable("This number can be read in two ways. Check its comma or point."));
-const askedUnit = translatable("Give the answer in the unit that the question asks for.");
+export const missingUnit = quantityFeedback.missingUnit;
+export const onlyNumber = unclear(quantityFeedback.onlyNumber);
+export const close = unclear(quantityFeedback.close);
+const unreadable = unclear(quantityFeedback.unreadable);
+const unknownUnit = unclear(quantityFeedback.unknownUnit);
+const ambiguous = unclear(quantityFeedback.ambiguous);
+const askedUnit = quantityFeedback.askedUnit;
 const wrongDimension = {
   credit: 0,
-  feedback: translatable("This unit doesn't measure what the question asks for."),
+  feedback: quantityFeedback.wrongDimension,
 };
 
 const noUnit: Unit = { text: "", dimension: "", size: 1, zero: 0 };
