@@ -79,9 +79,6 @@ export function workOn(parts: readonly PartWork[], partId: number): PartWork {
   return parts.find((work) => work.partId === partId) ?? { ...untouched, partId };
 }
 
-/** Words are compared as they are, because "no" and "on" are equal as products. */
-export const isInWords = (key: string): boolean => /^[\p{L} ]{2,}$/u.test(key);
-
 /** The final answer is the last step of a solution. */
 export const stepCountOf = ({ steps, answer }: Part): number => steps.length + Number(answer !== "");
 

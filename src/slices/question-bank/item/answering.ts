@@ -2,6 +2,7 @@
 
 import { z } from "zod";
 import { ItemType, responseFilesMax } from "./content.ts";
+import { feedbackField } from "./feedback.ts";
 import {
   GapKind,
   ImagePoint,
