@@ -45,7 +45,7 @@ function punctuations(text: string, language: string | undefined): { all: string
   };
   const usesComma = language !== undefined && hasDecimalComma(language);
   const isListLikelier =
-    /\d\.\d|\/\d{1,9},\d|\d,\d{1,9}\/\d/.test(text) ||
+    /\d\.\d|\d,-|\/[1-9]\d{0,8},\d|\d,\d{1,9}\/\d/.test(text) ||
     (!usesComma && !/, | or /.test(text) && (language !== undefined || /^[[{]/.test(text)));
   const both = isListLikelier ? [list, decimal] : [decimal, list];
   const all = usesComma

@@ -85,6 +85,9 @@ export function plainSpelling(typed: string): string {
     .replaceAll(/\b(?:square root of|wurzel aus|ra[ií]z (?:cuadrada )?de|racine de)\b/gi, "sqrt")
     .replaceAll(/(?<=[\p{L}\d)])\.(?=[\p{L}(])(?!e-?\d)/gu, "*")
     .replaceAll(/[a-z]{3,9}/g, (typed) => greekVariants.get(typed) ?? typed)
+    // The name of a plane or a curve: "E: x + y = 1".
+    .replace(/^\p{L}{1,3}\d?: (?=[^=]{1,200}=)/u, "")
+    .replaceAll(/\barc (?=sin|sen|cos|tan|tg)/g, "arc")
     // Only a space between two results: x=1 y=2.
     .replaceAll(/(?<==[^=]{0,40}[\d)%]) (?:e )?(?=\p{L}_?\d?\*? ?=)/gu, "; ")
     .replace(/[([]([-\d.,/ ;]{7,200})[)\]]$/, matrixWithSpaces)

@@ -31,8 +31,8 @@ const sign = (value: string, length: number): Found => ({ kind: "sign", value, l
 const startsWithLetter = (text: string) => /^(?![ℝØøˆ])\p{L}/u.test(text);
 
 function numberAt({ rest }: Place): Found | null {
-  const drawn = /^\{\{(-?\d[\d.e+-]{0,499})\}\}/.exec(rest);
-  if (drawn !== null) return { kind: "value", value: drawn[1] ?? "", length: drawn[0].length };
+  const drawn = /^\{\{(-?\d[\d.e+-]{0,499})\}\}(e[+-]?\d{1,3})?/i.exec(rest);
+  if (drawn !== null) return { kind: "value", value: drawn.slice(1).join(""), length: drawn[0].length };
   const [typed] =
     /^(?:(?:[1-9]\d{0,2}(?:[ ']\d{3}(?![\d/^]))+|\d+)(?:\.\d+)?|\.\d+)(?:e[+-]?\d+)?/i.exec(rest) ?? [];
   return typed === undefined

@@ -49,8 +49,12 @@ export const variablesOf = (...trees: readonly Tree[]): string[] => [
   ...new Set(trees.flatMap((tree) => subtreesOf(tree)).filter((each) => typeof each === "string")),
 ];
 
-/** A copy in which each variable is replaced. */
-export function substitute(tree: Tree, replace: (name: string) => Tree): Tree {
-  if (typeof tree !== "object") return typeof tree === "string" ? replace(tree) : tree;
-  return node(tree.operator, ...tree.operands.map((each) => substitute(each, replace)));
+/** A copy in which each part is replaced, from the inside out. */
+export function rewritten(tree: Tree, replace: (part: Tree) => Tree): Tree {
+  if (typeof tree !== "object") return replace(tree);
+  return replace(node(tree.operator, ...tree.operands.map((each) => rewritten(each, replace))));
 }
+
+/** A copy in which each variable is replaced. */
+export const substitute = (tree: Tree, replace: (name: string) => Tree): Tree =>
+  rewritten(tree, (part) => (typeof part === "string" ? replace(part) : part));

@@ -62,7 +62,11 @@ export function resultField(problem: Problem) {
 /** Words are compared as they are, because "no" and "on" are equal as products. But `mgh` may be a product. */
 function matchWords(attempt: Attempt): Verdict {
   const [key, typed] = [foldText(attempt.key), foldText(attempt.typed)];
-  if (tight(key) === tight(typed)) return right;
+  // Co isn't CO, and mgh isn't Mgh. But a phone turns "no" into "No".
+  const mayBeSymbols =
+    /^[A-Z][a-zA-Z]$|^[^aeiouy]{2,4}$/.test(attempt.key) && attempt.typed !== attempt.key.toLowerCase();
+  if (tight(key) === tight(typed))
+    return mayBeSymbols && tight(attempt.key) !== tight(attempt.typed) ? unchecked : right;
   if (asMath(attempt).credit === 1) return /[*·⋅×]/.test(typed) ? right : unchecked;
   return key.includes(" ") || typed.split(/\P{L}/u).includes(key) ? unchecked : wrong;
 }
@@ -77,7 +81,8 @@ function isVariableIn(text: string, unitName: string): boolean {
 function matchMeasured({ quantity: key, isUnitFixed }: KeyOf<"quantity">, attempt: Attempt): Result {
   const { text, typed, language } = attempt;
   const mayBeVariable = isVariableIn(text, key.unitName);
-  function judge(answer: Converted, { unitName }: Quantity): Verdict {
+  function judge(answer: Converted, { unitName, label }: Quantity): Verdict {
+    if (label !== key.label && [label, key.label].every((each) => /^[xyz]$/.test(each))) return unchecked;
     const compare = (value: number, scale = 1) =>
       compareRounded(
         { ...precisionOf(key.number, value), value },

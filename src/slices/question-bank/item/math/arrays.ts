@@ -1,6 +1,15 @@
 /** Compares vectors, points and matrices entry by entry. */
 import { shapeOf } from "#shared/math/shapes.ts";
-import { arrays, isA, node, operandsOf, substitute, type Tree, variablesOf } from "#shared/math/tree.ts";
+import {
+  arrays,
+  isA,
+  node,
+  operandsOf,
+  rewritten,
+  substitute,
+  type Tree,
+  variablesOf,
+} from "#shared/math/tree.ts";
 import { evaluate } from "./evaluate.ts";
 import { allSame, atMostUnsure, compareValues, type Domain, type Sameness } from "./values.ts";
 
@@ -26,16 +35,11 @@ export function rowsOf(tree: Tree): Rows {
 /** The vector `2i + 3j`. Empty unless it's a sum of multiples of the unit vectors. */
 function componentsOf(tree: Tree, length: number, domain: Domain): Rows {
   const units = ["i", "j", "k"].slice(0, length);
-  const plain = (each: Tree): Tree =>
-    isA(each, "ImaginaryUnit")
-      ? "i"
-      : typeof each === "object"
-        ? node(each.operator, ...each.operands.map(plain))
-        : each;
+  const plain = rewritten(tree, (each) => (isA(each, "ImaginaryUnit") ? "i" : each));
   const along = (unit: string) =>
-    substitute(plain(tree), (name) => (units.includes(name) ? Number(name === unit) : name));
+    substitute(plain, (name) => (units.includes(name) ? Number(name === unit) : name));
   const sum = node("Add", 0, ...units.map((unit) => node("Multiply", along(unit), unit)));
-  return tree !== 0 && compareValues(sum, plain(tree), domain).sameness === "same" ? [units.map(along)] : [];
+  return tree !== 0 && compareValues(sum, plain, domain).sameness === "same" ? [units.map(along)] : [];
 }
 
 /** The kind of brackets only matters if both could be intervals: (1, 2) isn't [1, 2], but (2, 1) is [2, 1]. */

@@ -151,5 +151,9 @@ export function compareConditions(key: Tree, answer: Tree, domain: Domain): Same
   if (isLinear) return agree ? "same" : "different";
   const sameness = compareParts(one, other, domain);
   const areSingle = [one, other].every((each) => isA(each, ...relations));
-  return sameness === "different" && agree && !areSingle ? "unsure" : sameness;
+  return sameness === "different" &&
+    agree &&
+    (!areSingle || (variablesOf(one, other).length === 1 && contains(other, "Divide")))
+    ? "unsure"
+    : sameness;
 }

@@ -19,7 +19,6 @@ import {
   atMostUnsure,
   compareValues,
   type Domain,
-  roundingShare,
   type Sameness,
   sameInAnyOrder,
 } from "./values.ts";
@@ -71,11 +70,18 @@ export function membersOf(whole: Tree, name: string | null = null): Member[] {
   return [{ name, value: tree }];
 }
 
+/** Half of a decimal number's last digit, as a share of the number. 0 for anything else. */
+function roundingOf(tree: Tree): number {
+  const number = isA(tree, "Negate", "Percent") ? operandsOf(tree)[0] : tree;
+  const decimals = typeof number === "number" ? String(number).split(".")[1] : undefined;
+  return decimals === undefined ? 0 : 0.501 / 10 ** decimals.length / Number(number);
+}
+
 function compareUnnamed(key: Tree, answer: Tree, domain: Domain): Sameness {
   if (isA(answer, "Equal")) {
     // A calculation, such as 2/6 = 1/3 ≈ 0.33. If only its start or end is the key, it may be two guesses.
     const step = (each: Tree, at = 0) =>
-      compareUnnamed(key, each, at > 0 ? { ...domain, within: roundingShare } : domain);
+      compareUnnamed(key, each, at > 0 ? { ...domain, within: roundingOf(each) } : domain);
     return allSame(operandsOf(answer), step) === "same"
       ? "same"
       : atMostUnsure(anySame([0, -1], (at) => step(operandsOf(answer).at(at) ?? 0)));
@@ -96,7 +102,7 @@ function equationOf({ name, value }: Member): Tree | null {
 }
 
 /** `x_1` and `x(t)` are still `x`. */
-const stemOf = (name: string) => name.replace(/_[\d./]{1,9}$|\(.{1,9}\)$/, "");
+const stemOf = (name: string) => name.replace(/_[\d./]{1,9}$|\(\D.{0,9}\)$/, "");
 
 function compareMembers(key: Member, answer: Member, domain: Domain): Sameness {
   const [wanted, given] = [equationOf(key), equationOf(answer)];
@@ -108,14 +114,14 @@ function compareMembers(key: Member, answer: Member, domain: Domain): Sameness {
   )
     return asEquations();
   const sameness = compareUnnamed(key.value, answer.value, domain);
-  if (key.name === null || answer.name === null || stemOf(key.name) === stemOf(answer.name)) return sameness;
+  if (key.name === null || answer.name === null || key.name === answer.name) return sameness;
   if (sameness === "different") return asEquations();
   const names = [key.name, answer.name];
-  // f(x) is as good as y, and f'(x) as dy/dx.
-  const [isOneDerived, isOtherDerived] = names.map((name) => /['/]/.test(name));
-  if (names.some((name) => /[('/]/.test(name)) && isOneDerived === isOtherDerived) return sameness;
+  if (stemOf(key.name) === answer.name || key.name === stemOf(answer.name)) return sameness;
   // The line y = 2 isn't the line x = 2, but an energy can be called E or W.
-  return names.every((name) => /^[xyz]$/.test(name)) ? "different" : "unsure";
+  if (names.every((name) => /^[xyz]$/.test(name))) return "different";
+  const areAlike = [/^(?:y|[fy]\(\p{L}\))$/u, /^(?:[fy]'(?:\(\p{L}\))?|d[fy]\/d[xt])$/u];
+  return areAlike.some((pattern) => names.every((name) => pattern.test(name))) ? sameness : "unsure";
 }
 
 const namesOf = (members: readonly Member[]) => [...new Set(members.flatMap(({ name }) => name ?? []))];
@@ -163,7 +169,13 @@ export function compareAnswers(key: Tree, answer: Tree, domain: Domain): Samenes
   if (isCondition(key) || isCondition(answer))
     return compareConditions(withBothSigns(key), withBothSigns(answer), domain);
   const [keys, answers] = [membersOf(key), membersOf(answer)];
-  if (namesOf(keys).length > 1) return compareSystems(keys, answers, domain);
+  if (namesOf(keys).length > 1) {
+    const sameness = compareSystems(keys, answers, domain);
+    // A set of numbers has no order.
+    return isA(answer, "Set") && namesOf(answers).length === 0 && answers.length > 1
+      ? atMostUnsure(sameness)
+      : sameness;
+  }
   const [only, ...others] = keys;
   const areNumbers = (members: readonly Member[]) =>
     members.length > 1 && members.every(({ value }) => shapeOf(value) === "number");
@@ -174,6 +186,16 @@ export function compareAnswers(key: Tree, answer: Tree, domain: Domain): Samenes
       compareArrays(only.value, node("Vector", ...members.map(({ value }) => value)), domain);
     return /^xyz?$/.test(namesOf(sorted).join("")) ? asPoint(sorted) : atMostUnsure(asPoint(answers));
   }
+  // The rows of a matrix, without brackets around them.
+  if (isA(only?.value, "Matrix") && answers.length > keys.length) return "unsure";
+  // Points as x = 1, y = 2 or x = 3, y = 4, or as (±1, ±1), and a circle as y = ±√(4 - x²).
+  const isCompound = keys.length > 0 && keys.every(({ value }) => shapeOf(value) !== "number");
+  if (
+    isCompound &&
+    keys.length !== answers.length &&
+    (namesOf(answers).length > 1 || contains(answer, "PlusMinus"))
+  )
+    return "unsure";
   // Solutions in brackets look like a point or an interval.
   if (areNumbers(keys) && answers.length === 1 && isA(answers[0]?.value, "Tuple", "List"))
     return atMostUnsure(compareAnswers(key, node("Set", ...operandsOf(answers[0]?.value)), domain));

@@ -58,8 +58,10 @@ function power(base: Complex, exponent: Complex): Complex {
 
 const factorial = (n: number): number =>
   !Number.isInteger(n) || n < 0 || n > 170 ? Number.NaN : n === 0 ? 1 : n * factorial(n - 1);
-const sin = (x: number) => withoutNoise(Math.sin(x), Math.abs(x));
-const cos = (x: number) => withoutNoise(Math.cos(x), Math.abs(x));
+const fallingFactorial = (n: number, k: number): number =>
+  k > 0 && k <= 170 ? n * fallingFactorial(n - 1, k - 1) : 1;
+const sin = (x: number) => withoutNoise(Math.sin(x), Math.min(Math.abs(x), 1e6));
+const cos = (x: number) => withoutNoise(Math.cos(x), Math.min(Math.abs(x), 1e6));
 const over = (a: number, b: number) => (b === 0 ? Number.NaN : a / b);
 
 const ofReals: Readonly<Record<string, (...numbers: number[]) => number>> = {
@@ -93,7 +95,7 @@ const ofReals: Readonly<Record<string, (...numbers: number[]) => number>> = {
   Min: Math.min,
   Degrees: (x) => (x * Math.PI) / 180,
   Factorial: factorial,
-  Binomial: (n, k) => Math.round(factorial(n) / factorial(k) / factorial(n - k)),
+  Binomial: (n, k) => fallingFactorial(n, k) / factorial(k),
 };
 
 const ofComplex: Readonly<Record<string, (...numbers: Complex[]) => Complex>> = {

@@ -50,6 +50,13 @@ function termsOf(tree: Tree): Tree[] {
   return isA(inner, "Add") ? operandsOf(inner).flatMap(termsOf) : [tree];
 }
 
+const letterCount = (tree: Tree) => leavesOf(tree).filter(hasVariable).length;
+/** Counts what ln(xy) and |x + 1|² still have inside. */
+const compoundArguments = (tree: Tree) =>
+  subtreesOf(tree).filter(
+    (each) => isA(each, "Ln", "Log", "Abs") && operandsOf(operandsOf(each)[0]).length > 0,
+  ).length;
+
 const checks: Readonly<Record<Exclude<MathForm, "any">, (key: Tree, answer: Tree) => boolean>> = {
   factored(key, answer) {
     // Next to variables, 6 is as good as 2 · 3.
@@ -63,6 +70,7 @@ const checks: Readonly<Record<Exclude<MathForm, "any">, (key: Tree, answer: Tree
   },
   expanded: (key, answer) =>
     termsOf(answer).length <= termsOf(key).length &&
+    compoundArguments(answer) <= compoundArguments(key) &&
     termsOf(answer).every(
       (term) => !factorsOf(term).some(({ base }) => isA(base, "Add") && hasVariable(base)),
     ),
@@ -74,6 +82,7 @@ const checks: Readonly<Record<Exclude<MathForm, "any">, (key: Tree, answer: Tree
     const allowed = new Set(["Add", "Negate", "Multiply", "Divide", ...operatorsOf(key)]);
     return (
       given.length <= wanted.length &&
+      letterCount(answer) <= letterCount(key) &&
       size(given) <= size(wanted) &&
       operatorsOf(answer).every((each) => allowed.has(each))
     );
@@ -100,4 +109,23 @@ export function hasForm(form: MathForm, key: Tree, answer: Tree): boolean {
       (partners.length > 0 ? partners : wanted).some((each) => checks[form](each, given))
     );
   });
+}
+
+const commonDivisor = (a: number, b: number): number => (b === 0 ? a : commonDivisor(b, a % b));
+
+/** Whether it's only another notation, as 1/x² is for x⁻²: it repeats no variable, and leaves no arithmetic undone. */
+export function mayBeAsSimple(key: Tree, answer: Tree): boolean {
+  const isUndone = (each: Tree) => {
+    const operands = operandsOf(each);
+    if (operands.length === 0 || hasVariable(each) || isA(each, "Negate")) return false;
+    const isFraction = isA(each, "Divide") && operands.every(Number.isInteger);
+    return !isFraction || commonDivisor(Number(operands[0]), Number(operands[1])) > 1;
+  };
+  const undoneIn = (tree: Tree) =>
+    expressionsOf(tree)
+      .flatMap((each) => subtreesOf(each))
+      .filter(isUndone);
+  return (
+    letterCount(node("Set", ...expressionsOf(answer))) <= letterCount(key) && undoneIn(answer).length === 0
+  );
 }

@@ -53,7 +53,9 @@ export function keysOf(question: MathQuestion): Key[] {
     );
     // Not in I + G + C, where it's consumption.
     const isAntiderivative =
-      letter === "C" && operandsOf(expression).at(-1) === letter && /^[a-z]+$/.test(variablesOf(rest).join());
+      (letter === "C" || (letter === "c" && variablesOf(rest).join() === "x")) &&
+      operandsOf(expression).at(-1) === letter &&
+      /^[a-z]+$/.test(variablesOf(rest).join());
     const constant = chosen ?? (isAntiderivative ? "required" : "none");
     return { reading, tree: constant === "none" ? reading.tree : rest, constant };
   });

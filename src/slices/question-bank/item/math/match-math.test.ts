@@ -117,6 +117,8 @@ test("solutions can be in any order, but the values of a system belong to their 
     ],
     ["Y = 1000; r = 0.05", ["r=5% Y=1000"], []],
     ["C1*e^x + C2*e^(2x)", [], [], ["C2 e^x + C1 e^(2x)"]],
+    ["x + y = 1", ["E: y + x = 1"], []],
+    ["5x", ["x/0,2"], []],
     ["1, 1, 2", ["2, 1, 1"], [], ["1, 2, 2"]],
     ["{}", ["no solution", "∅"], ["0"]],
     ["F = m*a", ["ma = F", "am"], ["a = F*m"], ["a = F/m"]],
@@ -206,4 +208,28 @@ test("the names that students get don't tell which letters of the question matte
   const text = "Mass $m$, length $L$, angle $\\theta_0$ and gravity g. What's the period?";
   assert.deepEqual(namesIn(questionOf("2pi sqrt(L/g)", { text })), ["L", "g", "m", "theta_0"]);
   assert.deepEqual(namesIn(questionOf("x^2 + C")), ["x"]);
+});
+
+test("repeating the task, a wrong last step or the name of something else earns no points", () => {
+  check(
+    [
+      ["x = 2", ["2", "x = 6/3"], [], ["3x+1=7", "3x=6", "2 = 2.02", "f(x) = 2"]],
+      ["x < 2", ["2 > x"], [], ["3x+1<7"]],
+    ],
+    { text: "Solve 3x + 1 = 7." },
+  );
+  check([
+    ["f'(x) = 2x", ["dy/dx = 2x"], [], ["f''(x) = 2x", "dx/dy = 2x"]],
+    ["1/3", ["2/6 ≈ 0.33"], ["1 = 1/3 = 2"], ["1/3 = 0.336"]],
+    ["0", [], [], ["e^(-1000)"]],
+  ]);
+});
+
+test("what may be right in another notation goes to a person", () => {
+  check([
+    ["n(n-1)/2", ["binom(n, 2)"], ["n(n+1)/2"], ["n!/(2(n-2)!)"]],
+    ["30", [], ["31°"], ["30°"]],
+    ["(1, 2)", [], [], ["P(1, 2)"]],
+    ["pi/2 + k*pi", [], ["pi/2"], ["(2n-1)pi/2"]],
+  ]);
 });

@@ -45,6 +45,8 @@ const examples: readonly (readonly [string, string[], string[], MathForm?])[] = 
   ],
   ["2^2*3", ["3*2*2"], ["12", "2*6"], "factored"],
   ["x^2+2x+1=0", ["1+2x+x^2=0"], ["(x+1)^2=0", "(x+1)^{1+1}=0"], "expanded"],
+  ["2x", [], ["x+x"], "simplified"],
+  ["ln(x)+ln(y)", [], ["ln(xy)"], "expanded"],
   ["120", ["120"], ["5!"], "simplified"],
   ["2/3", ["2/3"], ["4/6", "1/3+1/3"], "simplified"],
   ["a^2b+a*b^2", ["ab(a+b)", "ba (a+b)", String.raw`ab\left(a+b\right)`], ["ab(a-b)"]],

@@ -14,9 +14,6 @@ const noise = 1e-13;
 /** A point only counts as agreement if rounding can't hide a larger share of the value than this. */
 const uncertaintyMax = 1e-7;
 
-/** A decimal number this close to a value is taken for its rounding, like 0.33 for 1/3. */
-export const roundingShare = 0.011;
-
 export interface Domain {
   /** Any other variable is real. */
   readonly variables: readonly MathVariable[];
@@ -122,7 +119,9 @@ export function compareValues(
     return { sameness: wanted === given ? "same" : "different" };
   const points = pointsFor([key, answer], domain);
   // A key with an absolute value is about negative numbers too: ln(x) isn't ln|x|.
-  const isStrict = contains(key, "Abs");
+  const isStrict = subtreesOf(key).some(
+    (each) => isA(each, "Abs") || (isA(each, "Sqrt") && isA(operandsOf(each)[0], "Power")),
+  );
   // An overflow isn't infinity.
   const isDefined = (value: Complex, tree: Tree) =>
     magnitude(value) === Infinity ? contains(tree, "PositiveInfinity") : magnitude(value) >= 0;
@@ -135,7 +134,7 @@ export function compareValues(
       isEverDefined = true;
       if (mustBeReal && !(a.isReal && (isStrict || b.isReal))) continue;
       const [apart, size] = [distance(a, b), Math.max(magnitude(a), magnitude(b))];
-      if (points.length > 1 && (a.isOutOfRange || b.isOutOfRange)) continue;
+      if ((a.isOutOfRange || b.isOutOfRange) && (points.length > 1 || size < 1e-290)) continue;
       if (apart === Infinity) return { sameness: "different" };
       const isClose = apart <= Math.max(within, noise / 10) * size;
       const margin = isClose ? 0 : 2 * (uncertaintyOf(key, point, a) + uncertaintyOf(answer, point, b));
@@ -144,8 +143,11 @@ export function compareValues(
     }
     if (agreed >= Math.min(points.length, pointsMin)) return { sameness: "same" };
   }
-  // Some functions only take real numbers here.
-  return { sameness: isEverDefined || contains(answer, "ImaginaryUnit") ? "unsure" : "different" };
+  // Some functions only take real numbers here, or whole ones up to 170.
+  return {
+    sameness:
+      isEverDefined || contains(answer, "ImaginaryUnit", "Factorial", "Binomial") ? "unsure" : "different",
+  };
 }
 
 /** `same` if all are, and `different` if any is. It stops at the first that is different. */
