@@ -1,4 +1,5 @@
 /** How a student learns, and what is in their account. */
+import { crc32 } from "node:zlib";
 import { dayMs } from "#base/time-units.ts";
 import { startPushService } from "#engines/web-push/testing.ts";
 import { fixturePassword } from "#slices/identity/fixtures.ts";
@@ -53,7 +54,8 @@ export const personalSecrets = [
     ["admin", "student"],
     async ({ teacher, student, test, courseId, text }) => {
       const { problemId, partId } = await buildProblem(test, courseId, teacher.id);
-      await student.does("problems.answerPart", { problemId, partId, answer: text() });
+      // Words would be refused, because the key is a number.
+      await student.does("problems.answerPart", { problemId, partId, answer: String(crc32(text())) });
     },
   ),
   secret("a sheet that isn't confirmed", staff, async ({ teacher, text }) => {

@@ -48,7 +48,7 @@ for (const [key, ...lists] of [
   ["5 N·m", "5 Nm; 5 N*m; 5 Newtonmeter; 5 kgm^2/s^2", "5 N; 5 N/m", "5 nm"],
   ["4180 J/(kg·K)", "4.18 kJ/(kg K); 4180 J/kgK; 4.18 J/g°C; 4180 J kg⁻¹ K⁻¹", "4180 J/kg"],
   ["1000 kg/m³", "1 g/cm3; 10^3 kg m^-3; 1 kg/l"],
-  ["2 kWh", "7.2 MJ; 2 Kilowattstunden", "2 kW; 7.2 mJ", "2 kwh"],
+  ["2 kWh", "7.2 MJ; 2 Kilowattstunden; 2 kwh", "2 kW; 7.2 mJ", "2 mwh"],
   ["1 eV", "1.602176634 x 10-19 J; 1\\times10^{-3}\\,\\text{keV}", "0 J", "1.6e-19 J"],
   ["0.1 mol/L", "100 mM; 0.1 mol dm^-3"],
   ["20 °C", "293.15 K; 68 °F; 20 Grad Celsius; 20ºC", "290 K", "20 K; 20 C; 20 degrees; 293 K"],
