@@ -21,7 +21,14 @@ export const portableQuestions = portableKindFor<QuestionBankTables>()({
   async add(step, { id, images, settings }) {
     const { courseId, actor } = step;
     for (const image of images) await addImage(step, courseId, image);
-    await addItems(step, { courseId, by: changedBy(actor), items: [NewItem.parse(settings)], ids: [id] });
+    // The process that read the package has checked its keys. Here, that would hold up every other command.
+    await addItems(step, {
+      courseId,
+      by: changedBy(actor),
+      items: [NewItem.parse(settings)],
+      ids: [id],
+      isMathChecked: true,
+    });
   },
   /** Questions are archived and never deleted, because answers can refer to them. */
   async remove({ tx, now, emit, slices, courseId }, id) {

@@ -5,6 +5,7 @@
 
 export { imageIdOf, imageIdsIn } from "#shared/questions/image-ids.ts";
 export { fingerprintOf } from "../item/part-ids.ts";
+export { problemsOf } from "../item/problems.ts";
 export { categoryDepthMax, categoryLengthMax, imageBytesMax, NewItem } from "../schema.ts";
 export { sizeOfImage } from "./image-size.ts";
 export { fromHtml, looksLikeHtml, plainFromHtml } from "./markup/from-html.ts";

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { portableKinds } from "#contributions/portable.ts";
 import { Unconvertible } from "#engines/xml/unconvertible.ts";
-import { NewItem, readItem } from "#slices/question-bank/formats/api.ts";
+import { NewItem, problemsOf, readItem } from "#slices/question-bank/formats/api.ts";
 import { documentText, newItem } from "../found-course.ts";
 import type { FoundItem } from "../found-item.ts";
 import type { Cartridge } from "./cartridge.ts";
@@ -34,6 +34,9 @@ export function ownItemsOf({ course, files }: Cartridge) {
     const question = NewItem.parse(settings);
     const checked = readItem("", findImage, () => ({ ...question, hasShortTexts: true }));
     if (checked.item === null) throw new Unconvertible(checked.notes.join(" "));
+    // It's stored as it came, without the repairs of `readItem`.
+    const [problem] = problemsOf(question.content);
+    if (problem !== undefined) throw new Unconvertible(problem.message);
   }
 
   for (const own of items.values())
