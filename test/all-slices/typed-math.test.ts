@@ -76,6 +76,35 @@ eachCourse("typed mathematics", others, (built) => {
     assert.deepEqual([toGrade, await pointsOf(waiting)], [1, 0.5]);
   });
 
+  test("an attempt that ends while its quiz is in the trash is scored", async () => {
+    const { quizId } = await newQuiz({ closesAt: built().test.clock.now() + minuteMs });
+    const attemptId = await buildAttempt(built(), quizId, { responses: [right], isOpen: true });
+    await call("activities.deleteActivity", { activityId: quizId });
+    built().test.clock.advance(2 * minuteMs);
+    await settle();
+    await settle();
+    await call("activities.restoreActivity", { activityId: quizId });
+    assert.equal(await pointsOf(attemptId), 1);
+  });
+
+  test("the grader of an unclear answer sees what an earlier try has earned", async () => {
+    const half = { text: "N0" };
+    const { itemId } = await buildItem(built(), {
+      ...decay,
+      answers: [...decay.answers, { ...half, credit: 0.5 }],
+    });
+    const quizId = await buildQuiz(built(), [{ itemId }], { feedback: "interactive" });
+    const attemptId = await buildAttempt(built(), quizId, { responses: [half], isOpen: true });
+    const place = { attemptId, position: 0 };
+    await call("quizzes.checkAnswer", place, "student");
+    await call("quizzes.saveAnswer", { ...place, sequence: 2, response: unclear }, "student");
+    await call("quizzes.submitAttempt", { attemptId }, "student");
+    await buildAttempt(built(), quizId, { as: "classmate", responses: [unclear] });
+    const first = await call("quizzes.getAnswerToGrade", { quizId, itemId });
+    const next = await call("quizzes.getAnswerToGrade", { quizId, itemId, answerId: first.nextId ?? "" });
+    assert.deepEqual([first.checkedPoints, first.equalAnswers, next.equalAnswers], [0.5, 0, 0]);
+  });
+
   test("scores from 0.4 stay until the instructor regrades, and a person's grade stays after that", async () => {
     const { courseId } = built().course;
     const { itemId, content } = await buildItem(built(), decay);

@@ -22,6 +22,11 @@ export function keyScoresOf({ key_scores }: QuizAnswersTable): KeyScores {
   return key_scores ?? { saved: null, checked: null, tries: [] };
 }
 
+/** Whether the response needs a person, although an earlier try has earned points. Their grade replaces those. */
+export function hasEarnedEarlier({ key_scores }: Pick<QuizAnswersTable, "key_scores">): boolean {
+  return key_scores?.saved?.fraction === null && key_scores.tries.some((fraction) => (fraction ?? 0) > 0);
+}
+
 /** The column `key_scores` for an answer with a new response. */
 export function scoresAfterSaving(answer: QuizAnswersTable, content: ItemContent): KeyScores {
   const { response } = answer;

@@ -2,11 +2,11 @@
 
 import type { Kysely } from "kysely";
 import type { Step, Steps } from "#kernel/declare/step.ts";
+import { withActivities } from "#slices/activities/api.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
 import { type NewScores, saveScores } from "../attempts/key-scores.ts";
 import { scoreAttempt } from "../attempts/scoring.ts";
 import { attemptRescored, quizGraded } from "../events.ts";
-import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadReview } from "../quiz/review.ts";
 import type { QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 import { gradeOf } from "./grade.ts";
@@ -24,6 +24,7 @@ export async function rescore(
   if (attempt === undefined || attempt.submitted_at === null) return;
   const scored = await scoreAttempt(step, attempt);
   emit(attemptRescored, { quizId: quiz.id, courseId: quiz.course_id, studentId });
+  if (quiz.deleted_at !== null) return;
   const grade = gradeOf(
     quiz,
     before.map((each) => (each === attempt ? scored : each)),
@@ -50,8 +51,15 @@ export async function rescoreAnswers(
     isDone = await write(async (step) => {
       const [current] = await load(step.tx);
       // The student or the course may have been erased since.
-      const [quiz] = current === undefined ? [] : await quizzesByIds(step.tx, [current.quiz_id]);
-      if (current === undefined || quiz === undefined) return true;
+      if (current === undefined) return true;
+      // An attempt also ends while its quiz is in the trash, and needs its grade when that is restored.
+      const rows = await step.tx
+        .selectFrom("quizzes")
+        .selectAll()
+        .where("id", "=", current.quiz_id)
+        .execute();
+      const [quiz] = await withActivities(step.tx, rows, { inTrash: true });
+      if (quiz === undefined) return true;
       const saved: boolean[] = [];
       for (const each of scores) saved.push(await saveScores(step.tx, each));
       await rescore(step, quiz, current);

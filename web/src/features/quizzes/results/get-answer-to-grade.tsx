@@ -182,6 +182,9 @@ function Work({ answer, hidesNames }: { readonly answer: Answer; readonly hidesN
           score={points === null ? answer.score : null}
           readings={answer.score}
         />
+        {typeof answer.checkedPoints === "number" && (
+          <p>{text("grader.checkedPoints", { grade: gradeText(answer.checkedPoints, answer.pointsMax) })}</p>
+        )}
         {response === null && <p className="faint">{text("grader.blank")}</p>}
         {answer.files
           .filter(({ file }) => /\.(?:png|jpe?g|webp|gif)$/i.test(file.fileName))
