@@ -3,7 +3,7 @@ import { textWithServerLines } from "#kernel/declare/server-text.ts";
 import { translatable } from "#shared/languages.ts";
 import type { MathReason } from "./parts.ts";
 
-export const mathFeedback: Readonly<Record<MathReason, string>> = {
+export const mathFeedback: Readonly<Record<MathReason | "otherCase", string>> = {
   equivalent: "",
   different: "",
   not_factored: translatable("This has the right value, but isn't fully factored."),
@@ -14,6 +14,7 @@ export const mathFeedback: Readonly<Record<MathReason, string>> = {
   other_variables: translatable("This has a variable that isn't in the question."),
   unreadable: translatable("This can't be read as mathematics. Check its names, brackets and signs."),
   ambiguous: translatable("This can't be read in only one way. Check how we read it."),
+  otherCase: translatable("Check your capital and small letters. They can stand for different things."),
   undecided: translatable("We can't tell whether this is right in this form."),
 };
 

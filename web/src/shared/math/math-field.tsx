@@ -59,6 +59,7 @@ export function MathField({
   hint,
 }: MathFieldProps) {
   const input = useRef<HTMLInputElement>(null);
+  const inputId = useId();
   const previewId = useId();
   const typed = useSettled(value.trim());
   const previewOf = usePreview();
@@ -82,22 +83,10 @@ export function MathField({
 
   return (
     <div className="field math-field">
-      <label className="field">
-        <span className="field-label">{label}</span>
-        <input
-          ref={input}
-          className="input"
-          dir="ltr"
-          autoComplete="off"
-          autoCapitalize="none"
-          autoCorrect="off"
-          spellCheck={false}
-          aria-describedby={`${describedBy} ${previewId}`.trim()}
-          maxLength={maxLength}
-          value={value}
-          onChange={({ target }) => onChange(target.value)}
-        />
+      <label className="field-label" htmlFor={inputId}>
+        {label}
       </label>
+      {/* Above the field, so that a phone's keyboard leaves room for the reading below it. */}
       <fieldset className="bare math-keys" dir="ltr" aria-label={text("math.keys")}>
         {(Object.keys(keys) as (keyof typeof keys)[]).map((name) => {
           const [shown, before, after] = keys[name];
@@ -116,6 +105,20 @@ export function MathField({
           );
         })}
       </fieldset>
+      <input
+        ref={input}
+        id={inputId}
+        className="input"
+        dir="ltr"
+        autoComplete="off"
+        autoCapitalize="none"
+        autoCorrect="off"
+        spellCheck={false}
+        aria-describedby={`${describedBy} ${previewId}`.trim()}
+        maxLength={maxLength}
+        value={value}
+        onChange={({ target }) => onChange(target.value)}
+      />
       <div id={previewId} aria-live="polite" className="field">
         {unclear && (
           <p className="field-error">

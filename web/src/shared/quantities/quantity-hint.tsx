@@ -36,7 +36,8 @@ export function QuantityHint({
   const isObvious = typed === "" || (isBrief && /^-?\d+(?:[.,]\d\d?)?$/.test(typed));
   const preview = isObvious ? undefined : reader?.previewOf(typed, context);
   const parts = [
-    preview?.message ?? (!isBrief && text("quantity.hint")),
+    preview?.message ??
+      (!isBrief && text(context.units === undefined ? "quantity.hintWithUnit" : "quantity.hint")),
     significantFigures && text("quantity.figures", { figures: significantFigures }),
   ];
   return (

@@ -108,7 +108,7 @@ export function matchMath(
   const result = match(tree);
   const { credit } = result;
   if (credit && restsOnCase(question, names, (variables) => readMath(typed, { variables, language }).tree))
-    return unmatched("ambiguous");
+    return { ...unmatched("ambiguous"), feedback: mathFeedback.otherCase };
   if (credit === null || credit === 1) return result;
   // Only what the preview showed can earn points. But if what it suggested would earn more, a person should look.
   const mayEarnMore = (other: MathMatch) =>

@@ -201,7 +201,6 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
             <Button
               look="primary"
               isPending={saving.isPending || sheet.state === "cutting"}
-              isDisabled={sheet.state === "confirmed" && !isChanged}
               onPress={() => void confirm().catch(() => {})}
             >
               {text("sheet.confirm")}

@@ -1,6 +1,7 @@
 /** One part of a problem: try it, get help, reveal the solution, and compare. */
 
 import { type FormEvent, type ReactNode, useId, useState } from "react";
+import { CallError } from "../../../client/client.ts";
 import type { ReadInput, ReadOutput } from "../../../client/contract.ts";
 import { runCommand, useRead } from "../../../client/data.ts";
 import { forgetDraft } from "../../../client/drafts.ts";
@@ -39,6 +40,7 @@ export function PartWork({ address, part, original }: PartWorkProps) {
   const shown = steps.length + Number(finalAnswer !== "");
   const hasSolution = shown + stepsLeft > 0;
   const isOpen = credit === null;
+  const isUnclear = error instanceof CallError && error.code === "answer_unclear";
   const draft = `problem:${address.problemId}:${address.partId}`;
 
   async function send(work: () => Promise<unknown>) {
@@ -61,6 +63,7 @@ export function PartWork({ address, part, original }: PartWorkProps) {
   return (
     <div className="problem-work stack">
       {isOpen && hasKey && stepsLeft > 0 && <AnswerForm draft={draft} part={part} onCheck={check} />}
+      {isUnclear && <ErrorNotice error={error} />}
       {isOpen && !hasTried && (
         <>
           {!hasKey && <p className="soft">{text("problem.tryFirst")}</p>}
@@ -184,7 +187,7 @@ export function PartWork({ address, part, original }: PartWorkProps) {
           </Badge>
         </p>
       )}
-      <ErrorNotice error={error} />
+      {!isUnclear && <ErrorNotice error={error} />}
     </div>
   );
 }

@@ -90,8 +90,17 @@ function Editing({
       : router.history.push(`/courses/${courseId}/question-bank`);
 
   async function save(edited: NewItem, seen: number) {
+    // Saving a key from Lyceum 0.4, even unchanged, confirms how it's read now.
+    const { type, variables } = item.content;
+    const confirmed = (type === "math" || type === "steps") &&
+      variables === undefined && { content: edited.content };
     try {
-      await update.run({ itemId, version: Math.max(seen, overruled), ...changedFields(edited, begun) });
+      await update.run({
+        itemId,
+        version: Math.max(seen, overruled),
+        ...changedFields(edited, begun),
+        ...confirmed,
+      });
     } catch (error) {
       if (!(error instanceof CallError) || error.code !== "stale_version") throw error;
       setTheirs((await read("question-bank.getItem", { itemId })).item.version);

@@ -109,6 +109,7 @@ function QuizChanges({
                 ? text("regrade.noChanges")
                 : text("regrade.changes", { count: raised + lowered, raised, lowered })}
             </p>
+            {changes.some(({ after }) => after === null) && <p>{text("reread.toGrade")}</p>}
             {pending > 0 && <p>{text("regrade.pending", { count: pending })}</p>}
             {changes.length > 0 && <ChangedGrades changes={changes} />}
           </>
