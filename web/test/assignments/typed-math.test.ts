@@ -73,7 +73,7 @@ async function editKey(page: Page) {
   await textbox(page, say("input.step", { number: 1 })).fill("price*q+1");
   await button(page, say("bank.check")).click();
   await page.getByText(/q = .*, it gives .*, and yours gives/).waitFor();
-  assert.deepEqual(await findings(page), []);
+  await requireAccessible(page);
   await page
     .getByRole("button", { name: say("bank.constant") })
     .first()
@@ -90,7 +90,7 @@ async function answerUnclearly(page: Page) {
   await button(page, say("take.moveHere")).click();
   await step(2).fill("1.250*e^(-k*t");
   await page.getByText(say("math.unclear.brackets")).waitFor();
-  assert.deepEqual(await findings(page), []);
+  await requireAccessible(page);
   await button(page, say("math.suggestion", { source: "1250*e^(-k*t)" })).click();
   await soon(async () => assert.equal(await step(2).inputValue(), "1250*e^(-k*t)"));
   await step(2).fill("1.250*e^(-k*t)");
@@ -102,4 +102,10 @@ async function answerUnclearly(page: Page) {
   await dialog.getByText(say("take.submitUnclear", { count: 1, numbers: "1" })).waitFor();
   await dialog.getByRole("button", { name: say("take.submit") }).click();
   await page.waitForURL(/attempts/);
+}
+
+/** React Aria announces a busy button for a few seconds, even if that button is gone by then. */
+async function requireAccessible(page: Page) {
+  await page.locator("[data-live-announcer] [role=img]").first().waitFor({ state: "detached" });
+  assert.deepEqual(await findings(page), []);
 }
