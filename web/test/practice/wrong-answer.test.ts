@@ -100,6 +100,10 @@ test("a student gets a quiz wrong, reads, asks and practices, and the instructor
       .fill(at === 1 ? "1 or so" : "1");
   await button(say("take.submit")).click();
   await page.getByText(say("take.submitUnreadable_one", { numbers: "2" })).waitFor();
+  // Otherwise it would wait for a grader, and not count as a mistake.
+  await page.keyboard.press("Escape");
+  await page.getByRole("textbox").nth(1).fill("1");
+  await button(say("take.submit")).click();
   await page
     .locator("[role$=dialog]")
     .getByRole("button", { name: say("take.submit") })
