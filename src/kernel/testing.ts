@@ -15,7 +15,7 @@ import { type Random, seededRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import type { Bus } from "#engines/bus/port.ts";
 import { createDocumentReader } from "#engines/documents/document-reader.ts";
-import { readingEachFileOnce } from "#engines/documents/testing.ts";
+import { readerForTests } from "#engines/documents/testing.ts";
 import { masterKeysFrom } from "#engines/encryption/keys.ts";
 import { openTestModels } from "#engines/language-models/testing/test-models.ts";
 import { createRecordingMailer, type RecordingMailer } from "#engines/mail/testing/recording-mailer.ts";
@@ -115,9 +115,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
   const store = withinBudget(
     options.store ?? (await openMigratedStore(join(folder, "store"), clock, migrationsOf(options.slices))),
   );
-  const documents = readingEachFileOnce(
-    createDocumentReader({ convertSlides: options.convertSlides ?? null }),
-  );
+  const documents = readerForTests(createDocumentReader({ convertSlides: options.convertSlides ?? null }));
   const mailer = createRecordingMailer();
   const textIndex = openTextIndex({ folder: join(folder, "text-index") });
   const masterKey = options.masterKey ?? random.bytes(32);

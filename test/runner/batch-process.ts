@@ -3,6 +3,7 @@ import { type AsyncHook, createHook } from "node:async_hooks";
 import { appendFileSync } from "node:fs";
 import { after, describe, mock } from "node:test";
 import { pathToFileURL } from "node:url";
+import { readEachFileOnce } from "#engines/documents/testing.ts";
 import { cpuSeconds } from "./cpu-time.ts";
 
 /** A line of a batch's log, written when a file has finished. The last line has no file, and counts the loading. */
@@ -17,6 +18,7 @@ const lingerMsMax = 300_000;
 export async function describeFiles(files: readonly string[], log: string): Promise<void> {
   // Its hook cleans up after the whole process, so it must not become part of the first suite that imports it.
   const trackers = await hooksEnabledBy(() => import("#engines/store/testing/postgres-cluster.ts"));
+  readEachFileOnce();
   const note = (cost: FileCost) => appendFileSync(log, `${JSON.stringify(cost)}\n`);
   let loadingSeconds = 0;
   let countedSeconds = 0;

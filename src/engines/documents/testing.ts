@@ -6,6 +6,12 @@ import type { DocumentReader } from "./port.ts";
 
 /** Serialized, so that every caller gets its own copy. */
 const readings = new Map<string, Buffer>();
+let isOn = false;
+
+/** The test runner calls this. Proofs don't, because they compare schools whose jobs must end in the same order. */
+export function readEachFileOnce(): void {
+  isOn = true;
+}
 
 /** Gets a part of a file, and returns false to stop reading. */
 type Receiver<Part> = (part: Part) => Promise<unknown>;
@@ -35,8 +41,9 @@ async function once<Result, Part = never>(
   return result;
 }
 
-/** Repeats what the real reader has found in the same bytes before, in any school of this process. */
-export function readingEachFileOnce(real: DocumentReader): DocumentReader {
+/** After `readEachFileOnce`, this repeats what the real reader has found in the same bytes before, in any school of this process. */
+export function readerForTests(real: DocumentReader): DocumentReader {
+  if (!isOn) return real;
   return {
     ...real,
     inspectPdf: (path, sentBy) => once(path, ["pages"], () => real.inspectPdf(path, sentBy)),
