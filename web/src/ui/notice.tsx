@@ -38,9 +38,9 @@ export interface ErrorNoticeProps {
 export function ErrorNotice({ error, shownFields = [], onRetry, children }: ErrorNoticeProps) {
   if (error === null || error === undefined) return null;
   const failure = error instanceof CallError ? error : null;
-  // A pause for an exam isn't an error, and neither is choosing not to change grades.
-  if (failure?.code === "closed_book" || failure?.gradeChanges) return <Notice>{failure.message}</Notice>;
-  if (failure?.code === "answer_unclear") return <Notice tone="warm">{failure.message}</Notice>;
+  // A pause for an exam isn't an error, and neither is asking again, or choosing not to change grades.
+  if (failure?.code === "closed_book" || failure?.code === "answer_unclear" || failure?.gradeChanges)
+    return <Notice>{failure.message}</Notice>;
   const problems = failure?.problems ?? [];
   const unshown = [...new Set(problems.filter(({ field }) => !shownFields.includes(field)).map(problemText))];
   if (problems.length > 0 && unshown.length === 0)

@@ -14,7 +14,7 @@ export const mathFeedback: Readonly<Record<MathReason | "otherCase", string>> = 
   other_variables: translatable("This has a variable that isn't in the question."),
   unreadable: translatable("This can't be read as mathematics. Check its names, brackets and signs."),
   ambiguous: translatable("This can't be read in only one way. Check how we read it."),
-  otherCase: translatable("Check your capital and small letters. They can stand for different things."),
+  otherCase: translatable("Check your capital and small letters. They can mean different things."),
   undecided: translatable("We can't tell whether this is right in this form."),
 };
 
