@@ -71,6 +71,8 @@ async function editKey(page: Page) {
   const variable = page.getByRole("group", { name: say("bank.variable", { name: "q" }) });
   await variable.getByLabel(say("bank.field.min")).pressSequentially("0.5");
   await textbox(page, say("input.step", { number: 1 })).fill("price*q+1");
+  // The reading moves the button when it appears.
+  await page.locator(".math-field .math-reading math").waitFor();
   await button(page, say("bank.check")).click();
   await page.getByText(/q = .*, it gives .*, and yours gives/).waitFor();
   await requireAccessible(page);
