@@ -4,7 +4,7 @@ import { greekLetters } from "./vocabulary.ts";
 
 const signed = ["Negate", "PlusMinus", "MinusPlus"];
 
-/** What stands between the operands. */
+/** The sign between the operands. */
 const infixes: Readonly<Record<string, string>> = {
   Equal: "=",
   NotEqual: "\\ne ",

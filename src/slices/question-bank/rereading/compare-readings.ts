@@ -10,7 +10,7 @@ import { earlierReading } from "./earlier-reading.ts";
 /** Both readings are in TeX, and empty if there is none. */
 type Difference = Record<"key" | "before" | "after", string>;
 
-/** For an item, those of the first variant that has any: some only show with a negative random value. A text is a key in Study. */
+/** Tries 20 variants of an item, and stops at the first that differs. A string is a key in Study. */
 export function compareReadings(source: ItemContent | string): Difference[] {
   if (typeof source === "string") {
     if (["words", "quantity"].includes(readResultKey(source).kind)) return [];

@@ -32,7 +32,7 @@ export function matchNumeric(question: Numeric, typed: string, language: string 
 
 function judge(question: Numeric, answer: Converted, { unitName }: Quantity): Verdict {
   const { units, unitPenalty, values, significantFigures: figures = 0 } = question;
-  // Whoever rounds as they were told is right, whatever the tolerance.
+  // An answer that is rounded to the required figures counts, even outside the tolerance.
   const numbers = question.numbers.flatMap((each): AcceptedNumber[] =>
     figures > 0 && !["range", "any"].includes(each.match)
       ? [each, { ...each, match: "digits", tolerance: figures }]
