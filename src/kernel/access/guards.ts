@@ -4,6 +4,7 @@ import { contributionPoint } from "../contributions/point.ts";
 import type { Operation } from "../declare/operation.ts";
 import type { Decision, Permission, Question } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
+import type { DeclaredTables } from "../declare/table.ts";
 import type { Action } from "./token-limits.ts";
 
 /** A question about an operation or room. Without the slices, their rules would seem not to exist. */
@@ -15,6 +16,16 @@ export interface GuardedQuestion extends Question<unknown> {
 export const accessGuards =
   contributionPoint<(decision: Decision, question: GuardedQuestion, name: string) => Promise<Decision>>();
 
+/** A row of any table. */
+export type AnyRow = Readonly<Record<string, unknown>>;
+
+/** What a command has done to a row. `before` is null if it was added, and `after` if it was deleted. */
+export interface RowChange {
+  readonly table: string;
+  readonly before: AnyRow | null;
+  readonly after: AnyRow | null;
+}
+
 /** Runs before a command's handler, and returns checks for after it. One that throws a refusal undoes the command. */
 export const changeGuards =
   contributionPoint<
@@ -22,6 +33,8 @@ export const changeGuards =
       permission: Permission,
       question: GuardedQuestion,
       command: Operation,
+      /** Has the handler's writes to these tables recorded. A check reads them with the function that this returns. */
+      watchRows: (tables: DeclaredTables) => () => Promise<RowChange[]>,
     ) => Promise<(() => Promise<void>)[]>
   >();
 

@@ -229,6 +229,11 @@ export interface CommandSpec<
   /** For a frequent command that changes no setting of graded work. For assistants, only its own activity's grades are then compared. */
   readonly leavesWorkAlone?: true;
   /**
+   * Without this, a teaching assistant is refused if the command changes a score or students' records. `grade` and `extend` are
+   * trusted with both. `match` is for sorting papers, and only lets scores move that aren't released.
+   */
+  readonly assistantsMay?: AssistantTask;
+  /**
    * For a change of dates, points, rules or tests: the released grades that it can alter. Students are notified, the output
    * reports them, and the caller can ask to see them first. See `contributions/grade-changes.ts`.
    */
@@ -308,6 +313,7 @@ export interface Operation {
   readonly strong: (input: never) => boolean;
   readonly queue: string | null;
   readonly leavesWorkAlone: boolean;
+  readonly assistantsMay: AssistantTask | null;
   readonly changesGrades: GradeScopeOf<never, never, never> | null;
   readonly announcesGrades: GradeScopeOf<never, never> | null;
   readonly audience: Audience | AudienceOf<never, never> | null;
@@ -413,6 +419,7 @@ export function operationFor<Tables>() {
       forAssistants: spec.kind !== "stream" && spec.forAssistants === true,
       heavy: spec.kind === "read" && spec.cost === "heavy",
       priority: spec.priority ?? (canWait ? "low" : "normal"),
+      assistantsMay: (spec.kind === "command" && spec.assistantsMay) || null,
       leavesWorkAlone: spec.kind === "command" && spec.leavesWorkAlone === true,
       changesGrades: spec.kind === "command" ? (spec.changesGrades ?? null) : null,
       announcesGrades: spec.kind === "command" ? (spec.announcesGrades ?? null) : null,
@@ -435,3 +442,5 @@ export function operationFor<Tables>() {
   }
   return operation;
 }
+
+type AssistantTask = "grade" | "extend" | "match";

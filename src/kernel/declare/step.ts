@@ -49,6 +49,14 @@ export interface StepDependencies {
   readonly random: Random;
 }
 
+/** When a transaction's work happens, and the person whose command it is. */
+type Cause = Pick<Step<never>, "now" | "newId"> & { readonly causedBy?: string | undefined };
+
+const causes = new WeakMap<Database, Cause>();
+
+/** For histories that are written deep inside a step, where only its `tx` is at hand. Undefined for any other handle. */
+export const causeOf = (tx: Database): Cause | undefined => causes.get(tx);
+
 /** What work in a transaction can use. Its events are collected in `events`. */
 export function stepIn<Tables>(
   database: Database,
@@ -58,6 +66,7 @@ export function stepIn<Tables>(
   },
 ): Step<Tables> {
   const { now, newId, random, events, causedBy } = source;
+  causes.set(database, source);
   return {
     tx: tablesOf<Tables>(database),
     now,

@@ -11,6 +11,14 @@ export type Index<Name extends string = string> =
 
 /** What a table says about its columns, whose names are `Name`. */
 interface TableSpec<Name extends string> {
+  /**
+   * By default, a teaching assistant's command can't remove a student's row or change its personal columns, and can't add, change or
+   * remove a row that names started work. This lists the exceptions. See `slices/activities/guards/protected-rows.ts`.
+   */
+  readonly assistantsMay?:
+    | "do anything"
+    | "only remove their own"
+    | { readonly change: "all" | readonly Name[] };
   /** The primary key, in order. */
   readonly key: readonly Name[];
   /**

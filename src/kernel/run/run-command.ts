@@ -42,6 +42,7 @@ import type { Kernel } from "../kernel.ts";
 import type { Call, CallAnswer, CallDependencies } from "./call.ts";
 import { authorize, identify } from "./read.ts";
 import type { RegisteredOperation } from "./registry.ts";
+import { RowRecorder } from "./row-recorder.ts";
 import { ownInput, watchGrades } from "./watch-grades.ts";
 
 /** Runs a command. `upload` is what another node found out about its file. */
@@ -276,8 +277,9 @@ async function runHandler(
       const question = { actor, input, database, now, origin: one.origin, slices: dependencies.slices };
       const permission = await authorize(operation, question);
       await admitPost(operation.audience, question, permission, prepared.countPost);
+      const recorder = new RowRecorder(database);
       const checks = await gather(changeGuards.of(dependencies.slices), (guard) =>
-        guard(permission, question, operation),
+        guard(permission, question, operation, (tables) => recorder.watch(tables)),
       );
       const { found } = permission;
       const { facts, emit, enqueue, newId } = context;
@@ -290,7 +292,9 @@ async function runHandler(
         enqueue,
         newId,
       });
-      const handled = await operation.handle({ ...context, found } as never);
+      const recorded = recorder.handle();
+      const step = recorded && stepIn<never>(recorded, stepDependencies);
+      const handled = await operation.handle({ ...context, ...step, found } as never);
       for (const check of checks) await check();
       const ownEvents = [...events];
       const gradeChanges = await compareGrades();

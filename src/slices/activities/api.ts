@@ -71,6 +71,7 @@ export {
 } from "./extensions/extensions.ts";
 export { affectedWork, idsWithReleasedGrades, idsWithWork } from "./grade-changes/affected-work.ts";
 export { announceGradeChanges } from "./grade-changes/announce.ts";
+export { recordRecalculation, selectHistory } from "./grade-changes/history.ts";
 export { anyActivity } from "./grade-changes/notification.ts";
 export {
   gradesIn,
@@ -85,7 +86,7 @@ export {
 } from "./grade-changes/scopes.ts";
 export { setMaximum } from "./grade-changes/set-maximum.ts";
 export { instructorSettings } from "./guards/assistant-limits.ts";
-export { otherStudentsHave } from "./guards/other-sections.ts";
+export { workContents } from "./guards/work-contents.ts";
 export { dropKeptGrades, loadKeptGrades } from "./kept-grades/kept-grades.ts";
 export {
   type ActivityChanges,

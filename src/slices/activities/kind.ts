@@ -96,6 +96,8 @@ export interface ActivityKind {
 
   /** Without this, students have nothing to do, and it's only a column of the gradebook. */
   readonly facts?: FactSource;
+  /** Whether there is work that `facts` can't show yet, because no one has said whose it is. */
+  hasUnmatchedWork?(database: Database, activity: ActivityRow): Promise<boolean>;
   /** Its grades follow from something else, such as attending. It has no drafts, and is in no module. */
   readonly isOnlyColumn?: true;
   /** Points for taking part or attending. There is nothing to solve, so it doesn't count as progress. */

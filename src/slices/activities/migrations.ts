@@ -147,4 +147,27 @@ export const migrations = [
     { addColumn: "late_hundredths", to: "activities", as: "integer not null default 0" },
     { addColumn: "extra_late_days", to: "extensions", as: "integer not null default 0" },
   ]),
+  migration("activities/0006-history", [
+    {
+      createTable: "grade_history",
+      columns: {
+        id: "text not null",
+        activity_id: "text not null",
+        student_id: "text not null",
+        course_id: "text not null",
+        source: "text not null",
+        hundredths_before: "integer",
+        hundredths_after: "integer",
+        changed_by: "text",
+        changed_at: "integer not null",
+      },
+      key: ["id"],
+    },
+    {
+      createIndex: "grade_history_by_student",
+      on: "grade_history",
+      columns: ["student_id", "activity_id", "id"],
+    },
+    { createIndex: "grade_history_by_course", on: "grade_history", columns: ["course_id"] },
+  ]),
 ];

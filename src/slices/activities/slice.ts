@@ -12,8 +12,10 @@ import { studentsOfOwner } from "./extensions/extensions.ts";
 import { getStudentDates } from "./extensions/get-student-dates.ts";
 import { listExtensions, removeExtension, setExtension } from "./extensions/operations.ts";
 import { announceGradesJob } from "./grade-changes/announce.ts";
+import { recordHistoryJob } from "./grade-changes/history.ts";
 import { gradeChangedNotification } from "./grade-changes/notification.ts";
 import { assistantGuard } from "./guards/assistant-limits.ts";
+import { recordsGuard } from "./guards/assistant-records.ts";
 import { hiddenActivityGuard } from "./guards/hidden-activity.ts";
 import { otherSectionsGuard } from "./guards/other-sections.ts";
 import { keepOldGrades } from "./kept-grades/update.ts";
@@ -69,10 +71,11 @@ export const activitiesSlice = {
   tables: activitiesTables,
   person: activitiesPerson,
   schedules: [recordFactsAgain, keepOldGrades],
-  jobs: [dropFactsJob, announceGradesJob],
+  jobs: [recordHistoryJob, dropFactsJob, announceGradesJob],
   contributes: [
     hiddenActivityGuard,
     assistantGuard,
+    recordsGuard,
     otherSectionsGuard,
     progressOfWork,
     activityDates,

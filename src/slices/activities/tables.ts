@@ -127,6 +127,23 @@ export const activitiesTables = declareTables({
       deleted_at: integer.orNull,
       ...versioned,
     },
+    assistantsMay: {
+      change: [
+        "title",
+        "published",
+        "module_id",
+        "place",
+        "opens_at",
+        "due_at",
+        "closes_at",
+        "ended_at",
+        "due_after_ms",
+        "is_exam",
+        "category_id",
+        "duplicate_of_id",
+        "facts_cursor",
+      ],
+    },
     key: ["id"],
     indexes: {
       activities_by_course: ["course_id", "kind"],
@@ -163,6 +180,35 @@ export const activitiesTables = declareTables({
       theirs: ["owner_id"],
       authored: ["graded_by"],
       shown: { never: "a summary of work that is included in full" },
+      inView: true,
+    },
+  }),
+
+  /** How a student's points in an activity have changed, whatever its kind. Rows are only added. See `grade-changes/history.ts`. */
+  grade_history: table({
+    columns: {
+      id: text,
+      activity_id: text,
+      student_id: text,
+      course_id: text,
+      /** `work` has the points of one attempt as they were given. `calculation` has the grade, after dates, rules or a curve changed it. */
+      source: text.as<"work" | "calculation">(),
+      hundredths_before: integer.orNull,
+      hundredths_after: integer.orNull,
+      /** Null for what Lyceum or a tool did. */
+      changed_by: text.orNull,
+      changed_at: integer,
+    },
+    key: ["id"],
+    indexes: {
+      grade_history_by_student: ["student_id", "activity_id", "id"],
+      grade_history_by_course: ["course_id"],
+    },
+    personal: ["student_id", "hundredths_before", "hundredths_after", "changed_by"],
+    person: {
+      theirs: ["student_id"],
+      authored: ["changed_by"],
+      shown: { never: "how a grade was decided. The grade itself is included once it's released" },
       inView: true,
     },
   }),
@@ -216,6 +262,7 @@ export const activitiesTables = declareTables({
       reason: text,
       ...versioned,
     },
+    assistantsMay: "do anything",
     key: ["id"],
     unique: { extensions_by_owner: ["owner_id", "scope_id"] },
     indexes: {

@@ -70,6 +70,7 @@ export const autogradersTables = declareTables({
       /** Null before the first run ends, and for old attempts. */
       results: json(Results).orNull,
     },
+    assistantsMay: "do anything",
     key: ["submission_id", "attempt"],
     indexes: {
       test_runs_by_course: ["course_id"],

@@ -97,6 +97,7 @@ export const chatTables = declareTables({
       is_muted: flag,
       is_banned: flag,
     },
+    assistantsMay: "do anything",
     key: ["course_id", "room_id", "person_id"],
     indexes: { chat_members_by_person: ["person_id"] },
     distributedBy: "course_id",
@@ -148,6 +149,7 @@ export const chatTables = declareTables({
   /** A student who can only read the chat of a course, and write to its staff directly. */
   chat_muted_students: table({
     columns: { course_id: text, person_id: text, muted_by: text, muted_at: integer },
+    assistantsMay: "do anything",
     key: ["course_id", "person_id"],
     personal: ["person_id", "muted_by"],
     person: {

@@ -64,6 +64,7 @@ export const courseImportTables = declareTables({
       /** Null if there is nothing to add, and once it's added. */
       plan: json(PlannedItem).orNull,
     },
+    assistantsMay: "do anything",
     key: ["import_id", "position"],
     personal: [],
   }),
@@ -78,6 +79,7 @@ export const courseImportTables = declareTables({
       /** A hash of what was imported, to tell whether the original has changed since. */
       fingerprint: text,
     },
+    assistantsMay: "do anything",
     key: ["id"],
     indexes: { imported_items_by_course: ["course_id", "id"] },
     personal: [],

@@ -22,7 +22,6 @@ export {
   optionalCoursePolicy,
   permittedCourses,
 } from "./access/decide-in-course.ts";
-export { requireInstructor } from "./access/irreversible.ts";
 export { loadAccessByCourse, loadCourseAccess } from "./access/load-course-access.ts";
 export { everyoneElse, loadAssigned } from "./assign/assigned.ts";
 export { areInOrder, loadIsOwn } from "./assign/checks.ts";

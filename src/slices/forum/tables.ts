@@ -135,6 +135,7 @@ export const forumTables = declareTables({
   /** An instructor who is writing an answer. */
   thread_answering: table({
     columns: { thread_id: text, person_id: text, since: integer },
+    assistantsMay: "do anything",
     key: ["thread_id", "person_id"],
     parent: { table: "threads", column: "thread_id" },
     personal: ["person_id"],

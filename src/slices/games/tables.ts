@@ -40,6 +40,7 @@ export const gamesTables = declareTables({
       /** The ids of the graded work that its creator agreed to reveal. */
       confirmed_work: textList.orNull,
     },
+    assistantsMay: { change: ["code", "phase", "number", "phase_started_at", "locked"] },
     key: ["id"],
     unique: { games_by_code: ["code"] },
     indexes: { games_by_course: ["course_id"] },

@@ -1,5 +1,6 @@
 import { z } from "zod";
-import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { cutPage, pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { activitiesByIds, selectHistory } from "#slices/activities/api.ts";
 import { courseIdField, PersonName } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { keepsGradebook } from "./policy.ts";
@@ -15,16 +16,15 @@ const GradeCellChange = z
     reason: z.string(),
     changedBy: PersonName,
     changedAt: z.int().meta({ description: "Milliseconds UTC." }),
-    source: z
-      .enum(["gradebook", "csv"])
-      .meta({ id: "GradeCellSource", description: "Whether the grade was entered by hand or imported." }),
+    source: z.enum(["gradebook", "csv", "work", "calculation"]).meta({
+      id: "GradeCellSource",
+      description:
+        "Entered by hand, imported, scored in the work itself, or recalculated after a date or rule changed.",
+    }),
   })
   .meta({ id: "GradeCellChange" });
 
-/**
- * Lists the changes of a cell in the gradebook, latest first. Grades given in the assignment have their own history
- * there.
- */
+/** While the work hides names, it only has what was entered in the gradebook. `changedBy` is empty for what Lyceum did. */
 export const listGradeChanges = operation({
   name: "grades.listGradeChanges",
   summary: "Lists the changes to a gradebook cell and who made them, latest first.",
@@ -44,23 +44,38 @@ export const listGradeChanges = operation({
       .where("column_id", "=", input.columnId)
       .where("student_id", "=", input.studentId)
       .where("course_id", "=", input.courseId);
-    const page = await pageById(select, input, "newest first");
+    const entered = await pageById(select, input, "newest first");
+    const [activity] = await activitiesByIds(db, [input.columnId]);
+    const scored =
+      activity?.course_id === input.courseId && !activity.hides_names
+        ? await pageById(selectHistory(db, activity.id, input.studentId), input, "newest first")
+        : { items: [], nextCursor: null };
+    const rows = [
+      ...entered.items.map((row) => ({
+        ...row,
+        source: row.import_id === null ? ("gradebook" as const) : ("csv" as const),
+      })),
+      ...scored.items.map((row) => ({ ...row, excused_before: false, excused_after: false, reason: "" })),
+    ].sort((one, other) => (one.id < other.id ? 1 : -1));
     const people = await peopleByIds(
       db,
-      page.items.map((row) => row.changed_by),
+      rows.flatMap((row) => row.changed_by ?? []),
     );
-    return {
-      ...page,
-      items: page.items.map((row) => ({
+    const page = cutPage(
+      rows,
+      input.limit,
+      ({ id }) => [id],
+      (row) => ({
         pointsBefore: row.hundredths_before === null ? null : row.hundredths_before / 100,
         pointsAfter: row.hundredths_after === null ? null : row.hundredths_after / 100,
         excusedBefore: row.excused_before,
         excusedAfter: row.excused_after,
         reason: row.reason,
-        changedBy: { personId: row.changed_by, name: people.get(row.changed_by)?.name ?? "" },
+        changedBy: { personId: row.changed_by ?? "", name: people.get(row.changed_by ?? "")?.name ?? "" },
         changedAt: row.changed_at,
-        source: row.import_id === null ? ("gradebook" as const) : ("csv" as const),
-      })),
-    };
+        source: row.source,
+      }),
+    );
+    return { ...page, nextCursor: page.nextCursor ?? entered.nextCursor ?? scored.nextCursor };
   },
 });

@@ -255,6 +255,7 @@ export const gradesTables = declareTables({
       choice: text.as<ImportChoice>().orNull,
       reason: text.orNull,
     },
+    assistantsMay: "do anything",
     key: ["import_id", "position"],
     indexes: {
       grade_import_cells_by_outcome: ["import_id", "outcome", "position"],

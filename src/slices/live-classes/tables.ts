@@ -93,6 +93,7 @@ export const liveClassesTables = declareTables({
       /** Part of the name of its room on the media server. Raising it makes all earlier tokens useless. */
       media_round: integer,
     },
+    assistantsMay: "do anything",
     key: ["class_id"],
     personal: [],
   }),

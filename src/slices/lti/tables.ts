@@ -171,6 +171,7 @@ export const ltiTables = declareTables({
       is_stale: flag,
       problem: text.orNull,
     },
+    assistantsMay: "do anything",
     key: ["id"],
     unique: { lti_passbacks_unique: ["connection_id", "line_item_url"] },
     indexes: {
@@ -226,6 +227,7 @@ export const ltiTables = declareTables({
       return_key: text.orNull,
       created_at: integer,
     },
+    assistantsMay: "do anything",
     key: ["id"],
     indexes: {
       lti_launches_by_time: ["created_at"],

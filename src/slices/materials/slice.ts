@@ -12,7 +12,7 @@ import { materialParts } from "./contents/course-parts.ts";
 import {
   areOpenDuring,
   getOpenMaterials,
-  materialsOfOtherSections,
+  materialsOfWork,
   setOpenMaterials,
 } from "./contents/exam-materials.ts";
 import { getCourseContents } from "./contents/get-course-contents.ts";
@@ -216,7 +216,7 @@ export const materialsSlice = {
   course: materialsLife,
   person: materialsPerson,
   contributes: [
-    materialsOfOtherSections,
+    materialsOfWork,
     materialsWebhooks,
     materialParts,
     ...portableMaterials,

@@ -108,6 +108,7 @@ export const materialsTables = declareTables({
       text: text,
       saved_at: integer,
     },
+    assistantsMay: "do anything",
     key: ["material_id", "person_id"],
     personal: ["person_id", "text"],
     person: { theirs: ["person_id"], shown: "Drafts of pages", inView: false },
@@ -210,6 +211,7 @@ export const materialsTables = declareTables({
 
   material_prerequisites: table({
     columns: { material_id: text, kind: text.as<PrerequisiteKindName>(), required_id: text, course_id: text },
+    assistantsMay: "do anything",
     key: ["material_id", "kind", "required_id"],
     indexes: { material_prerequisites_by_course: ["course_id", "material_id"] },
     personal: [],
@@ -234,6 +236,7 @@ export const materialsTables = declareTables({
       opened_at: integer,
       read_at: integer.orNull,
     },
+    assistantsMay: "do anything",
     key: ["material_id", "person_id"],
     indexes: {
       material_readings_by_person: ["person_id", "course_id", "opened_at"],

@@ -28,6 +28,7 @@ export const moderationTables = declareTables({
       decided_by: text.orNull,
       version: integer,
     },
+    assistantsMay: "do anything",
     key: ["id"],
     unique: { moderation_cases_by_content: ["course_id", "content_id", "kind", "concern"] },
     indexes: { moderation_cases_by_state: ["course_id", "concern", "state", "id"] },

@@ -11,7 +11,7 @@ import { on } from "#kernel/declare/event.ts";
 import { activitiesIn, activityKind } from "#slices/activities/api.ts";
 import { launchableWork } from "#slices/grading/api.ts";
 import { examQuestionsChanged, paperChanged, paperRegradeAnswered, papersReturned } from "./events.ts";
-import { questionsOf } from "./exam/exams.ts";
+import { hasScans, questionsOf } from "./exam/exams.ts";
 import { deductionsFor } from "./grading/deductions.ts";
 import { openRegradeRequests } from "./grading/regrade-requests.ts";
 import { homeworkTiming, isReturned, paperFacts, papersOf } from "./papers/papers.ts";
@@ -131,6 +131,7 @@ export const paperExamsContributions = [
     about: examSubject,
     dates: [],
     isExam: true,
+    hasUnmatchedWork: (database, exam) => hasScans(tables(database), exam),
     facts: paperFacts,
     isDue: () => false,
     isTask: () => false,

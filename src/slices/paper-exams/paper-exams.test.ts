@@ -26,6 +26,24 @@ eachCourse("paper exams", used, (built) => {
     await assert.rejects(send("assistant", "gradePaperAnswer", grade), refusedWith("has changed"));
   });
 
+  test("an assistant can correct a match until the paper is returned, but never lose its pages or points", async () => {
+    const { examId } = await build();
+    const { paperId, pageId, answerId } = await buildPaper(built().test, examId, idOf("classmate"));
+    const isRefused = (call: Promise<unknown>) => assert.rejects(call, refusedWith("only an instructor"));
+    const discard = (id: string, isPermanent = false) =>
+      send("assistant", "discardScannedPages", { examId, pageIds: [id], isPermanent });
+    await send("assistant", "gradePaperAnswer", { answerId, version: 1, points: 7 });
+    await send("assistant", "unmatchPaper", { paperId });
+    await isRefused(discard(pageId));
+    const spare = await buildPaper(built().test, examId, null);
+    await discard(spare.pageId);
+    await isRefused(discard(spare.pageId, true));
+    await send("assistant", "matchPapers", { examId, matches: [{ paperId, studentId: idOf("student") }] });
+    await send("instructor", "returnPapers", { examId });
+    await isRefused(send("assistant", "unmatchPaper", { paperId }));
+    assert.equal(await pointsOf("student", examId), 7);
+  });
+
   test("a student loses a paper that was matched by mistake, and the right one gets it when it's returned again", async () => {
     const { examId, questionId } = await build();
     const { paperId, answerId } = await buildPaper(built().test, examId, idOf("student"));

@@ -41,6 +41,7 @@ export const paperExamsTables = declareTables({
       /** Null if students can't request a regrade. */
       regrade_request_days: integer.orNull,
     },
+    assistantsMay: { change: ["name_box", "number_grid", "layout", "last_number", "failure"] },
     key: ["id"],
     indexes: { paper_exams_by_course: ["course_id"] },
     personal: [],
@@ -66,6 +67,7 @@ export const paperExamsTables = declareTables({
       /** Its rubric, which is scaled to its points. Null if it has none. */
       criteria: json(z.array(Criterion)).orNull,
     },
+    assistantsMay: { change: ["areas"] },
     key: ["id"],
     indexes: { paper_questions_by_exam: ["exam_id"], paper_questions_by_course: ["course_id"] },
     personal: [],
@@ -81,6 +83,7 @@ export const paperExamsTables = declareTables({
       is_submitted: flag,
       ...fileColumns,
     },
+    assistantsMay: "do anything",
     key: ["course_id", "owner_id", "name"],
     personal: [],
   }),
@@ -103,6 +106,7 @@ export const paperExamsTables = declareTables({
       /** Why the rest of it couldn't be read. Empty if it could. */
       failure: text,
     },
+    assistantsMay: "do anything",
     key: ["id"],
     indexes: { paper_stacks_by_exam: ["exam_id", "paper_id"], paper_stacks_by_course: ["course_id"] },
     personal: [],
@@ -142,6 +146,7 @@ export const paperExamsTables = declareTables({
       grid_digits: text,
       version: integer,
     },
+    assistantsMay: { change: "all" },
     key: ["id"],
     indexes: {
       paper_pages_by_exam: ["exam_id", "state"],
@@ -176,6 +181,7 @@ export const paperExamsTables = declareTables({
       /** Null again after its student or its pages have changed. */
       returned_at: integer.orNull,
     },
+    assistantsMay: { change: "all" },
     key: ["id"],
     unique: { papers_by_number: ["exam_id", "number"] },
     indexes: {
@@ -202,6 +208,7 @@ export const paperExamsTables = declareTables({
       notes: json(z.array(PageNote)),
       version: integer,
     },
+    assistantsMay: { change: "all" },
     key: ["id"],
     unique: { paper_answers_by_paper: ["paper_id", "question_id"] },
     indexes: {

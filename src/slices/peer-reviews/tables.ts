@@ -29,6 +29,7 @@ export const reviewsTables = declareTables({
   /** When a round is next allocated, by its id. It's a table of its own because home pages watch the rounds. */
   review_checks: table({
     columns: { id: text, course_id: text, check_at: integer },
+    assistantsMay: "do anything",
     key: ["id"],
     indexes: { review_checks_by_time: ["check_at"] },
     personal: [],

@@ -15,6 +15,7 @@ export const practiceTables = declareTables({
   /** What an instructor has pinned, allowed or excluded. */
   practice_rules: table({
     columns: { course_id: text, subject_id: text, kind: text.as<RuleKind>(), rule: text.as<Rule>() },
+    assistantsMay: "do anything",
     key: ["course_id", "subject_id"],
     personal: [],
   }),
@@ -110,6 +111,7 @@ export const practiceTables = declareTables({
       /** So that each person counts once. Instructors never see it. */
       person_id: text,
     },
+    assistantsMay: "do anything",
     key: ["course_id", "subject_id", "person_id"],
     indexes: { practice_reports_by_person: ["person_id"] },
     personal: ["person_id"],

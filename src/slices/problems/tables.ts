@@ -32,6 +32,7 @@ export const problemsTables = declareTables({
       removed_at: integer.orNull,
       ...versioned,
     },
+    assistantsMay: "do anything",
     key: ["id"],
     indexes: { problem_sheets_by_course: ["course_id"] },
     personal: ["updated_by"],

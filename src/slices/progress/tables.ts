@@ -35,6 +35,7 @@ export const progressTables = declareTables({
       created_by: text,
       created_at: integer,
     },
+    assistantsMay: "only remove their own",
     key: ["id"],
     indexes: { interventions_by_course: ["course_id", "id"] },
     personal: ["title", "body", "created_by"],
@@ -44,6 +45,7 @@ export const progressTables = declareTables({
   /** Who was contacted. Pinned practice is for the whole class, and has no rows here. */
   intervention_students: table({
     columns: { intervention_id: text, student_id: text },
+    assistantsMay: "do anything",
     key: ["intervention_id", "student_id"],
     parent: { table: "interventions", column: "intervention_id" },
     indexes: { intervention_students_by_student: ["student_id"] },

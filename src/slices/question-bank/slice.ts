@@ -9,7 +9,7 @@ import { getBank } from "./bank/get-bank.ts";
 import { getItem } from "./bank/get-item.ts";
 import { getItemImages } from "./bank/get-item-images.ts";
 import { dropUnusedImages } from "./bank/images.ts";
-import { keysOfOtherSections } from "./bank/keys.ts";
+import { questionsOfWork } from "./bank/keys.ts";
 import { listItemVersions } from "./bank/list-item-versions.ts";
 import { listItems } from "./bank/list-items.ts";
 import { organizeItems } from "./bank/organize-items.ts";
@@ -131,7 +131,7 @@ export const questionBankSlice = {
   schedules: [itemImporter.forget, dropUnusedImages, dropOldDrafts],
   course: questionBankLife,
   contributes: [
-    keysOfOtherSections,
+    questionsOfWork,
     copyChoice({ name: "question_bank", isDefault: true }),
     draftsReady,
     questionsTrial,

@@ -60,6 +60,7 @@ export const skillsTables = declareTables({
       /** A hash of the task and the skills that it was compared with, so that it's only matched again if they change. */
       fingerprint: text,
     },
+    assistantsMay: "do anything",
     key: ["course_id", "task_id"],
     personal: [],
   }),
@@ -118,6 +119,7 @@ export const skillsTables = declareTables({
       /** Increases with each request, so that one made during an update isn't lost. */
       requests: integer,
     },
+    assistantsMay: "do anything",
     key: ["course_id", "kind", "person_id"],
     indexes: { skill_updates_by_time: ["due_at"] },
     personal: ["person_id"],

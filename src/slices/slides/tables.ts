@@ -34,6 +34,7 @@ export const slidesTables = declareTables({
       removed_at: integer.orNull,
       ...versioned,
     },
+    assistantsMay: "only remove their own",
     key: ["id"],
     indexes: { slide_decks_by_course: ["course_id", "id"] },
     personal: ["updated_by"],

@@ -5,9 +5,10 @@ import { notification } from "#contributions/notifications.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import type { FactSource } from "#slices/activities/api.ts";
-import { activityKind } from "#slices/activities/api.ts";
+import { activityKind, instructorSettings } from "#slices/activities/api.ts";
 import { surveyPublished } from "./events.ts";
 import { surveyRows } from "./policy.ts";
+import { countResponses, resultsState } from "./responses.ts";
 import { surveySubject } from "./surveys.ts";
 import type { SurveysTables } from "./tables.ts";
 import { changeSurvey } from "./update-survey.ts";
@@ -28,7 +29,19 @@ export const surveyFacts: FactSource = async (
   return rows.map((row) => [row.student_id, { is_started: true, is_submitted: true, ...grade }]);
 };
 
+/** An anonymous survey can't reopen once it shows its results, so ending it is for instructors. */
+const finalEnd = instructorSettings(async ({ database }, _courseId, work) => {
+  const ids = work.flatMap(({ id, kind }) => (kind === surveySubject.kind ? id : []));
+  return (await surveyRows.byIds(database, ids)).map((row) => ({
+    id: row.id,
+    title: row.title,
+    values: [row.ended_at],
+    isStarted: async () => resultsState(row, await countResponses(tablesOf(database), row)) === "sealed",
+  }));
+});
+
 export const surveysContributions = [
+  finalEnd,
   activityKind({
     about: surveySubject,
     dates: ["opensAt", "closesAt"],

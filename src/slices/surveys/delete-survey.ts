@@ -1,9 +1,8 @@
 import { z } from "zod";
 import { jobFor } from "#kernel/declare/job.ts";
 import { gradesOfRemoval } from "#slices/activities/api.ts";
-import { requireInstructor } from "#slices/courses/api.ts";
 import { runsSurvey, surveyRows } from "./policy.ts";
-import { countResponses, dropSomeResponses } from "./responses.ts";
+import { dropSomeResponses } from "./responses.ts";
 import { surveyIdField } from "./schema.ts";
 import { operation, type SurveysTables } from "./tables.ts";
 
@@ -19,10 +18,8 @@ export const deleteSurvey = operation({
   async handle(context) {
     const {
       found: { row },
-      tx,
       enqueue,
     } = context;
-    if ((await countResponses(tx, row)) > 0) requireInstructor(context);
     await surveyRows.remove(context, row);
     await enqueue(dropResponsesJob, { surveyId: row.id });
     return {};

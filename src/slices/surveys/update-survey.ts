@@ -5,7 +5,7 @@ import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import type { ActivityCommand } from "#slices/activities/api.ts";
 import { categoryIdField, gradesOfSettings, saveCategory } from "#slices/activities/api.ts";
-import { AssignTo, requireInstructor, saveAssignTo, versionField } from "#slices/courses/api.ts";
+import { AssignTo, saveAssignTo, versionField } from "#slices/courses/api.ts";
 import { surveyPublished } from "./events.ts";
 import { runsSurvey, surveyRows } from "./policy.ts";
 import { countResponses, resultsState } from "./responses.ts";
@@ -89,8 +89,6 @@ export async function changeSurvey(
     );
   if (!isEnded && row.anonymous && resultsState(row, count) === "shown")
     throw new Refusal("survey_final", "An anonymous survey can't reopen once it shows its results.");
-  if (isEnded && row.ended_at === null && row.anonymous && resultsState(row, count) === "sealed")
-    requireInstructor(context);
   if (published && questions.length === 0)
     throw invalidField("questions", "Add a question before you publish the survey.");
   if (opensAt !== null && closesAt !== null && closesAt <= opensAt)

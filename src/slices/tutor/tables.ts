@@ -66,6 +66,7 @@ export const tutorTables = declareTables({
       question_key: text.orNull,
       ...versioned,
     },
+    assistantsMay: "only remove their own",
     key: ["id"],
     indexes: { course_answers_by_course: ["course_id", "id"] },
     personal: ["updated_by"],

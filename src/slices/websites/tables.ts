@@ -62,6 +62,7 @@ export const websitesTables = declareTables({
       /** From then on it's hidden, and a job deletes it. */
       removed_at: integer.orNull,
     },
+    assistantsMay: "only remove their own",
     key: ["id"],
     indexes: { websites_by_course: ["course_id", "id"], websites_by_next_run: ["next_run_at"] },
     personal: ["created_by"],

@@ -2,9 +2,7 @@
 
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { manages } from "#slices/courses/api.ts";
 import { gradesOfRemoval } from "../grade-changes/scopes.ts";
-import { hasWork } from "../guards/assistant-limits.ts";
 import { kindOf } from "../kind.ts";
 import { isStaffOfAnyActivity } from "../policy.ts";
 import { activityIdField, CourseActivity } from "../schema.ts";
@@ -21,15 +19,9 @@ export const deleteActivity = operation({
   policy: isStaffOfAnyActivity,
   changesGrades: gradesOfRemoval,
   async handle(context) {
-    const { tx, now, slices } = context;
-    const { row, access } = context.found;
+    const { now, slices } = context;
+    const { row } = context.found;
     if (row.deleted_at !== null) return { activityId: row.id };
-    // The general limits only protect work with points, and a survey may be about the assistant.
-    if (!manages(access) && (await hasWork({ database: tx, slices }, row)))
-      throw new Refusal(
-        "forbidden",
-        `Students have started “${row.title}”, so only an instructor can make this change.`,
-      );
     await moveToTrash(context, row);
     await kindOf(slices, row).announce?.(context, { ...row, deleted_at: now }, "deleted");
     return { activityId: row.id };

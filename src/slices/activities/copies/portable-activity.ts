@@ -8,7 +8,7 @@ import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
 import { areInOrder } from "#slices/courses/api.ts";
 import { LateSettings } from "../activity/late-settings.ts";
 import { activitiesByIds, moveToTrash, removeActivity, setActivity } from "../activity/rows.ts";
-import { hasWork } from "../guards/assistant-limits.ts";
+import { hasWork } from "../guards/started-work.ts";
 import { canBeDraft, kindOf } from "../kind.ts";
 import { type ActivityRow, activitiesTables } from "../tables.ts";
 

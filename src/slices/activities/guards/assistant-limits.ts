@@ -2,19 +2,19 @@
 
 import { isDeepStrictEqual } from "node:util";
 import type { Assigned, Dates } from "#contributions/assigned.ts";
-import { gradebookFacts } from "#contributions/gradebook.ts";
-import type { Asking, School } from "#contributions/subject.ts";
+import type { Asking } from "#contributions/subject.ts";
 import { changeGuards } from "#kernel/access/guards.ts";
 import { contributionPoint, gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { everyoneElse, loadAssigned, manages, permittedCourses, teaches } from "#slices/courses/api.ts";
+import { everyoneElse, loadAssigned } from "#slices/courses/api.ts";
 import type { Activity } from "../activity/course-work.ts";
 import { workInCourse } from "../activity/course-work.ts";
 import { loadVisibility } from "../activity/visibility.ts";
 import { hundredthsMaxOf } from "../kind.ts";
 import { commonDates, shownDates } from "../standing/dates.ts";
-import { isStarted } from "../standing/facts.ts";
 import type { ActivityRow } from "../tables.ts";
+import { assistedCourses, loadWasStarted, startedWork } from "./started-work.ts";
+import { loadContents } from "./work-contents.ts";
 
 export type ComparedWork = Activity & { readonly isVisible: boolean; readonly assigned: Assigned };
 
@@ -32,13 +32,6 @@ export const instructorSettings =
   contributionPoint<
     (asking: Asking, courseId: string, work: readonly ComparedWork[]) => Promise<Settings[]>
   >();
-
-/** Whether any student has begun it, or has a grade for it in the gradebook. */
-export async function hasWork(school: School, activity: ActivityRow): Promise<boolean> {
-  for (const { hasGrades } of gradebookFacts.of(school.slices))
-    if (await hasGrades(school.database, activity.id)) return true;
-  return isStarted(school, activity);
-}
 
 async function loadCompared(asking: Asking, courseId: string) {
   const { database, slices } = asking;
@@ -59,18 +52,13 @@ async function loadCompared(asking: Asking, courseId: string) {
 
 export const assistantGuard = changeGuards(async (permission, question, { leavesWorkAlone }) => {
   if (leavesWorkAlone) return [];
-  const assisted = await permittedCourses(
-    permission,
-    question,
-    (access) => teaches(access) && !manages(access),
-  );
-  return gather(assisted, async (courseId) => {
+  return gather(await assistedCourses(permission, question), async (courseId) => {
     const before = await loadCompared(question, courseId);
-    // The command may delete the work that it names, with every sign that it was started.
-    const startedIds = await gather(Object.values(question.input ?? {}), async (id) => {
-      const work = before.work.get(String(id));
-      return work !== undefined && (await hasWork(question, work)) ? [id] : [];
-    });
+    const wasStarted = await loadWasStarted(question, before.work);
+    const running = await gather([...before.work.values()], async (work) =>
+      work.graded && !isOver(work, question.now) && (await wasStarted(work)) ? [work.id] : [],
+    );
+    const contents = await loadContents(question, courseId, running);
     async function check() {
       const after = await loadCompared(question, courseId);
       const changedWork = [...new Map([...after.work, ...before.work]).values()].filter(({ id }) =>
@@ -84,17 +72,20 @@ export const assistantGuard = changeGuards(async (permission, question, { leaves
       ];
       for (const { id, title, isStarted } of changed) {
         const work = after.work.get(id) ?? before.work.get(id);
-        const hasBegun = await (isStarted?.() ?? (work !== undefined && hasWork(question, work)));
-        if (startedIds.includes(id) || hasBegun)
-          throw new Refusal(
-            "forbidden",
-            `Students have started “${title}”, so only an instructor can make this change.`,
-          );
+        if (await (isStarted?.() ?? (work !== undefined && wasStarted(work)))) throw startedWork(title);
       }
+      if (!isDeepStrictEqual(contents, await loadContents(question, courseId, running)))
+        throw new Refusal(
+          "forbidden",
+          "This would change the questions or materials of graded work that students are doing, so only an instructor can do it.",
+        );
     }
     return [check];
   });
 });
+
+const isOver = ({ ended_at, closes_at }: ActivityRow, now: number) =>
+  (ended_at ?? closes_at ?? Infinity) <= now;
 
 /** Whether it counts differently, is hidden or shortened, is no longer an exam, or opens again after it has shown its keys. */
 function needsInstructor(
@@ -104,7 +95,6 @@ function needsInstructor(
 ): boolean {
   if (before === undefined || after === undefined)
     return [before, after].some((work) => work && hundredthsMaxOf(work) !== 0);
-  const isOver = ({ ended_at, closes_at }: ActivityRow) => (ended_at ?? closes_at ?? Infinity) <= now;
   return (
     hundredthsMaxOf(before) !== hundredthsMaxOf(after) ||
     before.graded !== after.graded ||
@@ -113,7 +103,7 @@ function needsInstructor(
       before.isVisible &&
       (!after.isVisible || isShortened(before, after, now))) ||
     (before.is_exam && !after.is_exam) ||
-    (before.declared.showsKeys === true && isOver(before) && !isOver(after))
+    (before.declared.showsKeys === true && isOver(before, now) && !isOver(after, now))
   );
 }
 

@@ -9,7 +9,7 @@ import type { Asking } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { changeGuards } from "#kernel/access/guards.ts";
-import { contributionPoint, gather } from "#kernel/contributions/point.ts";
+import { gather } from "#kernel/contributions/point.ts";
 import { refusalOfDecision } from "#kernel/declare/policy.ts";
 import type { InCourse } from "#slices/courses/api.ts";
 import {
@@ -30,10 +30,7 @@ import { extensionsIn } from "../extensions/extensions.ts";
 import { isDue } from "../kind.ts";
 import { isStarted } from "../standing/facts.ts";
 import type { ActivitiesTables } from "../tables.ts";
-
-/** More that other students have, given their work. It returns plain values, in a fixed order or as a set. */
-export const otherStudentsHave =
-  contributionPoint<(asking: Asking, courseId: string, workIds: readonly string[]) => Promise<unknown>>();
+import { loadContents } from "./work-contents.ts";
 
 const denyEffect = {
   ...denyWholeCourse,
@@ -67,7 +64,7 @@ export const otherSectionsGuard = changeGuards(async (permission, question, { le
 
 /** All work that isn't just for the assistant's sections, drafts included, with the dates of everyone else. */
 async function workOfOthers(asking: Asking, found: InCourse) {
-  const { database, slices } = asking;
+  const { database } = asking;
   const { courseId } = found;
   const ownIds = await ownActivityIds(database, found);
   const isOwn = await loadIsOwn(database, found);
@@ -88,7 +85,7 @@ async function workOfOthers(asking: Asking, found: InCourse) {
       const isHiddenAndStarted = each.graded && !isVisible(each) && (await isStarted(asking, each));
       return [[settings, isVisible(each), isHiddenAndStarted, dates.sort()]];
     }),
-    await gather(otherStudentsHave.of(slices), async (load) => [await load(asking, courseId, ids)]),
+    await loadContents(asking, courseId, ids),
   ];
 }
 

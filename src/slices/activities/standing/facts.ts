@@ -12,6 +12,7 @@ import { gather } from "#kernel/contributions/point.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import { everEnrolledIds, membersBySet } from "#slices/courses/api.ts";
 import { anyActivitiesById, setActivity } from "../activity/rows.ts";
+import { recordScoreChanges } from "../grade-changes/history.ts";
 import type { FactSource } from "../kind.ts";
 import { kindOf, kindsOf } from "../kind.ts";
 import type { ActivitiesTables, ActivityRow, FactsRow } from "../tables.ts";
@@ -61,6 +62,7 @@ export async function recordFacts(
     const { activity_id, owner_id, course_id: _, ...columns } = row;
     const before = stale.get(owner_id);
     stale.delete(owner_id);
+    await recordScoreChanges(tx, before ?? null, row);
     if (before === undefined) await db.insertInto("activity_facts").values(row).execute();
     else if (!isDeepStrictEqual(before, row))
       await db
@@ -70,6 +72,7 @@ export async function recordFacts(
         .where("owner_id", "=", owner_id)
         .execute();
   }
+  for (const row of stale.values()) await recordScoreChanges(tx, row, null);
   if (stale.size > 0)
     await db
       .deleteFrom("activity_facts")

@@ -7,7 +7,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { isScalable } from "#shared/grade-totals/scaling.ts";
 import type { ActivityCommand } from "#slices/activities/api.ts";
-import { changedBy, manages } from "#slices/courses/api.ts";
+import { changedBy } from "#slices/courses/api.ts";
 import {
   deduct,
   fromHundredths,
@@ -40,8 +40,6 @@ export async function scaleGrades(
   if (!isScalable(maxima)) return;
   const tx = tablesOf<AssignmentsTables>(command.tx);
   const scores = await selectScores(tx).where("activity_id", "=", id).execute();
-  if (scores.length > 0 && !manages(command.found.access))
-    throw new Refusal("forbidden", "Only an instructor can scale grades.");
   const by = changedBy(actor);
 
   const reason = `Scaled from ${earlierMax / 100} to ${hundredthsMax / 100} points.`;

@@ -12,6 +12,7 @@ export const revokeExtension = operation({
   name: "assignments.revokeExtension",
   summary: "Removes an extension. The assignment's own dates apply again.",
   kind: "command",
+  assistantsMay: "extend",
   input: z.strictObject({ extensionId: extensionIdField, version: versionField("the extension") }),
   output: z.object({ extensionId: z.string() }).meta({ id: "RevokedExtension" }),
   policy: isStaffOfExtension,

@@ -124,6 +124,7 @@ export const gradingTables = declareTables({
       added_by: text,
       added_at: integer,
     },
+    assistantsMay: "do anything",
     key: ["id"],
     indexes: { feedback_files_by_submission: ["submission_id", "id"] },
     personal: ["file_name", "added_by"],

@@ -2,7 +2,6 @@ import { z } from "zod";
 import { tablesOf } from "#engines/store/port.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { requireInstructor } from "#slices/courses/api.ts";
 import { dropMessages } from "../messages/drop-messages.ts";
 import { managesRoom } from "../policy.ts";
 import { roomIdField } from "../schema.ts";
@@ -21,15 +20,7 @@ export const deleteRoom = operation({
   output: z.object({}),
   policy: managesRoom,
   async handle(context) {
-    const { course_id, id } = context.found.row;
-    const message = context.tx
-      .selectFrom("chat_messages")
-      .select("id")
-      .where("course_id", "=", course_id)
-      .where("room_id", "=", id)
-      .limit(1);
-    if ((await message.executeTakeFirst()) !== undefined) requireInstructor(context);
-    await removeRoom(context, id);
+    await removeRoom(context, context.found.row.id);
     return {};
   },
 });

@@ -1,8 +1,7 @@
 import { z } from "zod";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { requireInstructor } from "#slices/courses/api.ts";
-import { isStaffOfImport } from "../policy.ts";
+import { mayUndoImport } from "../policy.ts";
 import { CourseImport, importIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { courseImporter, requireNoneRunning } from "./importer.ts";
@@ -15,12 +14,11 @@ export const undoCourseImport = operation({
   kind: "command",
   input: z.strictObject({ importId: importIdField }),
   output: CourseImport,
-  policy: isStaffOfImport,
+  policy: mayUndoImport,
   refusals: { not_applied: "failed_precondition", another_import_runs: "failed_precondition" },
   async handle({ found, tx, actor, enqueue }) {
     const { row } = found;
     if (row.applied_by === null) throw new Refusal("not_applied", "This import hasn't added anything.");
-    requireInstructor({ actor, found }, row.applied_by);
     if (row.undo_state === null) {
       await requireNoneRunning(tx, row.course_id);
       await tx

@@ -37,6 +37,7 @@ export const announcementTables = {
   /** Who has read which announcement, and when. */
   announcement_reads: table({
     columns: { announcement_id: text, person_id: text, course_id: text, read_at: integer },
+    assistantsMay: "do anything",
     key: ["announcement_id", "person_id"],
     indexes: {
       announcement_reads_by_course: ["course_id", "announcement_id"],
@@ -52,6 +53,7 @@ export const announcementTables = {
       /** Null until its announcement is posted. */
       announcement_id: text.orNull,
     },
+    assistantsMay: "do anything",
     key: ["id"],
     indexes: {
       announcement_files_by_announcement: ["announcement_id", "id"],

@@ -26,6 +26,7 @@ export const assignTables = declareTables({
       /** For group work, whose members share their dates. */
       group_set_id: text.orNull,
     },
+    assistantsMay: "do anything",
     key: ["id"],
     indexes: { assigned_activities_by_course: ["course_id"] },
     personal: [],
@@ -43,6 +44,7 @@ export const assignTables = declareTables({
       due_at: integer.orNull,
       closes_at: integer.orNull,
     },
+    assistantsMay: "do anything",
     key: ["id"],
     unique: { assignees_by_activity: ["activity_id", "assignee_id"] },
     indexes: {
@@ -63,6 +65,7 @@ export const assignTables = declareTables({
       /** One row has them all, so that moving a whole section fits in a command. */
       activities: json(z.array(KeptActivity).readonly()),
     },
+    assistantsMay: "do anything",
     key: ["id"],
     indexes: { kept_activities_by_course: ["course_id", "student_id"] },
     personal: ["student_id", "activities"],

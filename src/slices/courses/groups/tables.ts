@@ -44,6 +44,7 @@ export const groupTables = {
   group_members: table({
     columns: { group_set_id: text, person_id: text, group_id: text, since: integer },
     // Allows only one group per person and set.
+    assistantsMay: "do anything",
     key: ["group_set_id", "person_id"],
     parent: { table: "course_groups", column: "group_id" },
     indexes: { group_members_by_group: ["group_id", "person_id"], group_members_by_person: ["person_id"] },
@@ -62,6 +63,7 @@ export const groupTables = {
       until: integer,
       ended_by: text,
     },
+    assistantsMay: "do anything",
     key: ["id"],
     parent: { table: "course_groups", column: "group_id" },
     indexes: {

@@ -3,7 +3,7 @@
 import { taskFiles } from "#contributions/grades.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
-import { otherStudentsHave } from "#slices/activities/api.ts";
+import { workContents } from "#slices/activities/api.ts";
 import { submitText, type TextSubmitting } from "#slices/assignments/api.ts";
 import { changedBy, type InCourse, studies } from "#slices/courses/api.ts";
 import { gradedAs } from "../policy.ts";
@@ -58,7 +58,7 @@ export const discussionFiles = taskFiles(async (database, { courseId, id }) => {
 });
 
 /** A reply is a submission, so closing or changing the discussion changes the work. */
-export const discussionsOfOtherSections = otherStudentsHave(({ database }, courseId, workIds) =>
+export const discussionsOfWork = workContents(({ database }, courseId, workIds) =>
   tablesOf<ForumTables>(database)
     .selectFrom("threads")
     .select(["id", "title", "body", "state", "visibility", "merged_into"])

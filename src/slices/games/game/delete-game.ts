@@ -2,7 +2,7 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { allowIf } from "#kernel/declare/policy.ts";
 import { gradesOfRemoval, removeActivity } from "#slices/activities/api.ts";
-import { manages, requireInstructor, teaches } from "#slices/courses/api.ts";
+import { manages, teaches } from "#slices/courses/api.ts";
 import { gameDeleted } from "../events.ts";
 import { gameRoom } from "../live/room.ts";
 import { gameRows } from "../policy.ts";
@@ -32,13 +32,6 @@ export const deleteGame = operation({
       emit,
       enqueue,
     } = context;
-    const player = tx
-      .selectFrom("game_players")
-      .select("game_id")
-      .where("game_id", "=", row.id)
-      .where("person_id", "is not", null)
-      .limit(1);
-    if ((await player.executeTakeFirst()) !== undefined) requireInstructor(context);
     await removeActivity(context, row);
     await dropGame(tx, row.id);
     await enqueue(dropPlayersJob, { gameId: row.id });

@@ -3,6 +3,7 @@
 import type { Looking } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { JobForecast } from "#kernel/contributions/grade-changes.ts";
+import type { Standing } from "#slices/activities/api.ts";
 import { loadBook, loadLines } from "../gradebook.ts";
 import type { CourseGrade, GradeColumn } from "../schema.ts";
 import type { GradesTables } from "../tables.ts";
@@ -18,6 +19,8 @@ export interface SeenQuestion {
 interface SeenLine {
   /** By column, after its curve. Excused work is left out. */
   readonly points: ReadonlyMap<string, number>;
+  /** The scores that a column's grade is calculated from, as a text to compare. */
+  scoresIn(columnId: string): string;
   /** Null unless it was asked for, and students see it. */
   readonly total: CourseGrade | null;
 }
@@ -43,18 +46,42 @@ export async function loadSeen(
   async function seenBy(reader: "own" | "staff_as_student"): Promise<Seen> {
     const lines = new Map<string, SeenLine>();
     const loaded = await loadLines(db, book, { studentIds, reader, now, forecast });
-    for (const [studentId, { cells, total }] of loaded) {
+    for (const [studentId, { cells, total, standingIn }] of loaded) {
       const points = new Map<string, number>();
       for (const cell of cells)
         if (cell.points !== null && !cell.isExcused)
           points.set(cell.columnId, cell.curvedPoints ?? cell.points);
-      lines.set(studentId, { points, total: hasTotals ? total : null });
+      lines.set(studentId, {
+        points,
+        scoresIn: (id) => scoresOf(standingIn(id)),
+        total: hasTotals ? total : null,
+      });
     }
     return { columns: new Map(asked.map((column) => [column.columnId, column])), lines };
   }
   const byStudents = await seenBy("own");
   const hidesNames = whole.activities.some((row) => row.hides_names);
   return { byStudents, byStaff: hidesNames ? await seenBy("staff_as_student") : byStudents };
+}
+
+function scoresOf(standing: Standing | undefined): string {
+  if (standing?.isOverride) return `entered ${standing.hundredths}`;
+  const attempts = standing?.work?.attempts.flatMap(({ givenHundredths }) => givenHundredths ?? []);
+  return String(attempts ?? standing?.givenHundredths);
+}
+
+/** The grades that are different although their scores are the same, in hundredths. */
+export function recalculatedGrades(before: Seen, after: Seen) {
+  return changedGrades(before, after).flatMap(({ studentId, activityId, pointsBefore, pointsAfter }) => {
+    const [old, current] = [before, after].map(({ lines }) => lines.get(studentId)?.scoresIn(activityId));
+    if (pointsAfter === null || pointsAfter === pointsBefore || old !== current) return [];
+    return {
+      activity_id: activityId,
+      student_id: studentId,
+      hundredths_before: Math.round(pointsBefore * 100),
+      hundredths_after: Math.round(pointsAfter * 100),
+    };
+  });
 }
 
 /** The grades that are now different or gone. One that wasn't there before has been released, which is no change. */

@@ -16,12 +16,13 @@ import {
   announceGradeChanges,
   idsWithReleasedGrades,
   idsWithWork,
+  recordRecalculation,
 } from "#slices/activities/api.ts";
 import { rolesIn, studentIdsOf } from "#slices/courses/api.ts";
 import type { GradesTables } from "../tables.ts";
 import { followNewMaximums } from "./new-maximum.ts";
 import { reportOf } from "./report.ts";
-import { changedGrades, changedTotals, loadSeen } from "./seen-grades.ts";
+import { changedGrades, changedTotals, loadSeen, recalculatedGrades } from "./seen-grades.ts";
 
 export const gradeWatcher = gradeWatchers(async (command, scope) => {
   const work = await affectedWork(command, scope);
@@ -62,6 +63,18 @@ async function startComparison(
           ? []
           : { activityId, studentId, isConcealed: !known.has(gradeKey(activityId, studentId)) },
       ),
+    );
+    // While names are hidden, late days can change a grade in a way that staff mustn't see.
+    const hidesNames = (id: string) => before.byStudents.columns.get(id)?.hidesNames;
+    const recalculated = [
+      ...recalculatedGrades(before.byStaff, after.byStaff).filter((each) => !hidesNames(each.activity_id)),
+      ...recalculatedGrades(before.byStudents, after.byStudents).filter((each) =>
+        hidesNames(each.activity_id),
+      ),
+    ];
+    await recordRecalculation(
+      command,
+      recalculated.map((each) => ({ ...each, course_id: courseId })),
     );
     const totals = changedTotals(before.byStaff, after.byStaff);
     return command.isReported ? reportOf(command, scope, { grades, totals, anonymousWork }) : null;

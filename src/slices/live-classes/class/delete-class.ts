@@ -4,7 +4,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { largeRowsAtOnce } from "#kernel/declare/step.ts";
 import { recordAllFacts } from "#slices/activities/api.ts";
 import { removeRoom } from "#slices/chat/api.ts";
-import { dropAssignTo, requireInstructor } from "#slices/courses/api.ts";
+import { dropAssignTo } from "#slices/courses/api.ts";
 import { classDeleted } from "../events.ts";
 import { classRoom } from "../live/room.ts";
 import { hostsClass } from "../policy.ts";
@@ -30,12 +30,6 @@ export const deleteClass = operation({
     const { tx, emit, enqueue } = context;
     const { row, courseId } = context.found;
     requireNotLive(row);
-    const mark = tx
-      .selectFrom("attendance_marks")
-      .select("person_id")
-      .where("class_id", "=", row.id)
-      .limit(1);
-    if (row.ended_at !== null || (await mark.executeTakeFirst()) !== undefined) requireInstructor(context);
     await dropClass(context, row.id);
     await dropAssignTo(tx, row.id);
     const column = await attendanceIn(tx, courseId);

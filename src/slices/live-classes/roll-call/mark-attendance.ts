@@ -13,6 +13,7 @@ export const markAttendance = operation({
   name: "live-classes.markAttendance",
   summary: "Marks students as present, late, absent or excused at a class.",
   kind: "command",
+  assistantsMay: "grade",
   input: z.strictObject({
     classId: classIdField,
     personIds: z.array(personField("a student")).min(1).max(marksMax),

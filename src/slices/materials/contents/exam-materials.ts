@@ -11,9 +11,9 @@ import type { ActivityRow } from "#slices/activities/api.ts";
 import {
   activitiesByIds,
   managesActivity,
-  otherStudentsHave,
   seesActivity,
   setActivity,
+  workContents,
 } from "#slices/activities/api.ts";
 import { closedAmong, idField } from "#slices/courses/api.ts";
 import { isInSeenModule } from "../policy.ts";
@@ -107,8 +107,8 @@ export const getOpenMaterials = operation({
   },
 });
 
-/** A formula sheet that was chosen for other sections' exam is part of that exam. */
-export const materialsOfOtherSections = otherStudentsHave(async ({ database }, _courseId, workIds) => {
+/** A formula sheet that was chosen for an exam is part of that exam. */
+export const materialsOfWork = workContents(async ({ database }, _courseId, workIds) => {
   const ids = (await activitiesByIds(database, workIds)).flatMap((work) => work.open_materials?.ids ?? []);
   if (ids.length === 0) return [];
   const rows = await tablesOf<MaterialsTables>(database)

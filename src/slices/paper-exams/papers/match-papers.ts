@@ -165,6 +165,7 @@ export const matchPapers = operation({
   name: "paper-exams.matchPapers",
   summary: "Says whose papers these are. Changes all of them or none.",
   kind: "command",
+  assistantsMay: "match",
   input: z.strictObject({
     examId: examIdField,
     matches: z
@@ -210,6 +211,7 @@ export const unmatchPaper = operation({
   name: "paper-exams.unmatchPaper",
   summary: "Takes a paper from the student it was matched with by mistake.",
   kind: "command",
+  assistantsMay: "match",
   input: z.strictObject({ paperId: paperIdField }),
   output: z.object({}),
   policy: isStaffOfPaper,

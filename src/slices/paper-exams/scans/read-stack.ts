@@ -191,7 +191,12 @@ async function placeSorted(
   sorted: Sorted,
   paper: PaperRow | null,
 ): Promise<void> {
-  if (sorted.isCertain && paper !== null && (await putInto(step, page, paper, { number: sorted.number })))
+  // A new page would take a returned paper from its student, so it waits for a person.
+  if (
+    sorted.isCertain &&
+    paper?.returned_at === null &&
+    (await putInto(step, page, paper, { number: sorted.number }))
+  )
     return;
   // A blank back goes with the paper before it, so that it's erased with that student's pages.
   if (page.state === "blank")

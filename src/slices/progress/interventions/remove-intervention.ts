@@ -1,5 +1,4 @@
 import { z } from "zod";
-import { requireInstructor } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { deleteIntervention } from "./interventions.ts";
 import { isStaffOfIntervention } from "./policy.ts";
@@ -13,8 +12,7 @@ export const removeIntervention = operation({
   input: z.strictObject({ interventionId: interventionIdField }),
   output: z.object({}),
   policy: isStaffOfIntervention,
-  async handle({ input, tx, actor, found }) {
-    requireInstructor({ actor, found }, found.row.created_by);
+  async handle({ input, tx }) {
     await deleteIntervention(tx, input.interventionId);
     return {};
   },

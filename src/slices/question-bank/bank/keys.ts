@@ -9,9 +9,9 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import {
   activityKind,
   commonDates,
-  otherStudentsHave,
   ownStandings,
   shownDates,
+  workContents,
   workInCourse,
   workOpenTo,
 } from "#slices/activities/api.ts";
@@ -125,8 +125,8 @@ export async function requireKeys(asking: Asking, showing: Showing): Promise<Key
   return keys;
 }
 
-/** The questions that other sections' work asks or can draw. */
-export const keysOfOtherSections = otherStudentsHave(async (asking, courseId, workIds) => {
+/** The questions that this work asks or can draw. */
+export const questionsOfWork = workContents(async (asking, courseId, workIds) => {
   const { database } = asking;
   const uses = (await loadItemUses(asking, courseId)).filter(({ id }) => workIds.includes(id));
   const asked = await listedItems(database, courseId, [...new Set(uses.flatMap(({ itemIds }) => itemIds))]);

@@ -29,6 +29,7 @@ export const setAccommodation = operation({
   name: "quizzes.setAccommodation",
   summary: "Gives a student more time or attempts, for one quiz or all quizzes of a course.",
   kind: "command",
+  assistantsMay: "extend",
   input: Input,
   output: z.object({
     accommodationId: z.string(),

@@ -47,14 +47,6 @@ function whyInstructorOnly(
   { now, isReopened }: { readonly now: number; readonly isReopened: boolean },
 ): string | null {
   const { title, graded } = after.quiz;
-  const changes = (...columns: (keyof QuizzesTable)[]) =>
-    columns.some((column) => before.quiz[column] !== after.quiz[column]);
-  if (changes("grade_release", "review_answers", "review_solutions"))
-    return "Students have started this quiz, so only an instructor can change when they see their results.";
-  if (changes("requires_exam_browser", "requires_school_network"))
-    return "Students have started this quiz, so only an instructor can change where it can be taken.";
-  if (changes("grade_method"))
-    return "Students have started this quiz, so only an instructor can change how it counts in the gradebook.";
   const shownFrom = partsShownFrom(before.quiz, before.rules);
   if (partsShownFrom(after.quiz, after.rules).some((time, at) => Math.max(now, time) < (shownFrom[at] ?? 0)))
     return `Students would see their results of “${title}” sooner, so only an instructor can do this.`;

@@ -1,7 +1,6 @@
 import { z } from "zod";
 import type { Actor } from "#kernel/declare/actor.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { requireInstructor } from "#slices/courses/api.ts";
 import { dropExports } from "../exports/exports.ts";
 import { deckImages } from "../images/images.ts";
 import { deckIdField, deckRows, isStaffOfDeck } from "../policy.ts";
@@ -19,7 +18,6 @@ export const removeDeck = operation({
   policy: isStaffOfDeck,
   async handle(context) {
     const { row } = context.found;
-    requireInstructor(context, row.version === 1 ? row.updated_by : null);
     await discardDeck(context, row);
     return {};
   },

@@ -1,5 +1,4 @@
 import { z } from "zod";
-import { requireInstructor } from "#slices/courses/api.ts";
 import { courseAnswerChanged } from "../events.ts";
 import { operation } from "../tables.ts";
 import { courseAnswerIdField, editsCourseAnswer } from "./course-answers.ts";
@@ -12,9 +11,8 @@ export const removeCourseAnswer = operation({
   input: z.strictObject({ courseAnswerId: courseAnswerIdField }),
   output: z.object({}),
   policy: editsCourseAnswer,
-  async handle({ found, actor, tx, emit }) {
+  async handle({ found, tx, emit }) {
     const { row } = found;
-    requireInstructor({ actor, found }, row.version === 1 ? row.updated_by : null);
     await tx.deleteFrom("course_answers").where("id", "=", row.id).execute();
     emit(courseAnswerChanged, { courseAnswerId: row.id, courseId: row.course_id });
     return {};

@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { requireInstructor } from "#slices/courses/api.ts";
 import { dropPage, pageHeads } from "../pages/pages.ts";
 import { changesWebsite } from "../policy.ts";
 import { dropOldRun } from "../runs/runs.ts";
@@ -20,9 +19,7 @@ export const removeWebsite = operation({
   input: z.strictObject({ websiteId: websiteIdField }),
   output: z.object({}),
   policy: changesWebsite,
-  async handle({ tx, now, enqueue, actor, found, input: { websiteId } }) {
-    if (found.access !== null)
-      requireInstructor({ actor, found: { access: found.access } }, found.website.created_by);
+  async handle({ tx, now, enqueue, input: { websiteId } }) {
     await discardWebsite({ tx, now, enqueue }, websiteId);
     return {};
   },

@@ -123,7 +123,7 @@ function History(of: { readonly courseId: string; readonly columnId: string; rea
           ) : (
             <ul className="plain-list stack-tight">
               {items.map((change) => (
-                <li key={change.changedAt}>
+                <li key={[change.changedAt, change.source, change.pointsBefore].join()}>
                   <p>
                     {text("cell.change", {
                       before: words(change.pointsBefore, change.excusedBefore),
@@ -132,7 +132,9 @@ function History(of: { readonly courseId: string; readonly columnId: string; rea
                   </p>
                   {change.reason !== "" && <p>{change.reason}</p>}
                   <p className="faint">
-                    {change.changedBy.name} · <DateTime at={change.changedAt} />
+                    {text(`cell.source.${change.source}`)} ·{" "}
+                    {change.changedBy.name && `${change.changedBy.name} · `}
+                    <DateTime at={change.changedAt} />
                   </p>
                 </li>
               ))}

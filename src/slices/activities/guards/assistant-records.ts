@@ -1,0 +1,111 @@
+/**
+ * A teaching assistant can't remove students' work, change what they were asked, or change a score other than by grading. We look at
+ * the rows that the command has written, so no handler has to remember this.
+ */
+
+import type { School } from "#contributions/subject.ts";
+import { changeGuards, type RowChange } from "#kernel/access/guards.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
+import { allActivitiesIn, anyActivitiesById } from "../activity/rows.ts";
+import { changedScores } from "../grade-changes/history.ts";
+import { factsOfAll } from "../standing/facts.ts";
+import type { ActivityRow, FactsRow } from "../tables.ts";
+import { isGuarded, losesWork, redefinedWork } from "./protected-rows.ts";
+import { assistedCourses, loadWasStarted, startedWork } from "./started-work.ts";
+
+export const recordsGuard = changeGuards(async (permission, question, { assistantsMay }, watchRows) => {
+  const { actor, database, slices } = question;
+  if (actor.kind !== "person" || assistantsMay === "grade" || assistantsMay === "extend") return [];
+  const courseIds = await assistedCourses(permission, question);
+  if (courseIds.length === 0) return [];
+  const work = new Map((await allActivitiesIn(database, courseIds)).map((row) => [row.id, row]));
+  const wasStarted = await loadWasStarted(question, work);
+  const tables = guardedTables(slices);
+  const changedRows = watchRows(
+    Object.fromEntries([...tables].map(([name, { declared }]) => [name, declared])),
+  );
+  const assistantId = actor.personId;
+  const pending = [...work.values()].filter((row) => row.facts_cursor !== null);
+  const derived = await factsOfAll(question, pending);
+
+  async function check() {
+    const changes = await changedRows();
+    for (const each of changes) {
+      const table = tables.get(each.table);
+      if (table === undefined || each.table === "activity_facts") continue;
+      const change = { ...each, ...table, assistantId };
+      if (await losesWork(database, change))
+        throw new Refusal("forbidden", "This can't be undone, so only an instructor can do it.");
+      for (const activity of redefinedWork(change, (id) => work.has(id)).flatMap((id) => work.get(id) ?? []))
+        if (await wasStarted(activity)) throw startedWork(activity.title);
+    }
+    for (const [before, after] of await changedFacts(question, changes, { pending, derived })) {
+      if (assistantsMay === "match" && !isReleased(before) && !isReleased(after)) continue;
+      if (changesGrade(before, after))
+        throw new Refusal(
+          "forbidden",
+          "This would change a student's submission or grade, so only an instructor can do it.",
+        );
+    }
+  }
+  return [check];
+});
+
+function guardedTables(slices: readonly Slice[]) {
+  return new Map(
+    slices.flatMap(({ tables: siblings }) =>
+      Object.entries(siblings).flatMap(([name, declared]) =>
+        isGuarded(declared) ? [[name, { declared, siblings }] as const] : [],
+      ),
+    ),
+  );
+}
+
+type Facts = FactsRow | null;
+
+/**
+ * Students' facts before and after. A change for the whole class only marks the activity, so then we ask its kind. The rows of
+ * activities that were `pending` like that are out of date, so their facts were `derived` before the handler.
+ */
+async function changedFacts(
+  school: School,
+  changes: readonly RowChange[],
+  { pending, derived }: { readonly pending: readonly ActivityRow[]; readonly derived: readonly FactsRow[] },
+): Promise<[Facts, Facts][]> {
+  const marked = changes.flatMap(({ table, before, after }) =>
+    table === "activities" && before?.facts_cursor === null && after?.facts_cursor === ""
+      ? [before as ActivityRow]
+      : [],
+  );
+  const whole = await anyActivitiesById(
+    school.database,
+    [...pending, ...marked].map(({ id }) => id),
+  );
+  const byKey = (rows: readonly FactsRow[]) =>
+    new Map(rows.map((row) => [`${row.activity_id} ${row.owner_id}`, row]));
+  const old = byKey([...derived, ...(await factsOfAll(school, marked))]);
+  const current = byKey(await factsOfAll(school, [...whole.values()]));
+  const written = changes.filter(
+    ({ table, before, after }) =>
+      table === "activity_facts" && !pending.some(({ id }) => id === (before ?? after)?.activity_id),
+  );
+  return [
+    ...written.map(({ before, after }): [Facts, Facts] => [before as Facts, after as Facts]),
+    ...[...new Set([...old.keys(), ...current.keys()])].map((key): [Facts, Facts] => [
+      old.get(key) ?? null,
+      current.get(key) ?? null,
+    ]),
+  ];
+}
+
+const isReleased = (facts: Facts) =>
+  facts !== null && facts.hundredths !== null && facts.released_at !== null;
+
+function changesGrade(before: Facts, after: Facts): boolean {
+  return (
+    changedScores(before, after).length > 0 ||
+    isReleased(before) !== isReleased(after) ||
+    (before?.is_submitted === true && !after?.is_submitted)
+  );
+}

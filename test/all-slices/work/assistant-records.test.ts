@@ -1,0 +1,169 @@
+/** What no teaching assistant can do to students' records, what they still can, and the history of a grade. */
+
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { slices } from "#app/slices.ts";
+import type { JsonObject } from "#base/json.ts";
+import { hourMs, minuteMs } from "#base/time-units.ts";
+import { codeOf, openTestKernel } from "#kernel/testing.ts";
+import { type BuiltCourse, buildCourse, type Persona } from "#slices/courses/fixtures.ts";
+import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
+import { actions, recitalsSlice } from "./recitals-slice.ts";
+
+type Ids = Record<"id" | `${"assignment" | "submission" | "room" | "deck"}Id`, string>;
+
+let built: BuiltCourse;
+let courseId: string, studentId: string;
+
+const must = <Output = Ids>(who: Persona, name: string, input: JsonObject) =>
+  built.test.must<Output>(built.people[who].token, name, input);
+const teach = (name: string, input: JsonObject) => must("instructor", name, input);
+const tries = async (name: string, input: JsonObject) =>
+  codeOf(await built.test.call(built.people.assistant.token, name, input));
+const upload = (who: Persona) =>
+  built.test.upload(`person:${built.people[who].id}`, "essay.txt", Buffer.from(who));
+
+before(async () => {
+  built = await buildCourse(await openTestKernel({ slices: [...slices, recitalsSlice] }));
+  ({ courseId } = built.course);
+  studentId = built.people.student.id;
+});
+after(() => built.test.close());
+
+/** Oldest first. It reads pages of two, so that they end in both of the history's tables. */
+async function history(columnId: string, cursor?: string): Promise<string[]> {
+  const { items, nextCursor } = await must<{ items: JsonObject[]; nextCursor: string | null }>(
+    "instructor",
+    "grades.listGradeChanges",
+    { courseId, columnId, studentId, limit: 2, ...(cursor && { cursor }) },
+  );
+  const lines = items.map((each) => `${each.source} ${each.pointsBefore} to ${each.pointsAfter}`).reverse();
+  return [...(nextCursor === null ? [] : await history(columnId, nextCursor)), ...lines];
+}
+
+/** An essay that was submitted late, for half of its points. */
+async function lateEssay() {
+  const { assignmentId } = await teach("assignments.createAssignment", {
+    courseId,
+    title: "Essay",
+    pointsMax: 10,
+    published: true,
+    resubmission: "after_release",
+    dueAt: built.test.clock.now() + minuteMs,
+    latePolicy: "per_day", latePercent: 50,
+  });
+  built.test.clock.advance(hourMs);
+  const { submissionId } = await must("student", "assignments.submitAssignment", {
+    assignmentId,
+    uploadId: await upload("student"),
+  });
+  await must("assistant", "assignments.gradeSubmission", { submissionId, version: 1, points: 8 });
+  await teach("assignments.releaseGrades", { assignmentId });
+  await built.test.kernel.settle();
+  return assignmentId;
+}
+
+test("a slice that doesn't mention assistants is protected from them, and its grades have a history", async () => {
+  const { id } = await teach("recitals.addRecital", { courseId });
+  for (const action of Object.keys(actions)) {
+    const input = { courseId, id, studentId, action };
+    assert.equal(await tries("recitals.act", input), "forbidden", action);
+    await teach("recitals.act", input);
+    built.test.clock.advance(minuteMs);
+    await built.test.kernel.settle();
+  }
+  assert.deepEqual(await history(id), ["work null to 9", "work 9 to 2", "work 2 to 3"]);
+});
+
+test("until a student has started, an assistant can change and delete the work", async () => {
+  const { id } = await teach("recitals.addRecital", { courseId });
+  for (const action of ["change the poem", "add a verse", "copy a verse", "delete the recital"])
+    assert.equal(await tries("recitals.act", { courseId, id, studentId, action }), "done", action);
+});
+
+test("a started assignment keeps its task and its late policy, but an assistant can rename it and submit for a student", async () => {
+  const assignmentId = await lateEssay();
+  const { version } = await must<{ version: number }>("assistant", "assignments.getAssignment", {
+    assignmentId,
+  });
+  const change = (fields: JsonObject) =>
+    tries("assignments.updateAssignment", { assignmentId, version, ...fields });
+  assert.equal(await change({ instructions: "Write a poem instead." }), "forbidden");
+  assert.equal(await change({ latePolicy: "per_day", latePercent: 100 }), "forbidden");
+  assert.equal(
+    await tries("assignments.addAssignmentAttachment", { assignmentId, uploadId: await upload("assistant") }),
+    "forbidden",
+  );
+  assert.equal(await change({ title: "First essay" }), "done");
+  assert.equal(await tries("activities.duplicateActivity", { activityId: assignmentId }), "done");
+  for (const { id } of [built.people.classmate, built.people.student]) {
+    const input = { assignmentId, studentId: id, reason: "By email", uploadId: await upload("assistant") };
+    assert.equal(await tries("assignments.submitForStudent", input), "done");
+  }
+});
+
+test("the history has a score, an extension that removed a deduction, and an override, each once", async () => {
+  const activityId = await lateEssay();
+  await must("assistant", "activities.setExtension", {
+    activityId,
+    studentId,
+    dueAt: built.test.clock.now() + hourMs,
+  });
+  await must("assistant", "grades.setGradeCells", {
+    courseId,
+    reason: "Talk",
+    cells: [{ columnId: activityId, studentId, version: 1, points: 9 }],
+  });
+  assert.deepEqual(await history(activityId), [
+    "work null to 8",
+    "calculation 4 to 8",
+    "gradebook null to 9",
+  ]);
+});
+
+test("the history doesn't tell whose anonymous work was graded", async () => {
+  const { assignmentId } = await teach("assignments.createAssignment", {
+    courseId,
+    title: "Blind",
+    pointsMax: 10,
+    published: true,
+  });
+  await must("student", "assignments.submitAssignment", { assignmentId, uploadId: await upload("student") });
+  const { items } = await must<{ items: Ids[] }>("instructor", "assignments.listSubmissions", {
+    assignmentId,
+  });
+  await teach("assignments.gradeSubmission", {
+    submissionId: items.find((each) => each.submissionId)?.submissionId ?? "",
+    version: 1,
+    points: 8,
+  });
+  assert.deepEqual(await history(assignmentId), []);
+});
+
+test("a question of the bank is fixed while students are taking a graded quiz with it", async () => {
+  const content = { type: "short_text", text: "Which tissue?", answers: [{ text: "xylem" }] };
+  const { itemId } = await buildItem(built, content);
+  const quizId = await buildQuiz(built, [{ itemId }], { closesAt: built.test.clock.now() + hourMs });
+  await buildAttempt(built, quizId, { responses: [{ text: "xylem" }] });
+  const edit = () =>
+    tries("question-bank.updateItem", {
+      itemId,
+      version: 1,
+      content: { ...content, answers: [{ text: "bark" }] },
+    });
+  assert.equal(await edit(), "forbidden");
+  built.test.clock.advance(2 * hourMs);
+  assert.equal(await edit(), "done");
+});
+
+test("an assistant can delete an empty chat room and their own deck, but not a colleague's", async () => {
+  const { roomId } = await teach("chat.createRoom", { courseId, name: "Lab" });
+  assert.equal(await tries("chat.deleteRoom", { roomId }), "done");
+  for (const [who, expected] of [
+    ["assistant", "done"],
+    ["instructor", "forbidden"],
+  ] as const) {
+    const { deckId } = await must(who, "slides.createDeck", { courseId, title: "Roots" });
+    assert.equal(await tries("slides.removeDeck", { deckId }), expected);
+  }
+});
