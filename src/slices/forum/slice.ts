@@ -18,7 +18,7 @@ import { discussionsChoice } from "./discussions/course-parts.ts";
 import { followThread } from "./discussions/follow-thread.ts";
 import { getForumHealth } from "./discussions/get-forum-health.ts";
 import { getForumSettings } from "./discussions/get-forum-settings.ts";
-import { discussionFiles } from "./discussions/graded-replies.ts";
+import { discussionFiles, discussionPrompts } from "./discussions/graded-replies.ts";
 import { moderatedPosts } from "./discussions/moderated.ts";
 import { organizeThread } from "./discussions/organize-thread.ts";
 import { discussionsOfWork, portableDiscussions } from "./discussions/portable.ts";
@@ -152,7 +152,7 @@ export const forumSlice = {
   course: forumLife,
   person: forumPerson,
   contributes: [
-    discussionsOfWork,
+    discussionPrompts,
     staffReplies,
     discussionFiles,
     discussionsOfWork,

@@ -1,4 +1,4 @@
-/** The one history of grades: who changed which, when, and to what. */
+/** The history of what graders gave, with levels and feedback. The points alone, for every kind of work, are in `grade_history`. */
 
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { GradingTables, ScoreChange } from "./tables.ts";

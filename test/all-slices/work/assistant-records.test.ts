@@ -50,7 +50,8 @@ async function lateEssay() {
     published: true,
     resubmission: "after_release",
     dueAt: built.test.clock.now() + minuteMs,
-    latePolicy: "per_day", latePercent: 50,
+    latePolicy: "per_day",
+    latePercent: 50,
   });
   built.test.clock.advance(hourMs);
   const { submissionId } = await must("student", "assignments.submitAssignment", {
@@ -105,6 +106,7 @@ test("a started assignment keeps its task and its late policy, but an assistant 
 test("the history has a score, an extension that removed a deduction, and an override, each once", async () => {
   const activityId = await lateEssay();
   await must("assistant", "activities.setExtension", {
+    courseId,
     activityId,
     studentId,
     dueAt: built.test.clock.now() + hourMs,
@@ -125,6 +127,7 @@ test("the history doesn't tell whose anonymous work was graded", async () => {
   const { assignmentId } = await teach("assignments.createAssignment", {
     courseId,
     title: "Blind",
+    isAnonymous: true,
     pointsMax: 10,
     published: true,
   });

@@ -31,13 +31,15 @@ export const recordsGuard = changeGuards(async (permission, question, { assistan
 
   async function check() {
     const changes = await changedRows();
+    const isActivity = (id: string) =>
+      work.has(id) || changes.some(({ table, after }) => table === "activities" && after?.id === id);
     for (const each of changes) {
       const table = tables.get(each.table);
       if (table === undefined || each.table === "activity_facts") continue;
       const change = { ...each, ...table, assistantId };
       if (await losesWork(database, change))
         throw new Refusal("forbidden", "This can't be undone, so only an instructor can do it.");
-      for (const activity of redefinedWork(change, (id) => work.has(id)).flatMap((id) => work.get(id) ?? []))
+      for (const activity of redefinedWork(change, isActivity).flatMap((id) => work.get(id) ?? []))
         if (await wasStarted(activity)) throw startedWork(activity.title);
     }
     for (const [before, after] of await changedFacts(question, changes, { pending, derived })) {

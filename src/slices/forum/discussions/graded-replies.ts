@@ -58,7 +58,7 @@ export const discussionFiles = taskFiles(async (database, { courseId, id }) => {
 });
 
 /** A reply is a submission, so closing or changing the discussion changes the work. */
-export const discussionsOfWork = workContents(({ database }, courseId, workIds) =>
+export const discussionPrompts = workContents(({ database }, courseId, workIds) =>
   tablesOf<ForumTables>(database)
     .selectFrom("threads")
     .select(["id", "title", "body", "state", "visibility", "merged_into"])
