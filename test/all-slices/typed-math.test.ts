@@ -87,22 +87,35 @@ eachCourse("typed mathematics", others, (built) => {
     assert.equal(await pointsOf(attemptId), 1);
   });
 
-  test("the grader of an unclear answer sees what an earlier try has earned", async () => {
+  test("the grader of an unclear answer sees all tries, and a nearly right one isn't free", async () => {
     const half = { text: "N0" };
     const { itemId } = await buildItem(built(), {
       ...decay,
       answers: [...decay.answers, { ...half, credit: 0.5 }],
     });
-    const quizId = await buildQuiz(built(), [{ itemId }], { feedback: "interactive" });
+    const quizId = await buildQuiz(built(), [{ itemId }], { feedback: "interactive", tryPenaltyPercent: 10 });
     const attemptId = await buildAttempt(built(), quizId, { responses: [half], isOpen: true });
     const place = { attemptId, position: 0 };
     await call("quizzes.checkAnswer", place, "student");
-    await call("quizzes.saveAnswer", { ...place, sequence: 2, response: unclear }, "student");
+    await call("quizzes.saveAnswer", { ...place, sequence: 2, response: { text: "A e^(-k t)" } }, "student");
+    assert.partialDeepStrictEqual(await call("quizzes.checkAnswer", place, "student"), {
+      triesUsed: 2,
+      points: null,
+    });
+    await call("quizzes.saveAnswer", { ...place, sequence: 3, response: unclear }, "student");
     await call("quizzes.submitAttempt", { attemptId }, "student");
     await buildAttempt(built(), quizId, { as: "classmate", responses: [unclear] });
     const first = await call("quizzes.getAnswerToGrade", { quizId, itemId });
     const next = await call("quizzes.getAnswerToGrade", { quizId, itemId, answerId: first.nextId ?? "" });
-    assert.deepEqual([first.checkedPoints, first.equalAnswers, next.equalAnswers], [0.5, 0, 0]);
+    assert.deepEqual([first.equalAnswers, next.equalAnswers], [0, 0]);
+    assert.deepEqual(
+      first.tries.map(({ points, needsGrade }) => [points, needsGrade]),
+      [
+        [0.5, false],
+        [0.9, true],
+        [0.8, true],
+      ],
+    );
   });
 
   test("scores from 0.4 stay until the instructor regrades, and a person's grade stays after that", async () => {

@@ -1,11 +1,13 @@
 /** How the mathematical keys of an item are read, for its author. It also works for an item that can't be saved yet. */
+
 import { z } from "zod";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { variableName } from "#shared/math/names.ts";
 import { variablesOf } from "#shared/math/tree.ts";
 import { blankItem, type ItemContent } from "./content.ts";
+import { expressionIn } from "./math/constant.ts";
 import { explainKeys, mathKeyProblems } from "./math/explain.ts";
-import { keysOf } from "./math/key.ts";
+import { keysOf, namesInText, questionOfStep } from "./math/key.ts";
 import { type AcceptedText, MathConstant, MathVariable } from "./parts.ts";
 import { mathAnswersMax, stepsMax } from "./problems.ts";
 import { variantOf } from "./variant.ts";
@@ -45,16 +47,27 @@ export function keyReadingsOf(content: ItemContent, seed: number): KeyReadings {
 
 interface KeyList {
   readonly field: string;
+  /** What students are asked. */
+  readonly text: string;
   readonly answers: readonly AcceptedText[];
 }
 
-function keyListsOf({ type, answers, gaps }: ItemContent): KeyList[] {
-  if (type === "math") return [{ field: "answers", answers }];
+function keyListsOf({ type, text, answers, gaps }: ItemContent): KeyList[] {
+  if (type === "math") return [{ field: "answers", text, answers }];
   if (type !== "steps") return [];
-  return gaps
-    .slice(0, stepsMax)
-    .flatMap((gap, at) => (gap.kind === "math" ? { field: `gaps.${at}.answers`, answers: gap.answers } : []));
+  return gaps.slice(0, stepsMax).flatMap((gap, at) =>
+    gap.kind === "math"
+      ? {
+          field: `gaps.${at}.answers`,
+          text: questionOfStep({ text, answers }, gap).text,
+          answers: gap.answers,
+        }
+      : [],
+  );
 }
+
+const unnamedWarning = (names: string) =>
+  `Your text doesn't mention ${names}, but students can see that the answer uses it. Name it in the text, with any letters that should distract them.`;
 
 const markerOf = (name: string) => `{{${name}}}`;
 
@@ -62,12 +75,23 @@ function readList({ parameters, variables }: ItemContent, list: KeyList, seed: n
   const answers = list.answers.slice(0, mathAnswersMax).map((answer) => ({ ...answer, feedback: "" }));
   const question = variantOf({ ...blankItem, type: "math", parameters, variables, answers }, seed);
   const [explained, problems, read] = [explainKeys(question), mathKeyProblems(question), keysOf(question)];
+  // In a formula such as $2ax$, letters don't stand alone.
+  const inFormulas = (list.text.match(/\$[^$]*\$/g) ?? []).join().replaceAll(/\\\w+/g, "");
+  const named = [
+    ...namesInText(list),
+    ...inFormulas,
+    ...list.text.split(/\P{L}/u).filter((word) => word.length > 1),
+  ];
   const keys = explained.keys.map(({ withoutEffect, ...key }, at) => {
     // The tree has the a of ax. The text has names that are read as something else, such as e or rate.
     const words = question.answers[at]?.text.match(/(?<!\d(?=e[-+]?\d))\p{L}\w*/gu) ?? [];
     const names = [...variablesOf(read[at]?.tree ?? 0), ...words.map(variableName)];
     const unmarked = parameters.filter(({ name }) => names.includes(variableName(name)));
+    const unnamed = variablesOf(expressionIn(read[at]?.tree ?? 0) ?? 0).filter(
+      (name) => !named.includes(name) && !unmarked.some((each) => each.name === name),
+    );
     const warnings = [
+      ...(unnamed.length > 0 && list.text.trim() !== "" ? [unnamedWarning(unnamed.join(", "))] : []),
       ...withoutEffect.map(
         (name) => `The variable ${name} has no effect, so an answer without it counts too.`,
       ),

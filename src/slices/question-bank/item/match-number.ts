@@ -45,7 +45,9 @@ function accepts(accepted: AcceptedNumber, reading: ExactNumber, values: Values)
 /** A key that is written out counts to its last digit. A formula's result is only known as far as floating point goes. */
 function hasDigitsOf(key: string, given: ExactNumber): boolean {
   const digits = significantDigits(key);
-  return digits === null || digits === significantDigits(String(given));
+  // A key that a program has printed, such as 403.2079999999999, has the noise of floating point at its end.
+  const isPrinted = key.includes(".") && /^(?=\d{16,17}$)\d+(?:0{6}|9{6})\d{1,2}$/.test(digits ?? "");
+  return digits === null || isPrinted || digits === significantDigits(String(given));
 }
 
 /** The first that matches. If what was typed has two readings, the student gets the better one. */

@@ -26,10 +26,18 @@ test("keys are read while the question can't be saved, and only unlisted variabl
 
 test("a variable without effect, and a random value without its braces, get a warning", () => {
   const parameters = [{ name: "a", kind: "list", values: [-3] }];
-  const warnings = (text: string) => tried({ parameters, answers: [{ text }] }).trial?.warnings;
+  const warnings = (text: string) =>
+    tried({ text: "Use x.", parameters, answers: [{ text }] }).trial?.warnings;
   assert.deepEqual(warnings("{{a}}*tan(x)"), []);
   assert.match(String(warnings("ax")), /write \{\{a\}\}/);
   assert.match(String(warnings("m*g/m")), /variable m has no effect/);
+});
+
+test("the author learns which letters of the key students would only get from the answer field", () => {
+  const warnings = (text: string) =>
+    tried({ text, answers: [{ text: "T = 2pi sqrt(L/g)" }] }).trial?.warnings;
+  assert.match(String(warnings("A mass m hangs on a string of length L.")), /doesn't mention g,/);
+  assert.deepEqual(warnings("A weight $mg$ hangs on a string of length L."), []);
 });
 
 test("each answered step says why it's right or wrong", () => {

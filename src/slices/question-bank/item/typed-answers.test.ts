@@ -113,6 +113,7 @@ test("without a tolerance, every decimal of a written key counts", () => {
   for (const [value, typed, expected] of [
     ["0.1", long, 0],
     [long, "0.1", 0],
+    ["403.2079999999999", "403.208", 1],
     ["2", "1.99999999999999999999", 0],
     [long, "1,000000000000000001e-1", 1],
     ["0.1", "0.10000000000000000000", 1],

@@ -5,6 +5,7 @@ import { NeedsFacts, Refusal } from "#kernel/declare/errors.ts";
 import { withoutLanguage } from "#shared/questions/same-response.ts";
 import {
   askAgain,
+  type ItemScore,
   isGradedByHand,
   keyRefusals,
   requireKeys,
@@ -20,7 +21,10 @@ import { checkedResult, keysWanted } from "./questions.ts";
 import { AnswerResult, heldFields, positionField } from "./schema.ts";
 import { isUnscored, scoreSaved } from "./unscored-answers.ts";
 
-/** Uses one try on the saved answer. Checking the same answer again costs nothing, nor does one that the key can't decide. */
+const isUnread = ({ reading, parts }: ItemScore) =>
+  parts.length === 0 ? !reading : parts.some((part) => part.needsPerson && !part.reading);
+
+/** Uses one try on the saved answer. Checking the same answer again costs nothing, nor does one that can't be read. */
 export const checkAnswer = operation({
   name: "quizzes.checkAnswer",
   summary: "Checks your saved answer, in a quiz that gives feedback right away.",
@@ -66,8 +70,9 @@ export const checkAnswer = operation({
     // After the last try, `saveAnswer` keeps the response as it is, so no more can be added.
     const isRepeated = isSameJson(withoutLanguage(answer.tries.at(-1)), withoutLanguage(answer.response));
     const { saved } = keyScoresOf(answer);
-    // The reason can depend on the key, so graded quizzes don't give it for free.
-    if (!isRepeated && saved?.fraction === null) throw askAgain(found.parent.graded ? {} : saved);
+    // That the key can't decide an answer often means that it's nearly right, so graded quizzes don't tell that for free.
+    if (!isRepeated && saved?.fraction === null && (!found.parent.graded || isUnread(saved)))
+      throw askAgain(found.parent.graded ? {} : saved);
     const columns = isRepeated ? null : columnsAfterTry(answer);
     if (columns !== null)
       await tx

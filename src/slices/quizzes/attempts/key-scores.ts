@@ -22,9 +22,10 @@ export function keyScoresOf({ key_scores }: QuizAnswersTable): KeyScores {
   return key_scores ?? { saved: null, checked: null, tries: [] };
 }
 
-/** Whether the response needs a person, although an earlier try has earned points. Their grade replaces those. */
-export function hasEarnedEarlier({ key_scores }: Pick<QuizAnswersTable, "key_scores">): boolean {
-  return key_scores?.saved?.fraction === null && key_scores.tries.some((fraction) => (fraction ?? 0) > 0);
+/** Whether it needs a person, who must then look at its tries too: the best one counts, less the penalty. */
+export function hasTriesToGrade({ key_scores }: Pick<QuizAnswersTable, "key_scores">): boolean {
+  const { saved, tries = [] } = key_scores ?? {};
+  return tries.includes(null) || (saved?.fraction === null && tries.length > 0);
 }
 
 /** The column `key_scores` for an answer with a new response. */

@@ -37,11 +37,11 @@ import { Correction, quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { loadContents, requireAsked } from "./answers.ts";
 import { answersToGrade } from "./answers-to-grade.ts";
-import { checkedPointsOf } from "./checked-points.ts";
 import { pointsOf } from "./grade.ts";
 import { equalAnswerIds } from "./grade-equal-answers.ts";
 import { hidesNamesField, namesInAttempt, shownFile } from "./hidden-names.ts";
 import { responseText } from "./response-text.ts";
+import { TryToGrade, triesToGrade } from "./tries-to-grade.ts";
 
 const AnswerGrade = z
   .object({
@@ -66,8 +66,8 @@ const AnswerToGrade = z
     score: ItemScore.nullable().meta({
       description: "By the key, with how the answer was read. It has no feedback.",
     }),
-    checkedPoints: z.number().nullable().meta({
-      description: "What earlier tries have earned, if the key can't decide the last response.",
+    tries: z.array(TryToGrade).meta({
+      description: "Oldest first, if the answer was checked and the key can't decide all of its tries.",
     }),
     files: z.array(z.object({ fileId: z.string(), file: FileReference })),
     solution: z.string().meta({ description: "A correct answer or the model answer, in Markdown." }),
@@ -173,7 +173,7 @@ export const getAnswerToGrade = operation({
       title: newest.title,
       response,
       score: saved && withoutFeedback(saved),
-      checkedPoints: await checkedPointsOf(db, answer),
+      tries: await triesToGrade(db, answer, variant),
       files: files
         .filter((row) => response?.fileIds.includes(row.id))
         .map((row) => ({ fileId: row.id, file: shownFile(names, row) })),

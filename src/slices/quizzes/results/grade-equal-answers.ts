@@ -13,7 +13,7 @@ import {
 } from "#slices/courses/api.ts";
 import { scoreOfAnswer } from "#slices/grading/api.ts";
 import { placeOf } from "../attempts/attempts.ts";
-import { hasEarnedEarlier } from "../attempts/key-scores.ts";
+import { hasTriesToGrade } from "../attempts/key-scores.ts";
 import { gradesAnswer } from "../policy.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
 import { loadSeenVersions, submittedAnswers } from "./answers.ts";
@@ -41,7 +41,7 @@ export async function equalAnswerIds(
   { among, graderId }: { readonly among: ReadonlySet<string> | undefined; readonly graderId: string },
 ): Promise<string[]> {
   const words = wordsOf(answer);
-  if (hasEarnedEarlier(answer)) return [];
+  if (hasTriesToGrade(answer)) return [];
   if (words === null || words.length > storedLengthMax) return [];
   // With other values, the same words can be right for one student and wrong for the next.
   if ((await loadSeenVersions(db, [answer]))(answer).parameters.length > 0) return [];
@@ -57,7 +57,7 @@ export async function equalAnswerIds(
     .where(sql<number>`length("response")`, "<=", storedLengthMax)
     .orderBy("id")
     .execute();
-  return rows.filter((row) => wordsOf(row) === words && !hasEarnedEarlier(row)).map(({ id }) => id);
+  return rows.filter((row) => wordsOf(row) === words && !hasTriesToGrade(row)).map(({ id }) => id);
 }
 
 /** Call it again until nothing is `left`. */

@@ -51,6 +51,8 @@ export function compareArrays(key: Tree, answer: Tree, domain: Domain): Sameness
   const [keys, answers] = [wanted.flat(), given.flat()];
   const sameness = allSame(keys, (each, at) => compareValues(each, answers[at] ?? 0, domain).sameness);
   const differInBrackets = ["Tuple", "List"].every((kind) => isA(key, kind) || isA(answer, kind));
+  // Some countries write a closed interval as <0, 5>, and others an open one.
+  if (isA(key, "List") && isA(answer, "Vector") && keys.length === 2) return atMostUnsure(sameness);
   if (!differInBrackets || keys.length !== 2) return sameness;
   if (variablesOf(key).length > 0) return atMostUnsure(sameness);
   const [from = 0, to = 0] = keys.map((each) => evaluate(each, () => 0).re);

@@ -16,10 +16,11 @@ export function withoutConstant(
   tree: Tree,
   isFree: (name: string) => boolean,
 ): { readonly rest: Tree; readonly constant: string | null } {
-  const terms = isA(tree, "Add") ? operandsOf(tree) : [];
+  const terms = isA(tree, "Add") ? operandsOf(tree) : [tree];
   for (const [at, term] of terms.entries()) {
     const name = isA(term, "Negate") ? operandsOf(term)[0] : term;
-    const rest = terms.toSpliced(at, 1).reduce((sum, each) => node("Add", sum, each));
+    const [first = 0, ...others] = terms.toSpliced(at, 1);
+    const rest = others.reduce((sum, each) => node("Add", sum, each), first);
     if (typeof name === "string" && isFree(name) && !variablesOf(rest).includes(name))
       return { rest, constant: name };
   }
@@ -28,7 +29,11 @@ export function withoutConstant(
 
 /** For two expressions without their letters for the constant. */
 export function compareUpToConstant(key: Tree, answer: Tree, domain: Domain): Sameness {
-  const point = ordinaryPoint([key, answer], domain);
+  // Either can be 0 everywhere, which no ordinary point allows.
+  const point = ordinaryPoint(
+    [key, answer].map((tree) => node("Add", tree, 1.7)),
+    domain,
+  );
   if (point === undefined) return "different";
   const difference = node("Add", key, node("Negate", answer));
   const names = variablesOf(key);

@@ -34,9 +34,9 @@ function renamings(key: Tree, answer: Tree, { names }: Setting): Tree[] {
   const own = given.filter((name) => !names.includes(name));
   const renamed = (rename: (name: string) => Tree) => substitute(answer, rename);
   const found: Tree[] = [];
-  // Engineers call the imaginary unit j, and a current i.
+  // Engineers call the imaginary unit j, and a current i. Maple and Mathematica call it I.
   if (contains(key, "ImaginaryUnit"))
-    found.push(renamed((name) => (name === "j" ? node("ImaginaryUnit") : name)));
+    found.push(renamed((name) => (["j", "I"].includes(name) ? node("ImaginaryUnit") : name)));
   if (missing.includes("I"))
     found.push(rewritten(answer, (each) => (isA(each, "ImaginaryUnit") ? "I" : each)));
   // The P in P(1, 2) is no factor.

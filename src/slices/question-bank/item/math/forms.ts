@@ -1,6 +1,7 @@
 /** Whether an answer with the right value also has the form that a question asks for. The key is the example of that form. */
 import {
   arrays,
+  contains,
   enumerations,
   isA,
   node,
@@ -14,7 +15,9 @@ import {
 import type { MathForm } from "../parts.ts";
 import { membersOf } from "./equivalence.ts";
 import { evaluate } from "./evaluate.ts";
-import { compareValues } from "./values.ts";
+import { compareValues, type Sameness } from "./values.ts";
+
+type Form = Exclude<MathForm, "any">;
 
 const hasVariable = (tree: Tree) => variablesOf(tree).length > 0;
 const leavesOf = (tree: Tree) => subtreesOf(tree).filter((each) => operandsOf(each).length === 0);
@@ -42,6 +45,8 @@ function factorsOf(whole: Tree, times = 1): Factor[] {
   return tree === 1 ? [] : [{ base: tree, times }];
 }
 
+const countOf = (factors: readonly Factor[]) => factors.reduce((sum, { times }) => sum + times, 0);
+
 const operatorsOf = (tree: Tree): string[] =>
   typeof tree === "object" ? [tree.operator, ...tree.operands.flatMap(operatorsOf)] : [];
 
@@ -57,13 +62,12 @@ const compoundArguments = (tree: Tree) =>
     (each) => isA(each, "Ln", "Log", "Abs") && operandsOf(operandsOf(each)[0]).length > 0,
   ).length;
 
-const checks: Readonly<Record<Exclude<MathForm, "any">, (key: Tree, answer: Tree) => boolean>> = {
+const checks: Readonly<Record<Form, (key: Tree, answer: Tree) => boolean>> = {
   factored(key, answer) {
     // Next to variables, 6 is as good as 2 · 3.
     const [wanted = [], given = []] = [key, answer].map((tree) =>
       factorsOf(tree).filter(({ base }) => hasVariable(base) || !hasVariable(key)),
     );
-    const countOf = (factors: readonly Factor[]) => factors.reduce((sum, { times }) => sum + times, 0);
     const isWanted = ({ base }: Factor) =>
       wanted.some((each) => [base, node("Negate", base)].some((signed) => isEquivalent(each.base, signed)));
     return countOf(given) === countOf(wanted) && given.every(isWanted);
@@ -98,7 +102,7 @@ function expressionsOf(whole: Tree): readonly Tree[] {
   );
 }
 
-/** For an answer that is equivalent to the key. */
+/** Whether each expression passes the check of that form. */
 export function hasForm(form: MathForm, key: Tree, answer: Tree): boolean {
   if (form === "any") return true;
   const wanted = expressionsOf(key);
@@ -114,7 +118,7 @@ export function hasForm(form: MathForm, key: Tree, answer: Tree): boolean {
 const commonDivisor = (a: number, b: number): number => (b === 0 ? a : commonDivisor(b, a % b));
 
 /** Whether it's only another notation, as 1/x² is for x⁻²: it repeats no variable, and leaves no arithmetic undone. */
-export function mayBeAsSimple(key: Tree, answer: Tree): boolean {
+function mayBeAsSimple(key: Tree, answer: Tree): boolean {
   const isUndone = (each: Tree) => {
     const operands = operandsOf(each);
     if (operands.length === 0 || hasVariable(each) || isA(each, "Negate")) return false;
@@ -128,4 +132,39 @@ export function mayBeAsSimple(key: Tree, answer: Tree): boolean {
   return (
     letterCount(node("Set", ...expressionsOf(answer))) <= letterCount(key) && undoneIn(answer).length === 0
   );
+}
+
+/** What only some teachers call simplified: 1/√2 and 6(x + 2). */
+const disputed = [
+  (tree: Tree) => isA(tree, "Divide") && contains(operandsOf(tree)[1] ?? 0, "Sqrt"),
+  (tree: Tree) => isA(tree, "Multiply") && operandsOf(tree).some((each) => isA(each, "Add")),
+];
+
+/** Whether it has as many factors as the key, but with fractions in them, as 2(x + 1/2) has for 2x + 1. */
+function isFactoredWithFractions(key: Tree, answer: Tree): boolean {
+  const [wanted = [], given = []] = [key, answer].map((tree) =>
+    expressionsOf(tree)
+      .flatMap((each) => factorsOf(each))
+      .filter(({ base }) => hasVariable(base)),
+  );
+  const isFraction = (tree: Tree) =>
+    isA(tree, "Divide") || (typeof tree === "number" && !Number.isInteger(tree));
+  return (
+    countOf(given) === countOf(wanted) &&
+    [...wanted, ...given].some(({ base }) => subtreesOf(base).some(isFraction))
+  );
+}
+
+/** For an answer that is equivalent to the key. It's `unsure` where teachers disagree. */
+export function compareForms(form: Form, key: Tree, answer: Tree): Sameness {
+  if (hasForm(form, key, answer)) {
+    const isNew = (test: (tree: Tree) => boolean) =>
+      subtreesOf(answer).some(test) && !subtreesOf(key).some(test);
+    return form === "simplified" && disputed.some(isNew) ? "unsure" : "same";
+  }
+  const isClose =
+    form === "simplified"
+      ? mayBeAsSimple(key, answer)
+      : form === "factored" && isFactoredWithFractions(key, answer);
+  return isClose ? "unsure" : "different";
 }

@@ -169,6 +169,8 @@ test("an antiderivative can differ by a constant, and needs a letter for it", ()
       ["(x^2+2x+C)/2"],
     ],
     ["ln|x| + C", ["ln|2x| + C"], ["ln(x) + C"]],
+    ["{{0}}x^2 + C", ["C"], ["x + C"]],
+    ["C", ["C"], ["0"]],
     ["I + G + C", ["C + I + G"], ["I + G + C + 1"]],
   ]);
 });
@@ -228,8 +230,22 @@ test("repeating the task, a wrong last step or the name of something else earns 
 test("what may be right in another notation goes to a person", () => {
   check([
     ["n(n-1)/2", ["binom(n, 2)"], ["n(n+1)/2"], ["n!/(2(n-2)!)"]],
+    ["1+i", [], ["1-I"], ["1+I"]],
+    ["ln(x^2)", ["2ln|x|"], ["ln(x)"], ["2ln(x)"]],
+    ["ln(x^2-1)", [], [], ["ln(x-1)+ln(x+1)"]],
+    ["[0, 5]", [], ["<0, 6>"], ["<0, 5>"]],
+    ["[[1,2],[3,4]]", [], [], ["1, 2; 3, 4"]],
     ["30", [], ["31°"], ["30°"]],
     ["(1, 2)", [], [], ["P(1, 2)"]],
     ["pi/2 + k*pi", [], ["pi/2"], ["(2n-1)pi/2"]],
   ]);
+});
+
+test("a form that teachers disagree about goes to a person", () => {
+  for (const [form, text, typed] of [
+    ["factored", "(2x+1)(x+1)", "2(x+1/2)(x+1)"],
+    ["simplified", "sqrt(2)/2", "1/sqrt(2)"],
+    ["simplified", "6x+12", "6(x+2)"],
+  ] as const)
+    check([[text, [text], [], [typed]]], { answers: [{ text, form, credit: 1, feedback: "" }] });
 });

@@ -9,7 +9,7 @@ import type { MathForm, MathReason } from "../parts.ts";
 import { compareUpToConstant, expressionIn, withoutConstant } from "./constant.ts";
 import { mayBeRight, mayBeUnsolved, restsOnCase, type Setting } from "./doubts.ts";
 import { compareAnswers } from "./equivalence.ts";
-import { hasForm, mayBeAsSimple } from "./forms.ts";
+import { compareForms } from "./forms.ts";
 import { type Key, keysOf, type MathQuestion, namesIn, variablesIn } from "./key.ts";
 
 export interface MathMatch {
@@ -38,8 +38,10 @@ function reasonFor({ tree: key, constant }: Key, form: MathForm, whole: Tree, se
   const sameness = compare(key, answer, setting);
   if (sameness === "same") {
     if (constant === "required" && letter === null) return "no_constant";
-    if (form === "any" || hasForm(form, key, answer)) return "equivalent";
-    return form === "simplified" && mayBeAsSimple(key, answer) ? "undecided" : `not_${form}`;
+    if (form === "any") return "equivalent";
+    return ({ same: "equivalent", unsure: "undecided", different: `not_${form}` } as const)[
+      compareForms(form, key, answer)
+    ];
   }
   if (sameness === "unsure" || mayBeRight(key, answer, setting, compare)) return "undecided";
   const foreign = variablesOf(expressionIn(answer) ?? 0).filter((name) => !setting.names.includes(name));

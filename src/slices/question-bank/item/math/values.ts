@@ -126,12 +126,16 @@ export function compareValues(
   const isDefined = (value: Complex, tree: Tree) =>
     magnitude(value) === Infinity ? contains(tree, "PositiveInfinity") : magnitude(value) >= 0;
   let isEverDefined = false;
+  // 2ln(x) is only half of ln(x²). With several variables, textbooks take them to be positive without saying so.
+  let isNarrower = false;
   for (const mustBeReal of [true, false]) {
     let agreed = 0;
     for (const point of points.filter((_, at) => mustBeReal || at % 2 === 0)) {
       const [a, b] = [evaluate(key, point), evaluate(answer, point)];
       if (!isDefined(a, key) || !isDefined(b, answer)) continue;
       isEverDefined = true;
+      isNarrower ||=
+        a.isReal && !b.isReal && !contains(answer, "ImaginaryUnit") && variablesOf(key).length === 1;
       if (mustBeReal && !(a.isReal && (isStrict || b.isReal))) continue;
       const [apart, size] = [distance(a, b), Math.max(magnitude(a), magnitude(b))];
       if ((a.isOutOfRange || b.isOutOfRange) && (points.length > 1 || size < 1e-290)) continue;
@@ -141,7 +145,7 @@ export function compareValues(
       if (!isClose && apart > margin) return { sameness: "different", at: point };
       if (isClose || margin <= uncertaintyMax * size) agreed++;
     }
-    if (agreed >= Math.min(points.length, pointsMin)) return { sameness: "same" };
+    if (agreed >= Math.min(points.length, pointsMin)) return { sameness: isNarrower ? "unsure" : "same" };
   }
   // Some functions only take real numbers here, or whole ones up to 170.
   return {

@@ -23,6 +23,8 @@ export function compareRounded(
   if (!hasUnit && Number.isInteger(key.value) && [0, 1].includes(key.step)) return wrong;
   if (share < 1e-12) return right;
   const isAnswerRounded = answer.figuresMax > (answer.step === 1 ? 2 : 1) && apart <= 0.501 * answer.step;
+  // Rounding a probability or an efficiency to 100% can miss the point of the problem.
+  if (isAnswerRounded && answer.value === (hasUnit ? 100 : 1) && key.value < answer.value) return close;
   const isKeyShort = !isAnswerRounded && (key.figuresMax === 1 || key.step === 1);
   if (isAnswerRounded || apart <= 0.501 * key.step)
     return share <= (isKeyShort ? shortKeyShareMax : roundingShareMax) ? right : close;

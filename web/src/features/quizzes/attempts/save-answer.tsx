@@ -146,6 +146,7 @@ function Check({
   return (
     <div className="stack-tight">
       <div ref={feedback} role="status" tabIndex={-1}>
+        {isChecked && result?.score?.fraction === null && <p>{text("take.undecided")}</p>}
         {result && (
           <Feedback question={question} result={isChecked ? result : { hint: result.hint }} images={images} />
         )}

@@ -182,8 +182,20 @@ function Work({ answer, hidesNames }: { readonly answer: Answer; readonly hidesN
           score={points === null ? answer.score : null}
           readings={answer.score}
         />
-        {typeof answer.checkedPoints === "number" && (
-          <p>{text("grader.checkedPoints", { grade: gradeText(answer.checkedPoints, answer.pointsMax) })}</p>
+        {answer.tries.length > 1 && (
+          <div className="stack-tight">
+            <p>{text("grader.tries")}</p>
+            <ol>
+              {[...answer.tries.entries()].map(([number, each]) => (
+                <li key={number}>
+                  <code dir="ltr">{each.text}</code>{" "}
+                  {text(each.needsGrade ? "grader.tryIfCorrect" : "grader.tryEarned", {
+                    grade: gradeText(each.points, answer.pointsMax),
+                  })}
+                </li>
+              ))}
+            </ol>
+          </div>
         )}
         {response === null && <p className="faint">{text("grader.blank")}</p>}
         {answer.files
