@@ -30,8 +30,12 @@ const spellings = [...signs.keys()].sort((a, b) => b.length - a.length);
 const sign = (value: string, length: number): Found => ({ kind: "sign", value, length });
 const startsWithLetter = (text: string) => /^(?![ℝØøˆ])\p{L}/u.test(text);
 
+/** The random values in a key, once they are filled in: `{{-3}}`. */
+export const drawnValues = /\{\{(-?\d[\d.e+-]{0,499})\}\}/g;
+const drawnAtStart = new RegExp(String.raw`^${drawnValues.source}(e[+-]?\d{1,3})?`, "i");
+
 function numberAt({ rest }: Place): Found | null {
-  const drawn = /^\{\{(-?\d[\d.e+-]{0,499})\}\}(e[+-]?\d{1,3})?/i.exec(rest);
+  const drawn = drawnAtStart.exec(rest);
   if (drawn !== null) return { kind: "value", value: drawn.slice(1).join(""), length: drawn[0].length };
   const [typed] =
     /^(?:(?:[1-9]\d{0,2}(?:[ ']\d{3}(?![\d/^]))+|\d+)(?:\.\d+)?|\.\d+)(?:e[+-]?\d+)?/i.exec(rest) ?? [];

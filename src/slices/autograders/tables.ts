@@ -41,6 +41,8 @@ export const autogradersTables = declareTables({
       course_id: text,
       ...fileColumns,
     },
+    // They can try a solution. A new autograder also changes the `edition` of the tests.
+    assistantsMay: "do anything",
     key: ["assignment_id", "name"],
     indexes: { autograder_files_by_course: ["course_id"] },
     personal: [],

@@ -1,6 +1,8 @@
 /** Everything that belongs to the course-import slice. */
+
 import { courseLifeFor } from "#kernel/declare/course-life.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
+import { importsIntoPools } from "#slices/question-bank/api.ts";
 import { exportCourse } from "./exports/export-course.ts";
 import { applyCourseImport } from "./imports/apply-course-import.ts";
 import { cancelCourseImport } from "./imports/cancel-course-import.ts";
@@ -29,6 +31,7 @@ export const courseImportSlice = {
     undoCourseImport,
     exportCourse,
   ],
+  contributes: [importsIntoPools("course_imports")],
   migrations,
   withinSections: [
     {

@@ -28,6 +28,7 @@ export { questionsFromText } from "./generation/writing/from-text.ts";
 export { visibleText } from "./generation/writing/model-text.ts";
 export { gapMark, optionsOf } from "./generation/writing/question.ts";
 export { TermQuestion, termAsker, withOptions } from "./generation/writing/term-questions.ts";
+export { importsIntoPools } from "./imports/pending-questions.ts";
 export { answerLanguageField, ItemResponse, ItemScore, ItemSolution, ShownItem } from "./item/answering.ts";
 export { ItemContent, type ItemContentInput, ItemType, isGradedByHand } from "./item/content.ts";
 export { fitsCorrectedKey, withCorrectedKey } from "./item/corrected-key.ts";

@@ -41,6 +41,7 @@ import { getItemImportTemplate } from "./imports/get-item-import-template.ts";
 import { itemImporter } from "./imports/importer.ts";
 import { listItemImportLines } from "./imports/list-item-import-lines.ts";
 import { listItemImports } from "./imports/list-item-imports.ts";
+import { importsIntoPools } from "./imports/pending-questions.ts";
 import { uploadItemImport } from "./imports/upload-item-import.ts";
 import { migrations } from "./migrations.ts";
 import { questionBankTables } from "./tables.ts";
@@ -131,6 +132,7 @@ export const questionBankSlice = {
   schedules: [itemImporter.forget, dropUnusedImages, dropOldDrafts],
   course: questionBankLife,
   contributes: [
+    importsIntoPools("item_imports"),
     questionsOfWork,
     copyChoice({ name: "question_bank", isDefault: true }),
     draftsReady,

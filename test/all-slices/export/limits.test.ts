@@ -54,6 +54,11 @@ async function fillSource(): Promise<void> {
     question: "Where is the plan?",
     answer: `[Here](https://old.example/courses/${sourceId}/calendar)`,
   });
+  for (const text of ["N0*t", "x+1"])
+    await add("question-bank.createItem", {
+      title: text,
+      content: { type: "math", text: "How many?", answers: [{ text }] },
+    });
   await add("forum.startDiscussion", { title: "Vote", body: "Which?", poll: { options: ["This", "That"] } });
   const uploadId = await built.test.upload(
     `person:${instructor.id}`,
@@ -81,6 +86,14 @@ before(async () => {
   await fillSource();
   const file = await exportBy("instructor", (items) => {
     exported.push(...items);
+    // One key as 0.4 exported it, and one that can't be read.
+    for (const item of items.filter(({ kind }) => kind === "question"))
+      Object.assign(
+        item,
+        JSON.parse(JSON.stringify(item).replace('"text":"x+1"', '"text":"x+("'), (name, value) =>
+          name === "variables" ? undefined : value,
+        ),
+      );
     // As if it required the notes of a live class, which aren't exported.
     const rule = items.flatMap(({ rows }) => rows).find(({ part }) => part === "material_prerequisites");
     Object.assign(present(rule, "the rule").row, { required_id: "01900000-0000-7000-8000-000000000001" });
@@ -104,6 +117,12 @@ test("a teaching assistant gets only the rows of discussions, because others hav
       ["discussion_settings"],
     ),
   );
+});
+
+test("a key that can't be read is refused, and one from 0.4 that now means something else is listed", async () => {
+  assert.equal((await lineOf("x+1")).outcome, "refused");
+  const { keys } = await teach<{ keys: unknown[] }>("quizzes.listRereadings", { courseId: targetId });
+  assert.equal(keys.length, 1);
 });
 
 test("a link within the course doesn't lead to the old school", () => {

@@ -10,7 +10,7 @@ import { type BuiltCourse, buildCourse, type Persona } from "#slices/courses/fix
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 import { actions, recitalsSlice } from "./recitals-slice.ts";
 
-type Ids = Record<"id" | `${"assignment" | "submission" | "room" | "deck"}Id`, string>;
+type Ids = Record<"id" | `${"assignment" | "submission" | "room" | "deck" | "import"}Id`, string>;
 
 let built: BuiltCourse;
 let courseId: string, studentId: string;
@@ -114,7 +114,7 @@ test("the history has a score, an extension that removed a deduction, and an ove
   await must("assistant", "grades.setGradeCells", {
     courseId,
     reason: "Talk",
-    cells: [{ columnId: activityId, studentId, version: 1, points: 9 }],
+    cells: [{ columnId: activityId, studentId, version: 1, excused: false, points: 9 }],
   });
   assert.deepEqual(await history(activityId), [
     "work null to 8",
@@ -135,11 +135,11 @@ test("the history doesn't tell whose anonymous work was graded", async () => {
   const { items } = await must<{ items: Ids[] }>("instructor", "assignments.listSubmissions", {
     assignmentId,
   });
-  await teach("assignments.gradeSubmission", {
-    submissionId: items.find((each) => each.submissionId)?.submissionId ?? "",
-    version: 1,
-    points: 8,
+  const submissionId = items.find((each) => each.submissionId)?.submissionId ?? "";
+  const { work } = await must<{ work: { version: number } }>("instructor", "assignments.getSubmission", {
+    submissionId,
   });
+  await teach("assignments.gradeSubmission", { submissionId, version: work.version, points: 8 });
   assert.deepEqual(await history(assignmentId), []);
 });
 
@@ -157,6 +157,24 @@ test("a question of the bank is fixed while students are taking a graded quiz wi
   assert.equal(await edit(), "forbidden");
   built.test.clock.advance(2 * hourMs);
   assert.equal(await edit(), "done");
+});
+
+test("an assistant can't import questions while a graded quiz is drawing from the bank", async () => {
+  await buildItem(built, { type: "essay", text: "Why?" }, { category: ["Final"] });
+  const slots = [{ draw: { pool: { category: ["Final"] }, count: 1 }, points: 1 }];
+  await buildAttempt(built, await buildQuiz(built, slots, { closesAt: built.test.clock.now() + hourMs }), {
+    responses: [],
+  });
+  const uploadId = await built.test.upload(
+    `person:${built.people.assistant.id}`,
+    "easy.gift",
+    Buffer.from("$CATEGORY: Final\n\nIs grass green? {T}"),
+  );
+  const { importId } = await must("assistant", "question-bank.uploadItemImport", { courseId, uploadId });
+  await built.test.kernel.settle();
+  assert.equal(await tries("question-bank.applyItemImport", { importId }), "forbidden");
+  built.test.clock.advance(2 * hourMs);
+  assert.equal(await tries("question-bank.applyItemImport", { importId }), "done");
 });
 
 test("an assistant can delete an empty chat room and their own deck, but not a colleague's", async () => {

@@ -4,6 +4,7 @@ import { emptyPortableItem, type PortableItem, portableKindFor } from "#contribu
 import { changedBy } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { itemsChanged } from "../events.ts";
+import { hasMath } from "../item/math-pool.ts";
 import { ItemPool, NewItem } from "../schema.ts";
 import type { QuestionBankTables } from "../tables.ts";
 import { addItems } from "./add-items.ts";
@@ -21,13 +22,16 @@ export const portableQuestions = portableKindFor<QuestionBankTables>()({
   async add(step, { id, images, settings }) {
     const { courseId, actor } = step;
     for (const image of images) await addImage(step, courseId, image);
+    const item = NewItem.parse(settings);
     // The process that read the package has checked its keys. Here, that would hold up every other command.
     await addItems(step, {
       courseId,
       by: changedBy(actor),
-      items: [NewItem.parse(settings)],
+      items: [item],
       ids: [id],
       isMathChecked: true,
+      // A key from an export of 0.4 stays as it is, so that the instructor is told if it now means something else.
+      areCopies: hasMath(item.content) && item.content.variables === undefined,
     });
   },
   /** Questions are archived and never deleted, because answers can refer to them. */

@@ -1,5 +1,7 @@
 /** Finds the keys of an item that mean something else than in 0.4. Only for its worker, because it loads the old parser. */
+
 import { asTex } from "#shared/math/as-tex.ts";
+import { drawnValues } from "#shared/math/tokens.ts";
 import { readResultKey } from "#shared/quantities/result-key.ts";
 import type { ItemContent } from "../item/content.ts";
 import { compareAnswers } from "../item/math/equivalence.ts";
@@ -36,7 +38,7 @@ function differencesIn(questions: readonly MathQuestion[]): Difference[] {
     const domain = { variables: variablesIn(question, keys) };
     return keys.flatMap(({ reading: { tree } }, at) => {
       // Random values were filled in as text.
-      const key = question.answers[at]?.text.replaceAll(/\{\{(-?\d[\d.e+-]{0,499})\}\}/g, "$1") ?? "";
+      const key = question.answers[at]?.text.replaceAll(drawnValues, "$1") ?? "";
       const earlier = earlierReading(key);
       const [before = "", after = ""] = [earlier, tree].map((each) => (each === null ? "" : asTex(each)));
       const isSame =

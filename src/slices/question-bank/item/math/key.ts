@@ -1,6 +1,8 @@
 /** Reads the accepted answers of a question or step, and finds their variables. */
+
 import { variableName } from "#shared/math/names.ts";
 import { type Reading, readMath } from "#shared/math/read.ts";
+import { drawnValues } from "#shared/math/tokens.ts";
 import { contains, isA, operandsOf, subtreesOf, type Tree, variablesOf } from "#shared/math/tree.ts";
 import { constants, greekLetters } from "#shared/math/vocabulary.ts";
 import type { AcceptedText, ItemGap, MathConstant, MathVariable } from "../parts.ts";
@@ -112,7 +114,7 @@ export function namesIn(question: MathQuestion, keys = keysOf(question)): string
 
 /** A key as a student could type it. Its random values only get brackets if they would mean something else without. */
 export function typedKey(text: string, question: MathQuestion): string {
-  const filled = (template: string) => text.replaceAll(/\{\{(-?\d[\d.e+-]{0,499})\}\}/g, template);
+  const filled = (template: string) => text.replaceAll(drawnValues, template);
   if (filled("$1") === text) return text;
   const variables = describedIn(question).map(({ name }) => name);
   const treeOf = (each: string) => JSON.stringify(readMath(each, { variables, isKey: true }).tree);

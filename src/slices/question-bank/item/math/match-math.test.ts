@@ -40,6 +40,7 @@ test("names are read with the question's variables", () => {
     ["R1*R2/(R1+R2)", ["1/(1/R1+1/R2)", "R_ges = R1R2/(R2+R1)"], ["2R/3"], ["r1r2/(r1+r2)"]],
     ["A*cos(omega*t)", ["Acos(ωt)", "A\\cos\\omega t", "A Cos(omega t)"], ["Asin(ωt)"], ["Acos(wt)"]],
     ["a*sin(x)", ["asin(x)", "a sen x"], ["arcsin(x)"]],
+    ["1.5*alpha", ["1'5 alfa"], ["15 alfa"]],
     ["m*u", ["mu"], ["μ"]],
     ["Δx/Δt", ["Delta x/Delta t"], ["Δt/Δx"], ["x/t"]],
     ["x^2", ["x²", "x**2", "f'(x) = x*x", "dy/dx=x^2"], ["y^2"], ["x2", "X^2", "idk", "x^2-", "sqr(x)"]],
