@@ -157,6 +157,7 @@ eachCourse("paper scans", used, (built) => {
       answerId: (await answersTo(written))[0]?.answerId ?? "",
     });
     assert.equal(answer.pictures.length, 2);
+    await send("instructor", "showPaperNames", { examId });
     const { papers } = await send("instructor", "listPapersToMatch", { examId, show: "unknown" });
     assert.deepEqual(
       papers.map((paper) => paper.digits),

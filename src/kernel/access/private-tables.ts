@@ -1,14 +1,16 @@
 /**
  * Keeps tables that aren't `inView` from people who view the school as someone else, and private ones from locked sessions.
  * A read that doesn't think of those is refused, instead of showing a ballot or a conversation.
+ * Where only some rows or columns are closed to a view or an export, its queries don't find them.
  */
 import { handleOver } from "#engines/store/handle.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "../declare/actor.ts";
 import type { Operation } from "../declare/operation.ts";
-import { refusalOfDecision } from "../declare/policy.ts";
+import { type Denial, isPerson, refusalOfDecision } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
 import { onSameSnapshot } from "../reads/same-snapshot.ts";
+import { type RowReader, readablePart, withinParts } from "./readable-rows.ts";
 import { isLocked, isToldToOthers, personalPage, privateDataLocked, seesPrivateRows } from "./view.ts";
 
 const unguarded = new WeakMap<Database, Database>();
@@ -31,18 +33,57 @@ export function databaseFor(
 ): Database {
   if (operation?.whileLocked === "open" ? !isToldToOthers(actor) : seesPrivateRows(actor)) return database;
   const refused = new Set(slices.flatMap(isToldToOthers(actor) ? tablesOutOfView : privateTablesOf));
+  const reader = {
+    isSomeoneElse: isToldToOthers(actor),
+    // An admin's view of the whole school may be as an instructor.
+    isAsStudent: actor.kind === "person" && typeof actor.view?.courseId === "string",
+  };
+  const denial = isLocked(actor) ? privateDataLocked : personalPage;
+  return guard(database, { refused, parts: partsFor(reader, slices), denial });
+}
+
+/** The handle for the export of a person's data, which `actor` downloads. */
+export function databaseForExport(
+  actor: Actor,
+  personId: string,
+  database: Database,
+  slices: readonly Slice[],
+): Database {
+  const parts = partsFor({ isSomeoneElse: !isPerson(actor, personId), isAsStudent: true }, slices);
+  return guard(database, { refused: new Set(), parts, denial: personalPage });
+}
+
+function partsFor(reader: RowReader, slices: readonly Slice[]): Map<string, string> {
+  return new Map(
+    slices
+      .flatMap(({ tables }) => Object.entries(tables))
+      .flatMap(([name, table]) => {
+        const part = readablePart(name, table, reader);
+        return part === null ? [] : [[name, part]];
+      }),
+  );
+}
+
+interface Limits {
+  readonly refused: ReadonlySet<string>;
+  readonly parts: ReadonlyMap<string, string>;
+  readonly denial: Denial;
+}
+
+function guard(database: Database, { refused, parts, denial }: Limits): Database {
   const db = tablesOf(database);
   const guarded = handleOver(
     db.getExecutor(),
     () => db.introspection,
     async (query) => {
+      const sql = withinParts(query.sql, parts);
       // The text has every table, also those of subqueries and raw SQL.
-      if (query.sql.split(/\W+/).some((word) => refused.has(word)))
-        throw refusalOfDecision(isLocked(actor) ? privateDataLocked : personalPage);
-      return db.getExecutor().executeQuery(query);
+      if (sql === null || query.sql.split(/\W+/).some((word) => refused.has(word)))
+        throw refusalOfDecision(denial);
+      return db.getExecutor().executeQuery({ ...query, sql });
     },
   );
-  unguarded.set(guarded, database);
+  unguarded.set(guarded, evenInView(database));
   return onSameSnapshot(database, guarded);
 }
 

@@ -21,8 +21,11 @@ export type PersonRows<Column extends string = string> = RowsOfPeople<Column> & 
 /** Every table says one or the other. The store enforces both (`private-tables.ts`). */
 type Privacy =
   | {
-      /** Whether a view as someone else may read it. Only true for what the people who teach them could know anyway. */
-      readonly inView: boolean;
+      /**
+       * Whether a view as someone else may read it. Only true for what the people who teach them could know anyway.
+       * With `once`, a row is a draft until that SQL condition holds, and is in neither a view nor an admin's export.
+       */
+      readonly inView: boolean | { readonly once: string };
       readonly isPrivate?: never;
     }
   | {
@@ -44,6 +47,10 @@ interface RowsOfPeople<Column extends string> {
    * How these rows are exported: as they are, under this heading; by a section of the slice; or never, for this reason.
    */
   readonly shown?: string | { readonly by: string } | { readonly never: string };
+  /** Columns that staff keep to themselves. They are empty in every export, and in a view as a student. */
+  readonly forStaff?: readonly Column[];
+  /** An SQL condition. Until it holds, staff keep the whole row to themselves in the same way. */
+  readonly releasedOnce?: string;
   /** Columns that aren't exported, such as secrets and technical values. */
   readonly leaveOut?: readonly Column[];
   /**

@@ -26,7 +26,7 @@ interface TableSpec<Name extends string> {
   readonly unique?: Readonly<Record<string, Index<Name>>>;
   /** The columns with personal data, so that exports and erasures are complete. */
   readonly personal: readonly Name[];
-  /** Which rows belong to a person, and how they are exported. Without it, no row names anyone. */
+  /** Which rows belong to a person, and who reads them. Lyceum doesn't start if personal rows lack it. */
   readonly person?: PersonRows<Name>;
   /** Text columns that are stored encrypted. See `encryptedTexts` in `kernel/encryption/`. */
   readonly encrypted?: readonly Name[];

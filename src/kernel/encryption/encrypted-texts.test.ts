@@ -15,7 +15,13 @@ import { damagedText, encryptedTexts, storeWithTextKeys } from "./encrypted-text
 import { activateKey } from "./tables.ts";
 
 const tables = declareTables({
-  diaries: table({ columns: { id: text, text }, key: ["id"], personal: ["text"], encrypted: ["text"] }),
+  diaries: table({
+    columns: { id: text, text },
+    key: ["id"],
+    personal: ["text"],
+    person: { inView: false },
+    encrypted: ["text"],
+  }),
 });
 type Tables = RowsOf<typeof tables>;
 const diaryTexts = encryptedTexts(tables, "diaries");

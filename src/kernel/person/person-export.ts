@@ -6,6 +6,7 @@
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { cleanFileName } from "#engines/blobs/file-name.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import { databaseForExport } from "../access/private-tables.ts";
 import type { AuditEntriesTable } from "../audit/audit.ts";
 import type { Actor } from "../declare/actor.ts";
 import { Refusal } from "../declare/errors.ts";
@@ -64,7 +65,7 @@ export async function exportPerson(
 ): Promise<ArchiveEntry[]> {
   const entries = new Entries(now);
   const taken: Taken[] = [];
-  const source = { db: database, personId, actor, now, slices };
+  const source = { db: databaseForExport(actor, personId, database, slices), personId, actor, now, slices };
   const sections = [
     ...slices
       .filter(({ name }) => area === undefined || name === area)
@@ -187,6 +188,7 @@ async function rowsOf(
   for (const column of plan.key) select = select.orderBy(column);
   const hidden = new Set<string>([
     ...(plan.leaveOut ?? []),
+    ...(plan.forStaff ?? []),
     ...(plan.theirs ?? []),
     ...(plan.authored ?? []),
   ]);
@@ -285,7 +287,8 @@ function summaryOf({
     `# The data that ${schoolName} keeps about ${personName}`,
     "",
     `Created on ${new Date(now).toISOString()}. Each folder is an area of the school. Read \`overview.md\` first. The JSON files`,
-    "have the same data for programs, next to submitted and attached files. `manifest.json` lists everything.",
+    "have the same data for programs, next to submitted and attached files. `manifest.json` lists them all.",
+    "Unreleased grades and instructors' own notes aren't included.",
     "",
     "| Area | What | Entries | Files |",
     "|---|---|---|---|",

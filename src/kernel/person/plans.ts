@@ -11,10 +11,10 @@ export type Plan = PersonRows & {
   readonly disown: RowErasure | undefined;
 };
 
-/** The tables of a slice that have rows about people, each with its plan. */
+/** The tables of a slice whose rows name people, each with its plan. */
 export function plansOf(slice: Slice): (readonly [string, Plan])[] {
   return Object.entries(slice.tables).flatMap(([table, { person, key, unique = {} }]) => {
-    if (person === undefined) return [];
+    if (person === undefined || !(person.theirs ?? person.authored ?? person.named)) return [];
     const plan = {
       ...person,
       key,

@@ -18,7 +18,12 @@ import { withoutHistory } from "../schema/difference.ts";
 import { openTestKernel, personToken, type TestKernel, tokenOf } from "../testing.ts";
 
 const tables = declareTables({
-  notes: table({ columns: { id: text, owner: text, body: text }, key: ["id"], personal: ["body"] }),
+  notes: table({
+    columns: { id: text, owner: text, body: text },
+    key: ["id"],
+    personal: ["body"],
+    person: { inView: true },
+  }),
 });
 type NotesTables = RowsOf<typeof tables>;
 const operation = operationFor<NotesTables>();

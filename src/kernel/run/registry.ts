@@ -11,6 +11,7 @@ import { gradeChangesInput, gradeChangesOutput } from "../contributions/grade-ch
 import type { Operation } from "../declare/operation.ts";
 import { systemOnly } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
+import { assertReadersDeclared } from "../person/declared-readers.ts";
 import { type InputLimits, inputLimitsOf } from "./input-limits.ts";
 
 export interface RegisteredOperation extends Operation {
@@ -54,6 +55,7 @@ function registryOf(slices: readonly Slice[]): Registry {
   const tableOwners = new Map<string, string>();
   const withKinds = createKindFiller(slices);
   for (const slice of slices) {
+    assertReadersDeclared(slice);
     for (const table of Object.keys(slice.tables)) {
       const owner = tableOwners.get(table);
       assert(owner === undefined, `table ${table} is claimed by both ${owner} and ${slice.name}`);

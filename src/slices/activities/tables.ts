@@ -229,6 +229,7 @@ export const activitiesTables = declareTables({
       theirs: ["owner_id"],
       authored: ["updated_by"],
       shown: "Extensions and accommodations",
+      forStaff: ["reason"],
       inView: true,
     },
   }),

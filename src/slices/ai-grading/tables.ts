@@ -34,7 +34,7 @@ export const aiGradingTables = declareTables({
     key: ["id"],
     unique: { ai_grading_tasks_by_work: ["course_id", "work_id", "part_id"] },
     personal: ["updated_by"],
-    person: { authored: ["updated_by"], inView: true },
+    person: { authored: ["updated_by"], forStaff: ["notes", "reference"], inView: true },
   }),
 
   /** The text of one edition of an answer as models get it, and the latest proposal for it. */

@@ -178,6 +178,7 @@ export const assignmentsTables = declareTables({
     columns: { submission_id: text, attempt: integer, place: integer, ...fileColumns },
     key: ["submission_id", "attempt", "place"],
     personal: ["file_name"],
+    person: { inView: true },
   }),
 
   /** Who was in the group when an attempt came in. It counts for them. */
@@ -254,7 +255,13 @@ export const assignmentsTables = declareTables({
       grades_by_release: ["release_id", "submission_id", "student_id"],
     },
     personal: ["student_id", "graded_by"],
-    person: { theirs: ["student_id"], authored: ["graded_by"], shown: { by: "grades" }, inView: true },
+    person: {
+      theirs: ["student_id"],
+      authored: ["graded_by"],
+      shown: { by: "grades" },
+      releasedOnce: "released_at is not null",
+      inView: true,
+    },
   }),
 
   ...gradingTables,

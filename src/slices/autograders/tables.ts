@@ -77,6 +77,7 @@ export const autogradersTables = declareTables({
       test_runs_stalled: { columns: ["ticket"], where: "state = 'stalled'" },
     },
     personal: ["score_hundredths", "results"],
+    person: { inView: true },
   }),
 
   /** One row: what the runner last said about itself. Pages read it here, because their node may have no runner. */

@@ -41,7 +41,7 @@ export const coursesTables = declareTables({
     unique: { course_links_by_secret: ["secret_hash"] },
     indexes: { course_links_by_course: ["course_id", "id"] },
     personal: ["made_by", "revoked_by"],
-    person: { authored: ["made_by", "revoked_by"], inView: true },
+    person: { authored: ["made_by", "revoked_by"], forStaff: ["label"], inView: true },
   }),
 
   courses: table({

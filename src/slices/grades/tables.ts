@@ -116,6 +116,7 @@ export const gradesTables = declareTables({
       theirs: ["student_id"],
       authored: ["changed_by"],
       shown: { never: "how a grade was decided. The grade itself is included once it's released" },
+      forStaff: ["reason"],
       inView: true,
     },
   }),
@@ -151,7 +152,8 @@ export const gradesTables = declareTables({
     person: {
       theirs: ["student_id"],
       authored: ["changed_by"],
-      shown: { never: "how a grade was decided. Students see the grade itself if the course shows totals" },
+      shown: { by: "course-grades" },
+      forStaff: ["reason"],
       inView: true,
     },
   }),
@@ -192,10 +194,8 @@ export const gradesTables = declareTables({
     personal: ["student_id", "percent", "letter", "override_reason", "calculation"],
     person: {
       theirs: ["student_id"],
-      shown: {
-        never:
-          "the instructor's record, which can have grades that aren't released. Released grades are included",
-      },
+      shown: { by: "course-grades" },
+      forStaff: ["override_reason"],
       inView: true,
     },
   }),

@@ -117,6 +117,7 @@ export const gradingTables = declareTables({
       shown: {
         never: "a grader's notes on the way to a grade. The grade itself is included once it's released",
       },
+      forStaff: ["reason"],
       inView: true,
     },
   }),

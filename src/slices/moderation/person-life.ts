@@ -1,15 +1,13 @@
 /** Cases are erased with their author, and reports with their reporter. */
 
 import { personLifeFor, personSectionFor, rowErasureFor } from "#kernel/declare/person-life.ts";
-import { isPerson } from "#kernel/declare/policy.ts";
 import { caseTexts, type ModerationTables } from "./tables.ts";
 
 /** Leaves out what was only reported. A direct message has one reader, so its case would say who reported it. */
 const moderatedPosts = personSectionFor<ModerationTables>()({
   name: "cases",
   title: "Posts that were flagged or hidden",
-  async page({ db, personId, actor }, { limit, offset }) {
-    if (!isPerson(actor, personId)) return { rows: [] };
+  async page({ db, personId }, { limit, offset }) {
     const rows = await db
       .selectFrom("moderation_cases")
       .select(["id", "course_id", "kind", "content_id", "concern", "state", "body", "flagged_text"])

@@ -10,7 +10,13 @@ import { gather } from "#kernel/contributions/point.ts";
 import { on } from "#kernel/declare/event.ts";
 import { activitiesIn, activityKind } from "#slices/activities/api.ts";
 import { launchableWork } from "#slices/grading/api.ts";
-import { examQuestionsChanged, paperChanged, paperRegradeAnswered, papersReturned } from "./events.ts";
+import {
+  examQuestionsChanged,
+  paperChanged,
+  paperNamesShown,
+  paperRegradeAnswered,
+  papersReturned,
+} from "./events.ts";
 import { questionsOf } from "./exam/exams.ts";
 import { deductionsFor } from "./grading/deductions.ts";
 import { openRegradeRequests } from "./grading/regrade-requests.ts";
@@ -27,7 +33,10 @@ const evidenceFor = (about: Subject) =>
     about,
     async ofStudents(database, { courseIds, studentIds }) {
       const exams = new Map(
-        (await activitiesIn(database, courseIds, about.kind)).map((row) => [row.id, row]),
+        // Staff see skills by name.
+        (await activitiesIn(database, courseIds, about.kind))
+          .filter((row) => !row.hides_names)
+          .map((row) => [row.id, row]),
       );
       if (exams.size === 0) return [];
       const db = tables(database);
@@ -70,7 +79,7 @@ const evidenceFor = (about: Subject) =>
       });
     },
     changes: [
-      on([papersReturned, examQuestionsChanged], ({ courseId }) => ({ courseId })),
+      on([papersReturned, paperNamesShown, examQuestionsChanged], ({ courseId }) => ({ courseId })),
       on([paperChanged], ({ courseId, studentId }) => ({ courseId, studentIds: [studentId] })),
     ],
     criteria: {
@@ -90,6 +99,9 @@ const evidenceFor = (about: Subject) =>
     },
   });
 
+/** In a view as the student, these would tell a grader whose paper was just handled. */
+const forStudentOnly = { isPrivate: true, showsWhileLocked: true } as const;
+
 /** An event reaches the notifications of both kinds, and only the one whose subject it is gets through. */
 const notificationsFor = (about: Subject) => [
   notification({
@@ -106,6 +118,7 @@ const notificationsFor = (about: Subject) => [
           ),
       },
     })),
+    ...forStudentOnly,
     mail: "at_once",
     line: (title) => `Your graded paper is available: ${title}`,
     because: "you submitted this work",
@@ -119,6 +132,7 @@ const notificationsFor = (about: Subject) => [
       to: { personId: studentId },
       oncePer: position,
     })),
+    ...forStudentOnly,
     mail: "at_once",
     line: (title) => `Your regrade request was answered: ${title}`,
     because: "you requested a regrade",
@@ -147,7 +161,7 @@ export const paperExamsContributions = [
   ...[examSubject, homeworkSubject].flatMap((about) => [
     deductionsFor(about),
     evidenceFor(about),
-    launchableWork(about, [paperChanged]),
+    launchableWork(about, [paperChanged, paperNamesShown]),
     ...notificationsFor(about),
   ]),
 ];

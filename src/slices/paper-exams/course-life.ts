@@ -48,6 +48,7 @@ const exams = subjects.map((about) =>
     portable: { columns: examColumns, max: 1_000 },
     // Returning papers published it.
     change: (_step, copy) => ({
+      hides_names: true,
       last_number: 0,
       job_token: null,
       failure: "",

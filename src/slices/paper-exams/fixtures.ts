@@ -7,6 +7,7 @@ import { type Random, seededRandom } from "#base/random.ts";
 import { wholePage } from "#engines/documents/scans/sheet.ts";
 import { stepsOf } from "#kernel/declare/step.ts";
 import type { TestKernel } from "#kernel/testing.ts";
+import { setHidesNames } from "#slices/activities/api.ts";
 import { examById, questionsOf, setExam } from "./exam/exams.ts";
 import { blankPictureName } from "./exam/upload-blank.ts";
 import { holdFiles, storeFile } from "./files.ts";
@@ -33,8 +34,12 @@ function write<Result>(
   return stepsOf<PaperExamsTables>({ store: kernel.store, clock, random }).write(work);
 }
 
-/** A published exam of one page, with one question for 10 points. */
-export async function buildPaperExam(test: Builder, token: string, { text = "Why?", ...input }: JsonObject) {
+/** A published exam of one page, with one question for 10 points. Its names are shown, unless it `hidesNames`. */
+export async function buildPaperExam(
+  test: Builder,
+  token: string,
+  { text = "Why?", hidesNames = false, ...input }: JsonObject,
+) {
   const { examId } = await test.must<{ examId: string }>(token, "paper-exams.createPaperExam", {
     title: "Midterm",
     ...input,
@@ -44,6 +49,7 @@ export async function buildPaperExam(test: Builder, token: string, { text = "Why
     const row = present(await examById(step.tx, examId), "it was created");
     await holdFiles(step, row, [file, { ...file, name: blankPictureName(0), file_name: "page-1.png" }]);
     await setExam(step.tx, examId, { pages: [{ ...size, scale: 1, x: 0, y: 0 }] });
+    if (!hidesNames) await setHidesNames(step.tx, examId, false);
     return row;
   });
   const question = {

@@ -255,4 +255,8 @@ export const migrations = [
     { dropIndex: "paper_answers_by_claim" },
     ...dropColumns("paper_answers", ["claimed_by", "claim_ends_at"]),
   ]),
+  migration("paper-exams/0007-add-matching-ids", [
+    { addColumn: "matching_id", to: "papers", as: "text" },
+    { createIndex: "papers_by_matching_id", on: "papers", columns: ["matching_id"] },
+  ]),
 ];

@@ -20,6 +20,7 @@ import { declineRegrade, reopenRegrade, requestRegrade } from "./grading/regrade
 import { removeHomeworkPage, submitHomework, uploadHomework } from "./homework.ts";
 import { migrations } from "./migrations.ts";
 import { getMyPaper, getPaper, listPapers } from "./papers/get-paper.ts";
+import { paperThings, showPaperNames } from "./papers/hidden-names.ts";
 import { listToMatch, matchPapers, unmatchPaper } from "./papers/match-papers.ts";
 import { downloadPdfs, makePdfs, pdfJob } from "./papers/paper-pdfs.ts";
 import { paperById } from "./papers/papers.ts";
@@ -68,6 +69,7 @@ export const paperExamsSlice = {
     listPapers,
     getPaper,
     returnPapers,
+    showPaperNames,
     getStatistics,
     makePdfs,
     downloadPdfs,
@@ -102,7 +104,7 @@ export const paperExamsSlice = {
   tables: paperExamsTables,
   course: paperExamsLife,
   person: paperExamsPerson,
-  things: [activityThing(examSubject), activityThing(homeworkSubject)],
+  things: [activityThing(examSubject), activityThing(homeworkSubject), paperThings],
   jobs: [readBlank, printJob, readStackJob, sortStackJob, cutPagesJob, updatePapers, pdfJob],
   contributes: [...paperExamsContributions, paperFeedback],
 } as const satisfies Slice;

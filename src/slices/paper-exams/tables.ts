@@ -106,6 +106,8 @@ export const paperExamsTables = declareTables({
     key: ["id"],
     indexes: { paper_stacks_by_exam: ["exam_id", "paper_id"], paper_stacks_by_course: ["course_id"] },
     personal: [],
+    // A student submits pages, never the uploads that they came from.
+    person: { inView: { once: "paper_id is null" } },
   }),
 
   /** One side of a sheet, as it was scanned. */
@@ -150,6 +152,8 @@ export const paperExamsTables = declareTables({
       paper_pages_by_course: ["course_id"],
     },
     personal: [],
+    // Homework is unsorted until it's submitted.
+    person: { inView: { once: "state <> 'unsorted'" } },
   }),
 
   /** One student's exam or homework. `papers/settle.ts` keeps the columns that follow from its pages and answers. */
@@ -163,6 +167,8 @@ export const paperExamsTables = declareTables({
       /** Null until a person has matched it. */
       student_id: text.orNull,
       printed_for: text.orNull,
+      /** Takes the place of its id next to a name, while names are hidden. Null for papers from before 0.5. */
+      matching_id: text.orNull,
       /** Whether a person has said that its missing pages won't turn up. */
       accepts_gaps: flag,
       /** Only for homework. */
@@ -181,6 +187,7 @@ export const paperExamsTables = declareTables({
     indexes: {
       papers_by_student: ["student_id", "exam_id"],
       papers_by_printed_for: ["printed_for"],
+      papers_by_matching_id: ["matching_id"],
       papers_by_course: ["course_id"],
     },
     personal: ["student_id", "printed_for", "hundredths"],
@@ -210,6 +217,7 @@ export const paperExamsTables = declareTables({
       paper_answers_by_course: ["course_id"],
     },
     personal: ["hundredths", "notes"],
+    person: { inView: true },
   }),
 });
 

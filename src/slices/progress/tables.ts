@@ -38,7 +38,7 @@ export const progressTables = declareTables({
     key: ["id"],
     indexes: { interventions_by_course: ["course_id", "id"] },
     personal: ["title", "body", "created_by"],
-    person: { authored: ["created_by"], inView: true },
+    person: { authored: ["created_by"], forStaff: ["topic", "subject_id"], inView: true },
   }),
 
   /** Who was contacted. Pinned practice is for the whole class, and has no rows here. */

@@ -50,6 +50,7 @@ export async function paperExamInputs(
     listPapers: { examId },
     getPaper: { paperId },
     returnPapers: { examId },
+    showPaperNames: { examId },
     getPaperStatistics: { examId },
     makePaperPdfs: { examId },
     downloadPaperPdfs: { examId },

@@ -29,6 +29,7 @@ export async function scanExam(school: SchoolBehindTransport, courseId: string):
   const { papers } = await teach<{ papers: ScannedExam[] }>("listPapers", { examId });
   const paperId = papers[0]?.paperId ?? "";
   const { questions } = await teach<{ questions: ScannedExam[] }>("getPaper", { paperId });
+  await teach("showPaperNames", { examId });
   await teach("makePaperPdfs", { examId });
   return { examId, homeworkId, paperId, answerId: questions[0]?.answerId ?? "" };
 }

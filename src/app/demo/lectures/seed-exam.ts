@@ -37,6 +37,8 @@ export async function seedExam(instructor: Instructor, categoryId: string | null
   await call("paper-exams.uploadScans", { examId, uploadId: await upload("midterm-scans.pdf") });
   for (const [at, { questionId }] of questions.slice(1).entries())
     await gradeQuestion(instructor, { examId, questionId }, at);
+  // Some answers are left for visitors to grade, and the gradebook should show the rest.
+  await call("paper-exams.showPaperNames", { examId });
   await matchNames(instructor, examId);
   await call("paper-exams.returnPapers", { examId });
 }

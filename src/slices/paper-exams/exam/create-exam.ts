@@ -7,7 +7,8 @@ import { operation } from "../tables.ts";
 
 export const createExam = operation({
   name: "paper-exams.createPaperExam",
-  summary: "Creates a paper exam or handwritten homework as a draft, without questions.",
+  summary:
+    "Creates a paper exam or handwritten homework as a draft, without questions, and with names hidden.",
   kind: "command",
   input: z.strictObject({
     courseId: courseIdField,
@@ -25,6 +26,7 @@ export const createExam = operation({
       kind: (input.isHomework ? homeworkSubject : examSubject).kind,
       title: input.title,
       graded: true,
+      hides_names: true,
       pages: [],
       found_boxes: [],
       name_box: null,

@@ -21,6 +21,7 @@ import {
 } from "#slices/courses/api.ts";
 import { fromHundredths, unansweredRequests } from "#slices/grading/api.ts";
 import { fileNamed, ofOwner, paperFiles } from "../files.ts";
+import { namesRefusals, requireNamesShown } from "../papers/hidden-names.ts";
 import { pdfJob } from "../papers/paper-pdfs.ts";
 import { canBeReturned, homeworkTiming, isIncomplete, papersOf } from "../papers/papers.ts";
 import { isHomework, seesExam } from "../policy.ts";
@@ -28,7 +29,7 @@ import { examIdField } from "../schema.ts";
 import type { Db, ExamRow, PaperRow, QuestionRow } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { hasScans, questionsOf } from "./exams.ts";
-import { isPrint, printJob } from "./print-copies.ts";
+import { hasCopy, isPrint, printJob } from "./print-copies.ts";
 
 const Progress = z
   .object({
@@ -40,6 +41,7 @@ const Progress = z
     prints: z.array(z.object({ name: z.string(), fileName: z.string() }).meta({ id: "PrintedCopies" })),
     students: z.int(),
     hasScans: z.boolean(),
+    hidesNames: z.boolean().meta({ description: "Whether graders get numbers instead of names." }),
     papers: z.int(),
     unplacedPages: z.int(),
     incompletePapers: z.int(),
@@ -107,6 +109,7 @@ async function progressOf(
     prints: files.filter(isPrint).map(({ name, file_name }) => ({ name, fileName: file_name })),
     students: onlyAmong(await assignedStudents(db, exam.course_id, exam.id), among).size,
     hasScans: among === undefined ? await hasScans(db, exam) : papers.length > 0,
+    hidesNames: exam.hides_names,
     papers: papers.length,
     unplacedPages: among === undefined ? Number(unplaced) : 0,
     incompletePapers: count(isIncomplete),
@@ -195,6 +198,7 @@ export const downloadExamFile = operation({
   }),
   output: FileReference,
   policy: seesExam,
+  refusals: namesRefusals,
   async handle({ input: { name }, found, db, actor, now }) {
     const { row: exam, access } = found;
     const may =
@@ -203,6 +207,9 @@ export const downloadExamFile = operation({
         : isPrint({ name }) && teaches(access) && !isLimited(access);
     const file = may ? await fileNamed(db, exam, name) : undefined;
     if (file === undefined) throw refusalOfDecision(denyNotFound("file"));
+    const scanned = isPrint(file) ? await papersOf(db, exam) : [];
+    if (scanned.some(({ printed_for, number }) => printed_for !== null && hasCopy(file, number)))
+      requireNamesShown(exam);
     return fileOf(file);
   },
 });

@@ -72,6 +72,10 @@ export const printJob = job<Order, StoredFile | { failure: string }>({
       number: first + at,
       name: names.get(first + at) ?? "",
     }));
+    // They are handed out by name. Those without one come last.
+    copies.sort(
+      (one, other) => Number(!one.name) - Number(!other.name) || one.name.localeCompare(other.name),
+    );
     const order = { exam: codeOf(exam), pages: exam.pages, grid: exam.number_grid, copies, isDoubleSided };
     const pdf = await printCopies(await sourceOf(run, blank), order).catch(failureOf);
     if ("failure" in pdf) return pdf;
@@ -151,10 +155,11 @@ export const makeCopies = operation({
       );
     const [first, last] = [exam.last_number + 1, exam.last_number + count];
     requireRoomForPapers(last);
-    const rows = studentIds.map((printed_for, at) => ({
-      ...newPaper(context, exam, first + at),
-      printed_for,
-    }));
+    // Numbers in the order of names would tell graders whose paper it is. Ids are random.
+    const rows = studentIds
+      .map((printed_for) => ({ ...newPaper(context, exam, first), printed_for }))
+      .sort((one, other) => one.id.localeCompare(other.id))
+      .map((paper, at) => ({ ...paper, number: first + at }));
     if (rows.length > 0) await tx.insertInto("papers").values(rows).execute();
     await setExam(tx, exam.id, { last_number: last, failure: "" });
     await enqueue(printJob, {

@@ -2,6 +2,7 @@
 
 import { z } from "zod";
 import type { Time } from "#base/time.ts";
+import { isLookedAs } from "#kernel/access/view.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
@@ -131,7 +132,7 @@ export const getPaper = operation({
   policy: isStaffOfPaper,
   async handle({ found: { row, parent }, db, now, slices }) {
     const paper = await loadPaper(db, parent, row, now);
-    if (row.student_id === null) return paper;
+    if (row.student_id === null || parent.hides_names) return paper;
     const question = { studentIds: [row.student_id], reader: "staff" } as const;
     const standingOf = await loadStandings({ database: db, slices, now }, [parent], question);
     return counted(paper, standingOf(parent, row.student_id));
@@ -177,7 +178,9 @@ export const getMyPaper = operation({
     const { personId } = personOf(actor);
     const asking = { database: db, actor, now, slices };
     const standing = (await ownStandings(asking, [exam]))(exam);
-    const paper = (await papersByStudent(db, exam.id, [personId])).get(personId);
+    // Whoever views the course as this student may be grading their paper.
+    const isHidden = exam.hides_names && isLookedAs(actor);
+    const paper = isHidden ? undefined : (await papersByStudent(db, exam.id, [personId])).get(personId);
     if (paper && isReturned(exam, paper))
       return { paper: counted(await loadPaper(db, exam, paper, now), standing), homework: null };
     if (!isHomework(exam)) return { paper: null, homework: null };
@@ -218,7 +221,9 @@ export const listPapers = operation({
         .object({
           paperId: z.string(),
           number: z.int(),
-          student: PersonName.nullable(),
+          student: PersonName.nullable().meta({
+            description: "Null if it isn't matched, and while names are hidden.",
+          }),
           points: z.number().nullable(),
           isReturned: z.boolean(),
           isLate: z.boolean(),
@@ -228,7 +233,8 @@ export const listPapers = operation({
   }),
   policy: isStaffOfExam,
   async handle({ found, db, slices, now }) {
-    const papers = await papersOf(db, found.row, await visibleStudents(db, found));
+    const rows = await papersOf(db, found.row, await visibleStudents(db, found));
+    const papers = found.row.hides_names ? rows.map((row) => ({ ...row, student_id: null })) : rows;
     const studentIds = papers.flatMap((paper) => paper.student_id ?? []);
     const nameOf = await namesForStaff(db, studentIds);
     const standingOf = await loadStandings({ database: db, slices, now }, [found.row], {

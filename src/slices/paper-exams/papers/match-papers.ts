@@ -8,9 +8,10 @@ import { idField, loadAssigned } from "#slices/courses/api.ts";
 import { nameForStaff, peopleByIds } from "#slices/identity/api.ts";
 import { notReadyRefusals, requireBlank } from "../exam/exams.ts";
 import { fileReader } from "../files.ts";
-import { isStaffOfExam, isStaffOfPaper } from "../policy.ts";
+import { isStaffOfExam } from "../policy.ts";
 import { examIdField, paperIdField } from "../schema.ts";
 import { type Db, type ExamRow, operation } from "../tables.ts";
+import { forMatching, isStaffOfMatchedPaper, ownPaperId } from "./hidden-names.ts";
 import { paperById, papersByStudent, papersOf, setPaper } from "./papers.ts";
 import { settlePaper, unmatch } from "./settle.ts";
 
@@ -71,8 +72,12 @@ export const listToMatch = operation({
       .array(
         z
           .object({
-            paperId: z.string(),
-            number: z.int(),
+            paperId: z
+              .string()
+              .meta({ description: "While names are hidden, it only works for matching and unmatching." }),
+            number: z
+              .int()
+              .meta({ description: "While names are hidden, it only gives the order of this list." }),
             file: FileReference.nullable().meta({
               description: "The name, or the top of the first page. Null if that page is missing.",
             }),
@@ -95,7 +100,7 @@ export const listToMatch = operation({
   }),
   policy: isStaffOfExam,
   async handle({ input: { show, after }, found: { row: exam }, db }) {
-    const all = await papersOf(db, exam);
+    const all = forMatching(exam, await papersOf(db, exam));
     const { candidates, isEnrolled } = await loadCandidates(db, exam);
     const matchedIds = new Set(all.flatMap((paper) => paper.student_id ?? []));
     const people = await peopleByIds(db, candidates.union(matchedIds));
@@ -132,19 +137,21 @@ export const listToMatch = operation({
     const fileOf = await fileReader(
       db,
       shown.flatMap(({ id }) => firstPageOf.get(id) ?? []),
-      ["name", "original"],
+      // The original has answers next to the name.
+      exam.hides_names && exam.name_box !== null ? ["name"] : ["name", "original"],
     );
     const withoutPaper = [...candidates.difference(matchedIds)]
       .flatMap((id) => students.get(id) ?? [])
       .sort((one, other) => one.name.localeCompare(other.name));
     return {
-      papers: shown.map(({ id, number, student_id }) => {
+      papers: shown.map(({ id, paperId, number, student_id }) => {
         const page = firstPageOf.get(id);
         const file = page ? (fileOf(page, "name") ?? fileOf(page, "original")) : null;
         return {
-          paperId: id,
+          paperId,
           number,
-          file,
+          // Its own name has a part of the page's id.
+          file: file && { ...file, fileName: "name.jpg" },
           digits: page?.grid_digits ?? "",
           student: students.get(student_id ?? proposals.get(id) ?? "") ?? null,
         };
@@ -188,18 +195,24 @@ export const matchPapers = operation({
     requireBlank(exam);
     const { candidates } = await loadCandidates(tx, exam);
     for (const [at, { paperId, studentId }] of input.matches.entries()) {
-      const paper = await paperById(tx, paperId);
+      const paper = await paperById(tx, await ownPaperId(tx, paperId));
       if (paper?.exam_id !== exam.id || paper.page_count === 0)
         throw invalidField(`matches.${at}.paperId`, "This exam has no such paper.");
-      if (paper.student_id === studentId) continue;
+      // With the id that graders know, success would confirm a guess.
+      if (paper.student_id === studentId && !(exam.hides_names && paperId === paper.id)) continue;
       if (!candidates.has(studentId))
         throw invalidField(`matches.${at}.studentId`, "Choose a student that this exam is for.");
       const own = (await papersByStudent(tx, exam.id, [studentId])).get(studentId);
       const { number } = own?.page_count ? own : paper;
       if (paper.student_id !== null || number !== paper.number)
-        throw new Refusal("already_matched", `Paper ${number} is already matched. Remove that match first.`);
+        throw new Refusal(
+          "already_matched",
+          exam.hides_names
+            ? "This paper or this student is already matched. Remove that match first."
+            : `Paper ${number} is already matched. Remove that match first.`,
+        );
       await setPaper(tx, paper, { student_id: studentId });
-      await settlePaper(context, paperId);
+      await settlePaper(context, paper.id);
     }
     return {};
   },
@@ -212,7 +225,7 @@ export const unmatchPaper = operation({
   kind: "command",
   input: z.strictObject({ paperId: paperIdField }),
   output: z.object({}),
-  policy: isStaffOfPaper,
+  policy: isStaffOfMatchedPaper,
   refusals: notReadyRefusals,
   changesGrades: ({ found }) => gradesIn(found.parent),
   async handle(context) {

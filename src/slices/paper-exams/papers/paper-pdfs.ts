@@ -21,6 +21,7 @@ import { examIdField } from "../schema.ts";
 import type { Db } from "../tables.ts";
 import { job, operation } from "../tables.ts";
 import { loadPaper } from "./get-paper.ts";
+import { namesRefusals, requireNamesShown } from "./hidden-names.ts";
 import { isPlaced, pagesOfPaper, paperById, papersOf } from "./papers.ts";
 
 /** A paper as its PDF shows it. */
@@ -138,13 +139,14 @@ export const makePdfs = operation({
   input: z.strictObject({ examId: examIdField }),
   output: z.object({}),
   policy: isStaffOfExam,
-  refusals: { course_storage_full: "too_large" },
+  refusals: { ...namesRefusals, course_storage_full: "too_large" },
   async handle(context) {
     const {
       tx,
       enqueue,
       found: { row: exam, courseId },
     } = context;
+    requireNamesShown(exam);
     await requireStorage(context, courseId, 1);
     if (hasStopped(await jobAbout(tx, [pdfJob], exam.id)))
       await enqueue(pdfJob, { courseId, examId: exam.id });

@@ -94,6 +94,7 @@ export function newPaper({ random }: Pick<Writing, "random">, exam: ExamRow, num
     number,
     student_id: null,
     printed_for: null,
+    matching_id: uuidv4(random(16)),
     accepts_gaps: false,
     submitted_at: null,
     page_count: 0,

@@ -15,12 +15,13 @@ import { questionsOf } from "../exam/exams.ts";
 import { examRows, isStaffOfExam } from "../policy.ts";
 import { examIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { showNames } from "./hidden-names.ts";
 import { canBeReturned, papersOf } from "./papers.ts";
 
 /** Each changes one row. */
 const papersPerCall = 500;
 
-/** Papers that are graded or matched later stay with staff until this is called again. */
+/** Papers that are graded or matched later stay with staff until this is called again. Names are shown once none is left to grade. */
 export const returnPapers = operation({
   name: "paper-exams.returnPapers",
   summary: "Returns the papers that are matched and fully graded to their students, and publishes the exam.",
@@ -38,12 +39,15 @@ export const returnPapers = operation({
       emit,
       found: { row: exam },
     } = context;
-    const ready = (await papersOf(tx, exam)).filter(canBeReturned);
+    const papers = await papersOf(tx, exam);
+    const ready = papers.filter(canBeReturned);
     const ids = ready.slice(0, papersPerCall).map(({ id }) => id);
     if (ids.length === 0) return { returned: 0, left: 0 };
     await tx.updateTable("papers").set({ returned_at: now }).where("id", "in", ids).execute();
     if (!exam.published || !exam.posted)
       await examRows.update(context, exam, { published: true, posted: true });
+    if (ready.length === ids.length && papers.every(({ hundredths }) => hundredths !== null))
+      await showNames(context, exam);
     await recordAllFacts(tx, exam.id);
     emit(papersReturned, { courseId: exam.course_id, examId: exam.id, returnedAt: now });
     announceRelease(emit, "release", { courseId: exam.course_id, activityId: exam.id });

@@ -5,6 +5,7 @@ import { gather } from "#kernel/contributions/point.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
+import { manages } from "#slices/courses/api.ts";
 import { notReadyRefusals, requireBlank } from "../exam/exams.ts";
 import { updatePapers } from "../exam/save-questions.ts";
 import { fileReader } from "../files.ts";
@@ -84,7 +85,7 @@ export const listScans = operation({
   }),
   policy: isStaffOfExam,
   refusals: notReadyRefusals,
-  async handle({ input: { show, offset }, found: { row: exam }, db }) {
+  async handle({ input: { show, offset }, found: { row: exam, access }, db }) {
     requireBlank(exam);
     const stacks = await stacksOfPaper(db, { exam_id: exam.id, id: null });
     const all = db.selectFrom("paper_pages").where("exam_id", "=", exam.id);
@@ -97,6 +98,10 @@ export const listScans = operation({
     const pages = await all
       .selectAll()
       .where("state", "=", show)
+      // Otherwise, discarding a paper's first page would uncover its name.
+      .$if(exam.hides_names && show === "discarded" && !manages(access), (query) =>
+        query.where("number", "<>", 1),
+      )
       .orderBy("stack_id")
       .orderBy("position")
       .limit(pagesPerPage)
@@ -114,7 +119,7 @@ export const listScans = operation({
     const fileOf = await fileReader(
       db,
       [...pages, ...pages.flatMap((page) => otherOf(page) ?? [])],
-      ["original"],
+      ["original", "page"],
     );
     return {
       stacks: await gather(stacks, async ({ id, title, state, page_count, pages_read, failure }) => [
@@ -141,8 +146,8 @@ export const listScans = operation({
           pageNumber: page.number,
           file,
           turns: turnsOf(page),
-          otherTurns: turnsOf(other),
-          other: other ? fileOf(other, "original") : null,
+          otherTurns: exam.hides_names ? 0 : turnsOf(other),
+          other: other ? fileOf(other, exam.hides_names ? "page" : "original") : null,
         };
       }),
       incomplete: (await papersOf(db, exam))

@@ -7,11 +7,13 @@ import { read } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { runCommand, useRead } from "../../../client/data.ts";
 import { atNode } from "../../../client/nodes.ts";
+import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { GradingReport } from "../../../shared/grading/grading-report.tsx";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { hasStopped, JobProgress } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
+import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
@@ -26,14 +28,15 @@ export function ResultsPage() {
   const { courseId, examId, path, found } = useExam();
   const course = useRead("courses.getCourse", { courseId }).data;
   const hasWholeCourse = course !== undefined && !course.isLimited;
-  const { hasPdfs = false, pdfJob = null, papers = 0 } = found.data?.progress ?? {};
+  const { hasPdfs = false, pdfJob = null, papers = 0, hidesNames = false } = found.data?.progress ?? {};
   const listed = useRead("paper-exams.listPapers", { examId });
   const download = async () =>
     location.assign(atNode((await read("paper-exams.downloadPaperPdfs", { examId })).url));
   return (
     <>
       <StepHead title={text("paper.results")}>
-        {hasWholeCourse && papers > 0 && (pdfJob === null || hasStopped(pdfJob)) && (
+        {hidesNames && course?.mayManage && <ShowNames examId={examId} />}
+        {hasWholeCourse && !hidesNames && papers > 0 && (pdfJob === null || hasStopped(pdfJob)) && (
           <Button
             icon="download"
             onPress={() =>
@@ -45,6 +48,7 @@ export function ResultsPage() {
         )}
       </StepHead>
       <div className="stack-wide">
+        {hidesNames && <p className="soft prose">{text("paper.namesHidden")}</p>}
         {pdfJob !== null && <JobProgress job={pdfJob} label={text("paper.makingPdfs")} />}
         {hasWholeCourse && papers > 0 && (
           <QuestionStatistics
@@ -78,7 +82,9 @@ export function ResultsPage() {
                       title: text("grading.student"),
                       cell: ({ student, isLate }) => (
                         <>
-                          <bdi>{student?.name ?? text("paper.unmatched")}</bdi>{" "}
+                          <bdi>
+                            {student?.name ?? text(hidesNames ? "paper.nameHidden" : "paper.unmatched")}
+                          </bdi>{" "}
                           {isLate && <Badge tone="warm">{text("grading.late")}</Badge>}
                         </>
                       ),
@@ -103,6 +109,25 @@ export function ResultsPage() {
         </Loaded>
       </div>
     </>
+  );
+}
+
+function ShowNames({ examId }: { readonly examId: string }) {
+  const [isAsking, setIsAsking] = useState(false);
+  return (
+    <IfOpen>
+      <Button onPress={() => setIsAsking(true)}>{text("grading.showNames")}</Button>
+      <ConfirmDialog
+        title={text("grading.showNamesTitle")}
+        isOpen={isAsking}
+        confirmLabel={text("grading.showNames")}
+        cancelLabel={text("cancel")}
+        onClose={() => setIsAsking(false)}
+        onConfirm={async (key) => void (await runCommand("paper-exams.showPaperNames", { examId }, key))}
+      >
+        <p>{text("paper.showNamesText")}</p>
+      </ConfirmDialog>
+    </IfOpen>
   );
 }
 

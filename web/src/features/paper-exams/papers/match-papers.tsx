@@ -86,11 +86,17 @@ function StudentName({ student }: { readonly student: Student }) {
 }
 
 function NamePicture({ paper: { file, number } }: { readonly paper: Item }) {
+  const hidesNames = useHidesNames();
   return file === null ? (
     <p className="soft">{missingText([1])}</p>
   ) : (
-    <Scan file={file} alt={text("paper.nameOn", { number })} />
+    <Scan file={file} alt={hidesNames ? text("paper.nameRegion") : text("paper.nameOn", { number })} />
   );
+}
+
+/** Then the list has neither the numbers nor the ids that graders see. */
+function useHidesNames(): boolean {
+  return useExam().found.data?.progress?.hidesNames !== false;
 }
 
 function useMatch() {
@@ -112,6 +118,7 @@ interface PapersProps {
 
 function NameList({ listed, isProposed, onMore }: PapersProps & { readonly isProposed: boolean }) {
   const match = useMatch();
+  const hidesNames = useHidesNames();
   const [doubted, setDoubted] = useState<readonly string[]>([]);
   const [wrong, setWrong] = useState<Item | null>(null);
   // New scans must not slip into a list that someone has already checked.
@@ -135,7 +142,9 @@ function NameList({ listed, isProposed, onMore }: PapersProps & { readonly isPro
               <div className="stack-tight">
                 {paper.student && <StudentName student={paper.student} />}
                 <div className="row">
-                  <span className="faint">{text("paper.numbered", { number: paper.number })}</span>
+                  {!hidesNames && (
+                    <span className="faint">{text("paper.numbered", { number: paper.number })}</span>
+                  )}
                   <IfOpen>
                     <Button
                       look="link"
@@ -179,6 +188,7 @@ function NameList({ listed, isProposed, onMore }: PapersProps & { readonly isPro
 function OneByOne({ listed: { papers, withoutPaper, formerStudents, hasMore }, onMore }: PapersProps) {
   const { path } = useExam();
   const match = useMatch();
+  const hidesNames = useHidesNames();
   const [passed, setPassed] = useState<readonly string[]>([]);
   const [paper, next] = papers.filter(({ paperId }) => !passed.includes(paperId));
   const pass = ({ paperId }: Item) => setPassed((ids) => [...ids, paperId]);
@@ -205,9 +215,11 @@ function OneByOne({ listed: { papers, withoutPaper, formerStudents, hasMore }, o
       {next?.file && <link rel="preload" as="image" href={urlOf(next.file)} />}
       <div className="stack">
         <div className="row">
-          <PlaceLink href={`${path}/results/${paper.paperId}`}>
-            {text("paper.numbered", { number: paper.number })}
-          </PlaceLink>
+          {!hidesNames && (
+            <PlaceLink href={`${path}/results/${paper.paperId}`}>
+              {text("paper.numbered", { number: paper.number })}
+            </PlaceLink>
+          )}
           <span className="grow soft">
             {paper.digits !== "" && text("paper.filledIn", { digits: paper.digits })}
           </span>
