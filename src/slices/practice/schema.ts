@@ -64,7 +64,7 @@ export const RoundQuestion = z
 export const TermStatus = z.enum(["suggested", "automatic", "approved"]).meta({
   id: "KeyTermStatus",
   description:
-    "Only instructors see `suggested` terms. `automatic` ones are certain enough to be shown without review.",
+    "Only staff see `suggested` terms. `automatic` ones are certain enough to be shown without review.",
 });
 export type TermStatus = z.output<typeof TermStatus>;
 

@@ -29,7 +29,7 @@ export const tagsField = z.array(lineField(tagLengthMax, "A tag. Case doesn't ma
 export const titleField = z
   .string()
   .max(itemTitleLengthMax)
-  .meta({ description: "Only for instructors. If empty, the start of the text is used." });
+  .meta({ description: "Only for staff. If empty, the start of the text is used." });
 export const pointsField = z
   .number()
   .min(0)

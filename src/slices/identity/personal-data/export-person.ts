@@ -18,8 +18,7 @@ const endedAtOnce = 100;
  */
 export const exportPerson = operation({
   name: "identity.exportPerson",
-  summary:
-    "Starts an export of all the data that the school keeps about you or, for admins, about someone else.",
+  summary: "Starts an export of your data or, for admins, of someone else's.",
   kind: "command",
   input: z.strictObject({
     personId: idField.optional().meta({ description: "The person to export. Admins only. Default: you." }),

@@ -10,13 +10,13 @@ import { findSchool } from "../school/school.ts";
 import { operation } from "../tables.ts";
 
 /**
- * Returns everything the school stores about a person as one file. It goes through all slices, so it runs in its own
+ * Returns a person's data as one file. It goes through all slices, so it runs in its own
  * process.
  */
 export const getPersonExport = operation({
   name: "identity.getPersonExport",
   summary:
-    "Downloads all the data that the school keeps about a person, as a ZIP archive with a folder for each area: JSON, readable pages and files.",
+    "Downloads a person's data as a ZIP archive with a folder for each area: JSON, readable pages and files.",
   kind: "read",
   cost: "heavy",
   returns: "archive",

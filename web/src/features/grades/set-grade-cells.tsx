@@ -93,7 +93,7 @@ export function SetGradeCellDialog({
               <Checkbox {...form.field("excused")} defaultSelected={cell.isExcused}>
                 {text("cell.excused")}
               </Checkbox>
-              <TextField {...form.field("reason")} label={text("reason")} hint={text("onlyInstructors")} />
+              <TextField {...form.field("reason")} label={text("reason")} hint={text("onlyStaff")} />
               <DialogActions isPending={isPending} onCancel={onClose}>
                 {text("cell.save")}
               </DialogActions>

@@ -50,7 +50,7 @@ function SurveyDetails({ survey }: { readonly survey: Survey }) {
           survey.isStudent ? (
             <AnswerSurvey survey={survey} />
           ) : (
-            <p className="soft">{text("onlyInstructors")}</p>
+            <p className="soft">{text("onlyStaff")}</p>
           )
         ) : canEdit && (isEditing || state === "draft") ? (
           <SurveyEditor survey={survey} onClose={() => setEditing(false)} />

@@ -122,7 +122,7 @@ export function ExtensionDialog({ courseId, target, onClose }: ExtensionDialogPr
         <TextField
           {...form.field("reason")}
           label={text("reason")}
-          hint={text("onlyInstructors")}
+          hint={text("onlyStaff")}
           defaultValue={own?.reason ?? ""}
           isRequired={false}
         />

@@ -282,7 +282,7 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
       {work.grade !== null && isDirty && (
         <TextField
           label={text("grading.reason")}
-          hint={text("onlyInstructors")}
+          hint={text("onlyStaff")}
           maxLength={limitOf("assignments.gradeSubmission", "reason")}
           value={shown.reason}
           onChange={(reason) => type({ reason })}

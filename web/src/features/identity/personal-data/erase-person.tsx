@@ -44,7 +44,7 @@ export function PersonDataSection({
   return (
     <section className="section" aria-labelledby="data">
       <h2 id="data">{text("data.theirs")}</h2>
-      <p className="prose soft">{text("data.theirsText", { name })}</p>
+      <p className="prose soft">{text("data.theirsLead", { name })}</p>
       <ExportButton personId={person.id} />
       {!isMe && (
         <>

@@ -13,7 +13,7 @@ export function OwnDataSection() {
   return (
     <section className="section" aria-labelledby="own-data">
       <h2 id="own-data">{text("data.own")}</h2>
-      <p className="prose soft">{text("data.ownText")}</p>
+      <p className="prose soft">{text("data.ownLead")}</p>
       <ExportButton />
     </section>
   );

@@ -1,0 +1,132 @@
+/** Graders don't learn whose paper they grade, and no one else sees homework before it's submitted. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { slices } from "#app/slices.ts";
+import { present } from "#base/assert.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { eachCourse } from "#slices/courses/testing.ts";
+import { buildPaper } from "#slices/paper-exams/fixtures.ts";
+import type { Db, PaperExamsTables } from "#slices/paper-exams/tables.ts";
+import { examCalls } from "#slices/paper-exams/testing.ts";
+import { readersIn } from "./readers.ts";
+
+const used = slices.filter(({ name }) => name !== "identity" && name !== "courses");
+
+eachCourse("the privacy of papers", used, (built) => {
+  const { courseId, idOf, send, settle, build, pointsOf } = examCalls(built);
+  const { ask, inView, exportBy } = readersIn(built);
+
+  for (const isHomework of [false, true])
+    test(`${isHomework ? "homework" : "an exam"} hides names until the last paper is returned`, async () => {
+      const { examId } = await build({ hidesNames: true, isHomework });
+      const { paperId, answerId } = await buildPaper(built().test, examId, idOf("student"));
+      const last = await buildPaper(built().test, examId, idOf("classmate"));
+      const points = isHomework ? 7.13 : 6.17;
+      await send("assistant", "gradePaperAnswer", { answerId, version: 1, points: 1 });
+      await send("instructor", "returnPapers", { examId });
+      await send("instructor", "gradePaperAnswer", { answerId, version: 2, points });
+      async function reveals() {
+        await settle();
+        return [
+          (await ask("assistant", "paper-exams.listPapers", { examId })).includes(idOf("student")),
+          (await ask("assistant", "paper-exams.listPapersToMatch", { examId, show: "matched" })).includes(
+            paperId,
+          ),
+          (await ask("instructor", "grades.listGradebookRows", { courseId: courseId() })).includes(
+            `:${points}`,
+          ),
+          (await ask("admin", "system.listAuditEntries", { subjectId: idOf("student") })).includes(answerId),
+          (await inView("paper-exams.getMyPaper", { examId })).includes(paperId),
+          (await exportBy("admin")).includes(paperId),
+        ];
+      }
+      assert.deepEqual(await reveals(), Array(6).fill(false));
+      assert.equal(await pointsOf("student", examId), points);
+      await assert.rejects(send("assistant", "makePaperPdfs", { examId }), /show names first/);
+      await send("assistant", "gradePaperAnswer", { answerId: last.answerId, version: 1 });
+      await send("instructor", "returnPapers", { examId });
+      assert.deepEqual(await reveals(), Array(6).fill(true));
+    });
+
+  test("an assistant matches a paper without learning which one it is", async () => {
+    const { examId } = await build({ hidesNames: true });
+    const own = await buildPaper(built().test, examId, null);
+    const { papers } = await send("assistant", "listPapersToMatch", { examId, show: "unknown" });
+    const { paperId, number } = present(papers[0], "it was scanned");
+    assert.notEqual(number, 1);
+    await assert.rejects(send("assistant", "getPaper", { paperId }));
+    const match = (id: string, who: "student" | "classmate") =>
+      send("assistant", "matchPapers", { examId, matches: [{ paperId: id, studentId: idOf(who) }] });
+    await match(paperId, "classmate");
+    await send("assistant", "unmatchPaper", { paperId });
+    await match(paperId, "student");
+    for (const guess of ["student", "classmate"] as const)
+      await assert.rejects(match(own.paperId, guess), /This paper or this student/);
+    await assert.rejects(send("assistant", "showPaperNames", { examId }));
+    await send("instructor", "showPaperNames", { examId });
+    assert.equal(
+      (await send("assistant", "listPapers", { examId })).papers[0]?.student?.personId,
+      idOf("student"),
+    );
+  });
+
+  test("discarding a first page doesn't uncover its name, and a duplicate hides names again", async () => {
+    const { examId } = await build({ hidesNames: true });
+    const { pageId } = await buildPaper(built().test, examId, null);
+    await send("instructor", "discardScannedPages", { examId, pageIds: [pageId] });
+    const countFor = async (who: "assistant" | "instructor") =>
+      (await send(who, "listScans", { examId, show: "discarded" })).pages.length;
+    assert.deepEqual([await countFor("assistant"), await countFor("instructor")], [0, 1]);
+    await send("instructor", "showPaperNames", { examId });
+    const copy = JSON.parse(await ask("instructor", "activities.duplicateActivity", { activityId: examId }));
+    await settle();
+    assert.equal(
+      (await send("instructor", "getPaperExam", { examId: copy.activityId })).progress?.hidesNames,
+      true,
+    );
+  });
+
+  test("named copies are closed once one of them is scanned", async () => {
+    const { examId } = await build({ hidesNames: true });
+    const { paperId } = await buildPaper(built().test, examId, null);
+    const name = "copies-1-2";
+    const write = (change: (tx: Db) => Promise<unknown>) =>
+      built().test.kernel.store.write(({ database }) => change(tablesOf<PaperExamsTables>(database)));
+    await write((tx) =>
+      tx
+        .updateTable("paper_files")
+        .set({ name })
+        .where("owner_id", "=", examId)
+        .where("name", "=", "blank")
+        .execute(),
+    );
+    await send("assistant", "downloadPaperExamFile", { examId, name });
+    await write((tx) =>
+      tx
+        .updateTable("papers")
+        .set({ printed_for: idOf("student") })
+        .where("id", "=", paperId)
+        .execute(),
+    );
+    await assert.rejects(send("assistant", "downloadPaperExamFile", { examId, name }), /show names first/);
+  });
+
+  test("pages that aren't submitted are in no view and no admin's export, even if names are shown", async () => {
+    const { examId } = await build({ isHomework: true });
+    const { paperId, pageId } = await buildPaper(built().test, examId, idOf("student"));
+    const seen = async () => [
+      (await exportBy("student")).includes(`${paperId}/page-1`),
+      (await exportBy("admin")).includes(`${paperId}/page-1`),
+      (await inView("paper-exams.getMyPaper", { examId })).includes(pageId),
+    ];
+    assert.deepEqual(await seen(), [true, true, true]);
+    await built().test.kernel.store.write(({ database }) =>
+      tablesOf<PaperExamsTables>(database)
+        .updateTable("paper_pages")
+        .set({ state: "unsorted" })
+        .where("id", "=", pageId)
+        .execute(),
+    );
+    assert.deepEqual(await seen(), [true, false, false]);
+  });
+});
