@@ -25,9 +25,9 @@ test("every table with personal columns says what goes of a person and what stay
   const problems: string[] = [];
   for (const { tables: declared, person } of slices as readonly Slice[])
     for (const [table, { columns, personal, person: plan }] of Object.entries(declared)) {
-      if (plan !== undefined) {
-        const named = [...(plan.theirs ?? []), ...(plan.authored ?? []), ...(plan.named ?? [])];
-        if (named.length === 0) problems.push(`${table} names nobody after all`);
+      const named = [...(plan?.theirs ?? []), ...(plan?.authored ?? []), ...(plan?.named ?? [])];
+      // A table that only says who reads it, such as the pages of a paper, must have no one's id.
+      if (plan !== undefined && named.length > 0) {
         if ((plan.theirs ?? []).length > 0 && plan.shown === undefined)
           problems.push(`${table}: say under \`shown\` how it is exported, or why never`);
         const sections = person?.sections.map((section) => section.name) ?? [];

@@ -86,6 +86,23 @@ eachCourse("the privacy of papers", used, (built) => {
     );
   });
 
+  test("the number of a named copy doesn't follow from the name", async () => {
+    const numbers = new Set<number>();
+    for (let tries = 0; tries < 30 && numbers.size < 2; tries++) {
+      const { examId } = await build({ hidesNames: true });
+      await send("instructor", "printPaperCopies", { examId, withNames: true });
+      const { value } = await built().test.kernel.store.read((database) =>
+        tablesOf<PaperExamsTables>(database)
+          .selectFrom("papers")
+          .select("number")
+          .where("printed_for", "=", idOf("student"))
+          .execute(),
+      );
+      for (const { number } of value) numbers.add(number);
+    }
+    assert.equal(numbers.size, 2);
+  });
+
   test("named copies are closed once one of them is scanned", async () => {
     const { examId } = await build({ hidesNames: true });
     const { paperId } = await buildPaper(built().test, examId, null);
