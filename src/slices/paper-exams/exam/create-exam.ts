@@ -7,7 +7,7 @@ import { operation } from "../tables.ts";
 
 export const createExam = operation({
   name: "paper-exams.createPaperExam",
-  summary: "Creates a paper exam or handwritten homework as a draft, without questions.",
+  summary: "Creates a paper exam or handwritten homework as a draft, without questions. An exam hides names.",
   kind: "command",
   input: z.strictObject({
     courseId: courseIdField,
@@ -25,6 +25,7 @@ export const createExam = operation({
       kind: (input.isHomework ? homeworkSubject : examSubject).kind,
       title: input.title,
       graded: true,
+      hides_names: !input.isHomework,
       pages: [],
       found_boxes: [],
       name_box: null,
