@@ -49,10 +49,8 @@ export {
 } from "./activity/visibility.ts";
 export { activityPartFor, copiedIds } from "./copies/activity-part.ts";
 export {
-  activityDeleted,
   activityGradeChanged,
   activityMaximumChanged,
-  activityRemoved,
 } from "./events.ts";
 export {
   dropExtension,
@@ -133,8 +131,9 @@ export {
 } from "./standing/late-cost.ts";
 export { latePolicyOf, startedDaysLate } from "./standing/lateness.ts";
 export { loadStandings, ownReader, ownStandings, type StandingsQuestion } from "./standing/load-standings.ts";
+export { type EndingActivity, loadOver, loadTask, overAt } from "./standing/over.ts";
 export { isOverriddenField, loadIsOverridden } from "./standing/overrides.ts";
-export { dueFor, dueSoon, loadDatesOfAll } from "./standing/reminders.ts";
+export { dueFor, dueSoon } from "./standing/reminders.ts";
 export { lateDeductionIn, type Reader, type Standing } from "./standing/standing.ts";
 export { countsAsProgress, type OwnWork, withoutDraft, workOfClass, workOfStudent } from "./standing/work.ts";
 export type { ActivityRow, ExtensionRow, Facts } from "./tables.ts";

@@ -140,7 +140,7 @@ export interface ActivityKind {
   };
   /** For extensions that give more than a later deadline, or have rules of their own. */
   readonly extensions?: ExtensionRules;
-  /** The task, so that the tutor recognizes it. */
+  /** The task, so that the tutor and problem sheets recognize it. It may be in the trash. */
   loadText?(database: Database, activity: ActivityRow): Promise<string>;
   /** What a student has open. By default, that follows from their standing. */
   readonly openTo?: (student: Asking, courseId: string) => Promise<readonly OpenWork[]>;

@@ -147,4 +147,8 @@ export const migrations = [
     { addColumn: "late_hundredths", to: "activities", as: "integer not null default 0" },
     { addColumn: "extra_late_days", to: "extensions", as: "integer not null default 0" },
   ]),
+  migration("activities/0006-copies", [
+    { addColumn: "first_id", to: "activities", as: "text" },
+    { addColumn: "copied_at", to: "activities", as: "integer" },
+  ]),
 ];

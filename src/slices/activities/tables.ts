@@ -116,6 +116,10 @@ export const activitiesTables = declareTables({
       replaces: json(Replacement).orNull,
       /** What it was duplicated from, until someone says whether it replaces that. */
       duplicate_of_id: text.orNull,
+      /** For a duplicate, or a duplicate of one: the activity that they all come from. */
+      first_id: text.orNull,
+      /** When it was made by copying or importing. */
+      copied_at: integer.orNull,
       /** Whether students see its column. */
       posted: flag.withDefault(true),
       grade_release: text.as<GradeRelease>().withDefault("after_submit"),

@@ -32,7 +32,14 @@ export const assignmentKind = activityKind({
   openRegradeRequests,
   changedGrades,
   corrections: teamCorrections,
-  loadText: async (database, activity) => (await rowOf(database, activity)).instructions,
+  loadText: async (database, { id }) =>
+    (
+      await tablesOf<AssignmentsTables>(database)
+        .selectFrom("assignments")
+        .select("instructions")
+        .where("id", "=", id)
+        .executeTakeFirstOrThrow()
+    ).instructions,
 
   update: async (command, activity, { opensAt: availableFrom, closesAt: untilAt, ...changes }) =>
     changeAssignment(command, await rowOf(command.tx, activity), { ...changes, availableFrom, untilAt }),

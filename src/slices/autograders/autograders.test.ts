@@ -128,6 +128,15 @@ test("a hidden test runs last, and neither it nor the score is shown before its 
   const closing = { assignmentId, version: 1, untilAt: built.test.clock.now() };
   await built.test.must(built.people.instructor.token, "assignments.updateAssignment", closing);
   assert.equal((await runOf("student", work)).score, 7);
+  const { course, people, test: school } = built;
+  const closesAt = school.clock.now() + dayMs;
+  await school.must(people.instructor.token, "activities.setExtension", {
+    courseId: course.courseId,
+    activityId: assignmentId,
+    studentId: people.classmate.id,
+    closesAt,
+  });
+  assert.equal((await runOf("student", work)).hasHiddenTests, true, "a classmate can still submit");
 });
 
 test("nothing runs until an admin accepts a missing limit, and then students take turns", async () => {

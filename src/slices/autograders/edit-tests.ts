@@ -17,7 +17,7 @@ import { RunnerReadiness, readinessOf } from "./runner.ts";
 import { rerunJob } from "./runs/follow-submissions.ts";
 import { queueRun } from "./runs/queue.ts";
 import { packAutograder, readFiles } from "./runs/submitted-files.ts";
-import { ProgramTests } from "./stored-values.ts";
+import { ProgramTests, TestVisibility } from "./stored-values.ts";
 import type { AutograderRow, AutogradersTables, Db, FileRow, Writing } from "./tables.ts";
 import { job, operation } from "./tables.ts";
 
@@ -108,7 +108,7 @@ export const getTests = operation({
       mebibytes,
       runsPerDay: row?.runs_per_day ?? null,
       solution: solution ? fileOf(solution) : null,
-      trial: trial ? shownRun(trial, "hidden") : null,
+      trial: trial ? shownRun(trial, TestVisibility.options) : null,
     };
   },
 });

@@ -28,7 +28,10 @@ const resultsSection = personSectionFor<AutogradersTables>()({
       const latest = history?.attempts.at(-1);
       const run = latest && (await runOf(db, latest));
       if (!history || !run) return [];
-      const { score, failure, tests, output } = shownRun(run, reachOf(history, run.attempt, now));
+      const { score, failure, tests, output } = shownRun(
+        run,
+        await reachOf({ database: db, now }, history, run.attempt),
+      );
       return [
         { title: assignment.row.title, attempt: run.attempt, score, failure, tests, output: output.text },
       ];

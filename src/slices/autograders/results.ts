@@ -1,15 +1,15 @@
 /** Who sees which results. `shownRun` alone decides that, for pages, the command line and exports. */
 
 import { z } from "zod";
-import type { Time } from "#base/time.ts";
-import { hasPassed } from "#base/time.ts";
+import { hasCome } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
+import type { Viewing } from "#contributions/subject.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
+import { loadOver } from "#slices/activities/api.ts";
 import {
   assignmentIdField,
   attemptForGraders,
-  datesOf,
   loadAttempt,
   loadHistory,
   seesAssignment,
@@ -50,21 +50,22 @@ export type TestRun = z.output<typeof TestRun>;
 
 type History = NonNullable<Awaited<ReturnType<typeof loadHistory>>>;
 
-/** How far a student can see for one attempt. Tests wait for the closing date, because late work could copy their answers. */
-export function reachOf(
-  { assignment, dates, releasedAttempt }: History,
+/** What a student can see of one attempt. Their grade doesn't open what waits for the closing date: classmates could copy it. */
+export async function reachOf(
+  looking: Omit<Viewing, "actor">,
+  { assignment, releasedAttempt }: History,
   attempt: number,
-  now: Time,
-): TestVisibility {
-  if (releasedAttempt !== null && attempt <= releasedAttempt) return "after_published";
-  const ends = [dates, datesOf(assignment)].map(({ untilAt }) => untilAt);
-  return ends.every((at) => at !== null && hasPassed(at, now)) ? "after_due_date" : "visible";
+): Promise<TestVisibility[]> {
+  const reach: TestVisibility[] = ["visible"];
+  const overOf = await loadOver(looking, [assignment.course_id]);
+  if (hasCome((await overOf(assignment.id)).at, looking.now)) reach.push("after_due_date");
+  if (releasedAttempt !== null && attempt <= releasedAttempt) reach.push("after_published");
+  return reach;
 }
 
-/** A run for someone who can see up to `reach`. Staff see up to `hidden`. Without a row, it's about to join the line. */
-export function shownRun(run: RunRow | undefined, reach: TestVisibility): TestRun {
-  const sees = (visibility: TestVisibility) =>
-    TestVisibility.options.indexOf(visibility) <= TestVisibility.options.indexOf(reach);
+/** A run for someone who can see `reach`. Staff see all. Without a row, it's about to join the line. */
+export function shownRun(run: RunRow | undefined, reach: readonly TestVisibility[]): TestRun {
+  const sees = (visibility: TestVisibility) => reach.includes(visibility);
   const failure = run?.failure ?? null;
   const isWithheld = run?.is_withheld === true && !sees("after_published") && failure !== "files";
   const results = (isWithheld ? null : run?.results) ?? noResults;
@@ -154,7 +155,7 @@ export const getResults = operation({
     const run = await runOf(db, { submission_id: row.id, attempt });
     if (run === undefined && (attempt !== row.attempt || row.withdrawn_at !== null)) return nothing;
     if (isStaff) {
-      const all = shownRun(run, "hidden");
+      const all = shownRun(run, TestVisibility.options);
       const files = history.assignment.hides_names
         ? ((await loadAttempt(db, row.id, attempt))?.files ?? [])
         : [];
@@ -169,7 +170,7 @@ export const getResults = operation({
     const shown = {
       ...shownRun(
         run && { ...run, is_withheld: run.is_withheld && settings.runs_per_day !== null },
-        reachOf(history, attempt, now),
+        await reachOf(looking, history, attempt),
       ),
       place: await placeOf(db, run),
     };

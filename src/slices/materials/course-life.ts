@@ -161,11 +161,18 @@ const prerequisites = part({
   async write({ tx, courseId, newIdOf, newIdIfCopied }, rows) {
     for (const { material_id, kind, required_id } of rows) {
       const required = newIdIfCopied(required_id);
-      if (required === null) continue;
-      await tx
-        .insertInto("material_prerequisites")
-        .values({ material_id: newIdOf(material_id), kind, required_id: required, course_id: courseId })
-        .execute();
+      // It may be a solution, so it must not appear without its lock.
+      if (required === null)
+        await tx
+          .updateTable("materials")
+          .set({ published: false, publish_at: null, released_at: null, release_due_at: null })
+          .where("id", "=", newIdOf(material_id))
+          .execute();
+      else
+        await tx
+          .insertInto("material_prerequisites")
+          .values({ material_id: newIdOf(material_id), kind, required_id: required, course_id: courseId })
+          .execute();
     }
   },
 });

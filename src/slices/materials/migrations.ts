@@ -274,4 +274,11 @@ export const migrations = [
           where text like '%answered)*%' or text like '%## Chat\n%' or text like '%[The whiteboard of the class]%'))`,
     },
   ]),
+  migration("materials/0006-removed-prerequisites", [
+    {
+      // Until now, these locked nothing, and students must not lose what they can open.
+      moveRows: `delete from material_prerequisites
+        where required_id in (select id from materials where removed_at is not null)`,
+    },
+  ]),
 ];

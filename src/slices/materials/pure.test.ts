@@ -25,14 +25,14 @@ const open: ReleaseRules = {
 const reader: ReaderFacts = {
   now: 100,
   boundBy: "all rules",
+  othersIds: new Set(),
   readIds: new Set(["read"]),
   submittedIds: new Set(["done"]),
   groupIds: new Set(["blue"]),
 };
-const required = (id: string, kind: "material" | "assignment" = "material", removed = false) => ({
+const required = (id: string, kind: "material" | "assignment" = "material") => ({
   kind,
   id,
-  removed,
 });
 
 const cases: readonly [string, Partial<ReleaseRules>, Partial<ReaderFacts>, readonly string[]][] = [
@@ -44,7 +44,18 @@ const cases: readonly [string, Partial<ReleaseRules>, Partial<ReaderFacts>, read
   ["what is over says only that", { availableUntil: 1, after: [required("x")] }, {}, ["until"]],
   ["after one that is read", { after: [required("read")] }, {}, []],
   ["after one that is not", { after: [required("other")] }, {}, ["after_material"]],
-  ["after one that was removed", { after: [required("other", "material", true)] }, {}, []],
+  [
+    "after work for others",
+    { after: [required("a", "assignment")] },
+    { othersIds: new Set(["a"]) },
+    ["after_assignment"],
+  ],
+  [
+    "after their own version of it",
+    { after: [required("a", "assignment"), required("b", "assignment")] },
+    { othersIds: new Set(["a"]), submittedIds: new Set(["b"]) },
+    [],
+  ],
   ["after work that is submitted", { after: [required("done", "assignment")] }, {}, []],
   ["after work that is not", { after: [required("read", "assignment")] }, {}, ["after_assignment"]],
   ["for one's group", { groupIds: ["red", "blue"] }, {}, []],
@@ -55,8 +66,13 @@ const cases: readonly [string, Partial<ReleaseRules>, Partial<ReaderFacts>, read
     {},
     ["from", "after_material", "after_material", "group"],
   ],
-  ["observers heed dates only", { after: [required("a")], groupIds: ["red"] }, { boundBy: "dates" }, []],
-  ["and those they heed", { availableFrom: 200 }, { boundBy: "dates" }, ["from"]],
+  [
+    "observers need no reading or group",
+    { after: [required("a")], groupIds: ["red"] },
+    { boundBy: "dates" },
+    [],
+  ],
+  ["but dates apply to them", { availableFrom: 200 }, { boundBy: "dates" }, ["from"]],
 ];
 
 for (const [about, rules, facts, expected] of cases)

@@ -2,16 +2,19 @@
 
 import { present } from "#base/assert.ts";
 import { learningEvidence } from "#contributions/evidence.ts";
+import { taskFiles } from "#contributions/grades.ts";
 import { notification } from "#contributions/notifications.ts";
 import type { Subject } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { on } from "#kernel/declare/event.ts";
 import { activitiesIn, activityKind } from "#slices/activities/api.ts";
 import { launchableWork } from "#slices/grading/api.ts";
 import { examQuestionsChanged, paperChanged, paperRegradeAnswered, papersReturned } from "./events.ts";
 import { questionsOf } from "./exam/exams.ts";
+import { fileNamed } from "./files.ts";
 import { deductionsFor } from "./grading/deductions.ts";
 import { openRegradeRequests } from "./grading/regrade-requests.ts";
 import { homeworkTiming, isReturned, paperFacts, papersOf } from "./papers/papers.ts";
@@ -143,6 +146,10 @@ export const paperExamsContributions = [
     openRegradeRequests,
     loadText: async (database, exam) =>
       (await questionsOf(tables(database), exam)).map(({ text }) => text).join("\n"),
+  }),
+  taskFiles(async (database, { courseId, id }) => {
+    const blank = await fileNamed(tables(database), { id, course_id: courseId }, "blank");
+    return blank === undefined ? [] : [fileOf(blank)];
   }),
   ...[examSubject, homeworkSubject].flatMap((about) => [
     deductionsFor(about),

@@ -137,6 +137,8 @@ const sheets = part({
         course_id: courseId,
         module_id: newIdIfCopied(row.module_id) ?? "",
         activity_id: newIdIfCopied(row.activity_id),
+        material_ids: row.material_ids?.map((id) => newIdIfCopied(id) ?? "") ?? null,
+        is_released: false,
       };
       const state = row.job_token === null && !losesCover(row, newIdIfCopied) ? row.state : "draft";
       await tx

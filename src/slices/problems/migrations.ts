@@ -72,4 +72,8 @@ export const migrations = [
     },
     { createIndex: "problem_attempts_by_person", on: "problem_attempts", columns: ["person_id"] },
   ]),
+  migration("problems/0002-what-sheets-wait-for", [
+    { addColumn: "material_ids", to: "problem_sheets", as: "json" },
+    { addColumn: "is_released", to: "problem_sheets", as: "flag not null default 0" },
+  ]),
 ];

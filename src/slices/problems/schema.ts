@@ -23,6 +23,19 @@ export const SheetState = z.enum(["reading", "draft", "cutting", "confirmed"]).m
 });
 export type SheetState = z.output<typeof SheetState>;
 
+export const SheetWait = z
+  .object({
+    reason: z.enum(["closing", "grades", "material", "deleted"]).meta({
+      id: "SheetWaitReason",
+      description:
+        "Work has to close for everyone, or everyone needs a grade in it. A material has to open. Or either was deleted.",
+    }),
+    title: z.string().meta({ description: "Of the work or material. Empty if it no longer exists." }),
+    until: z.int().nullable().meta({ description: "Milliseconds UTC. Null if no date is known." }),
+  })
+  .meta({ id: "SheetWait" });
+export type SheetWait = z.output<typeof SheetWait>;
+
 export const ProblemImage = z
   .object({ imageId: z.string(), file: FileReference })
   .meta({ id: "ProblemImage" });

@@ -20,6 +20,10 @@ export const problemsTables = declareTables({
       module_id: text,
       /** Graded work that asks these problems, if an instructor has said so. */
       activity_id: text.orNull,
+      /** The materials that its files were taken from. An empty id stands for one that wasn't copied along. */
+      material_ids: json(z.array(z.string().max(64))).orNull,
+      /** Whether an instructor has chosen to show its problems without waiting for work or materials. */
+      is_released: flag.withDefault(false),
       state: text.as<SheetState>(),
       /** Why the last file couldn't be read or cut. Empty if it could. */
       failure: text,

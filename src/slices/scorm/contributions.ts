@@ -7,7 +7,6 @@ import { activityKind } from "#slices/activities/api.ts";
 import { packageFacts } from "./attempts/results.ts";
 import { getScormPackage } from "./package/get-scorm-package.ts";
 import { updateScormPackage } from "./package/update-scorm-package.ts";
-import { packageRows } from "./policy.ts";
 import { packageSubject as about } from "./subjects.ts";
 import type { ScormTables } from "./tables.ts";
 
@@ -24,7 +23,14 @@ export const packageKind = activityKind({
   dates: ["dueAt"],
   facts: packageFacts,
   isSelfReported: true,
-  loadText: async (database, { id }) => (await packageRows.byIds(database, [id]))[0]?.description ?? "",
+  loadText: async (database, { id }) =>
+    (
+      await tablesOf<ScormTables>(database)
+        .selectFrom("scorm_packages")
+        .select("description")
+        .where("id", "=", id)
+        .executeTakeFirstOrThrow()
+    ).description,
 });
 
 /** A long lesson can take weeks before it counts as submitted. */

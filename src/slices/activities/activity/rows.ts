@@ -127,6 +127,8 @@ export function newActivity<Given extends Pick<ActivityRow, Needed> & Partial<Ac
     in_total: true,
     replaces: null,
     duplicate_of_id: null,
+    first_id: null,
+    copied_at: null,
     posted: true,
     grade_release: "after_submit",
     released_at: null,

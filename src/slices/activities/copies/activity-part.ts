@@ -96,6 +96,8 @@ export function activityPartFor<Tables>() {
             },
             replaces: copiedReplaces(row.replaces, newIdIfCopied),
             duplicate_of_id: null,
+            first_id: newIdIfCopied(row.first_id),
+            copied_at: now,
             has_old_rules: false,
             has_kept_grades: false,
             update_cursor: null,

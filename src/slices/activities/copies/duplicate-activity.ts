@@ -79,6 +79,7 @@ async function copyInto(command: ActivityCommand, row: ActivityRow, title: strin
     // Otherwise publishing it would change the grades of other work.
     replaces: null,
     duplicate_of_id: isSameCourse ? row.id : null,
+    first_id: isSameCourse ? (row.first_id ?? row.id) : null,
     ...(canBeDraft(kind) ? { published: false } : { posted: false }),
     // In its own course, it has the original's place, and follows it because it's newer.
     ...(!isSameCourse && { module_id: null }),

@@ -61,6 +61,8 @@ const common = rowSchema(activitiesTables.activities, {
   late_hundredths: z.int().min(0).max(10_000_000).default(0),
   counted_attempt: reset("best"),
   duplicate_of_id: reset(null),
+  first_id: reset(null),
+  copied_at: reset(null),
   released_at: reset(null),
   facts_cursor: reset(null),
   deleted_at: reset(null),
@@ -149,7 +151,7 @@ export function copiedReplaces(
 }
 
 async function completeActivity<Tables>(
-  { tx, keepsDates, newIdIfCopied }: ArrivalStep<Tables>,
+  { tx, now, keepsDates, newIdIfCopied }: ArrivalStep<Tables>,
   { id, module_id: _, ...row }: Pick<ActivityRow, "id" | "module_id"> & Partial<ActivityRow>,
   table: string | undefined,
 ): Promise<void> {
@@ -157,6 +159,7 @@ async function completeActivity<Tables>(
   const columns = {
     ...row,
     ...(!keepsDates && noDates),
+    copied_at: now,
     category_id: newIdIfCopied(row.category_id ?? null),
     group_set_id: newIdIfCopied(row.group_set_id ?? null),
     replaces: copiedReplaces(row.replaces ?? null, newIdIfCopied),

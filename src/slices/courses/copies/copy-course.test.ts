@@ -256,10 +256,7 @@ eachCourse("copying a course", slices, (built) => {
     });
     assert.deepEqual(
       contents.items.map(({ title, locks }) => [title, locks.length]),
-      [
-        ["For group one", 1],
-        ["After the report", 0],
-      ],
+      [["For group one", 1]],
     );
   });
 

@@ -1,6 +1,5 @@
 /** Games as a kind of activity. Missing a live game is no missing work: the student may have been ill, or have played as a guest. */
 
-import { present } from "#base/assert.ts";
 import { lastActive } from "#contributions/last-active.ts";
 import { launchable } from "#contributions/launchable.ts";
 import { tablesOf } from "#engines/store/port.ts";
@@ -40,7 +39,11 @@ export const gameKind = activityKind({
     if (what === "restored") emit(gameFinished, { gameId, courseId });
   },
   async loadText(database, { id }) {
-    const row = present(await gameById(database, id), "it was just listed");
+    const row = await tablesOf<GamesTables>(database)
+      .selectFrom("games")
+      .select("questions")
+      .where("id", "=", id)
+      .executeTakeFirstOrThrow();
     const questions = await loadQuestions(database, row.questions.filter(isItem));
     return questions.map(({ shown }) => shown.text).join("\n\n");
   },

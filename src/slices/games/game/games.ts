@@ -8,11 +8,11 @@ import type { Step } from "#kernel/declare/step.ts";
 import type { Timing } from "#slices/activities/api.ts";
 import {
   activitiesIn,
-  closingDates,
   datesOfAll,
   extensionsIn,
   loadDates,
   newActivity,
+  overAt,
   recordAllFacts,
   setActivity,
   setMaximum,
@@ -85,7 +85,7 @@ export async function withLastDates<Game extends GameHead>(
   const assigned = await loadAssigned(database, courseIds);
   const extensions = Map.groupBy(await extensionsIn(database, courseIds), (row) => row.owner_id);
   return games.map((game) => {
-    const last = Math.max(...closingDates(datesOfAll(gameTiming, game, assigned, extensions)));
+    const last = overAt(gameTiming, game, datesOfAll(gameTiming, game, assigned, extensions));
     return { ...game, closes_at: last === Infinity ? null : last };
   });
 }

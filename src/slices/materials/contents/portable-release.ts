@@ -69,7 +69,7 @@ export const portablePrerequisites: PortablePart<MaterialsTables, Prerequisite, 
   requiredIdOf: (row) => row.required_id,
 };
 
-/** A material no longer waits for something that was removed. */
+/** Without what it waits for, a material would stay locked. */
 export const materialsThatWait = dependentItems((database, { courseId, id }) =>
   tablesOf<MaterialsTables>(database)
     .selectFrom("materials")

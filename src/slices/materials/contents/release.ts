@@ -10,11 +10,10 @@ export interface Dates {
   readonly availableUntil: number | null;
 }
 
+/** One that was deleted still locks, until staff take it out of the rules. */
 export interface RequiredItem {
   readonly kind: PrerequisiteKindName;
   readonly id: string;
-  /** Removed items no longer count, because no one can complete them. */
-  readonly removed: boolean;
 }
 
 export interface ReleaseRules extends Dates {
@@ -25,10 +24,13 @@ export interface ReleaseRules extends Dates {
 
 export interface ReaderFacts {
   readonly now: Time;
-  /** Observers don't submit and aren't in groups, so only dates apply to them. */
+  /** Observers don't read or submit, and aren't in groups. They wait for dates, and until required work is over. */
   readonly boundBy: "all rules" | "dates";
   readonly readIds: ReadonlySet<string>;
+  /** Also work that they can't submit, once it's over for everyone. */
   readonly submittedIds: ReadonlySet<string>;
+  /** Work that is only assigned to other students. */
+  readonly othersIds: ReadonlySet<string>;
   readonly groupIds: ReadonlySet<string>;
 }
 
@@ -53,12 +55,15 @@ export function locksOf(rules: ReleaseRules, reader: ReaderFacts): Lock[] {
     return [{ kind: "until", at: availableUntil }];
   if (availableFrom !== null && !hasCome(availableFrom, reader.now))
     locks.push({ kind: "from", at: availableFrom });
-  if (reader.boundBy === "dates") return locks;
-  for (const { kind, id, removed } of after) {
+  const work = after.filter(({ kind }) => kind === "assignment");
+  // If each section has its own version of some work, a student only needs theirs.
+  const hasOwnWork = work.some(({ id }) => !reader.othersIds.has(id));
+  for (const { kind, id } of reader.boundBy === "dates" ? work : after) {
     const done = kind === "material" ? reader.readIds : reader.submittedIds;
-    if (!removed && !done.has(id))
+    if (!done.has(id) && !(hasOwnWork && reader.othersIds.has(id)))
       locks.push({ kind: kind === "material" ? "after_material" : "after_assignment", id });
   }
+  if (reader.boundBy === "dates") return locks;
   if (groupIds.length > 0 && !groupIds.some((id) => reader.groupIds.has(id)))
     locks.push({ kind: "group", groupIds });
   return locks;

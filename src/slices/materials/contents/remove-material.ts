@@ -5,7 +5,6 @@ import { materialRemoved } from "../events.ts";
 import { releaseFiles } from "../material/material-files.ts";
 import { changesMaterial, materialRows } from "../policy.ts";
 import { shownToStaff } from "../reading/viewing.ts";
-import { hideWhatRequired } from "../revisions/shown-revisions.ts";
 import { Material, materialIdField } from "../schema.ts";
 import { type MaterialsTable, type MaterialsTables, operation } from "../tables.ts";
 
@@ -32,7 +31,6 @@ export async function markRemoved(
   { actor, tx, now, emit, blobs }: Step<MaterialsTables> & { readonly actor: Actor },
   row: MaterialsTable,
 ): Promise<MaterialsTable> {
-  await hideWhatRequired(tx, { courseId: row.course_id, id: row.id });
   const updated = await materialRows.update({ tx, actor, now }, row, { removed_at: now });
   await releaseFiles({ tx, blobs }, row.id);
   emit(materialRemoved, { materialId: row.id, courseId: row.course_id });

@@ -8,7 +8,7 @@ import { materialUpdated } from "../events.ts";
 import { datesOf, requireThere } from "../material/materials.ts";
 import { changesMaterial, materialRows } from "../policy.ts";
 import { shownToStaff } from "../reading/viewing.ts";
-import { shownToAudience } from "../revisions/shown-revisions.ts";
+import { audienceOf, shownToAudience } from "../revisions/shown-revisions.ts";
 import { Material, materialIdField, Prerequisite, prerequisitesMax, releaseGroupsMax } from "../schema.ts";
 import { type MaterialsTable, type MaterialsTables, operation } from "../tables.ts";
 import { publicationOf, sayPublication } from "./publication.ts";
@@ -80,9 +80,10 @@ async function setPrerequisites(
   after: Input["after"],
 ): Promise<void> {
   const known = await requiredIn(tx, row.course_id);
+  const { requiredIds } = await audienceOf(tx, row.id);
   for (const [index, { kind, id }] of after.entries()) {
     const field = `after.${index}`;
-    if (!(await isOfCourse(tx, row.course_id, kind, id)))
+    if (!requiredIds.includes(id) && !(await isOfCourse(tx, row.course_id, kind, id)))
       throw invalidField(field, `This course no longer has this ${kind}.`);
     if (kind === "material" && closesCircle(row.id, [id], known))
       throw invalidField(field, "These materials would wait for each other, so neither would ever open.");

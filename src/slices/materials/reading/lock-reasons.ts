@@ -1,12 +1,13 @@
 /** Tells a reader why a material is locked. */
 import type { MaterialLock } from "#contributions/reading.ts";
-import type { Lock } from "../contents/release.ts";
+import type { Lock, ReaderFacts } from "../contents/release.ts";
 
 /** What a reason may name, by id. */
 export interface LockNames {
   /** The titles of prerequisites that the reader may know. */
   readonly titles: ReadonlyMap<string, string>;
   readonly groupNames: ReadonlyMap<string, string>;
+  readonly reader: Pick<ReaderFacts, "othersIds">;
 }
 
 const nothing = {
@@ -18,7 +19,7 @@ const nothing = {
 };
 
 /** The lock with its reason as a sentence. It doesn't name what the reader may not know. */
-export function sayLock(lock: Lock, { titles, groupNames }: LockNames): MaterialLock {
+export function sayLock(lock: Lock, { titles, groupNames, reader }: LockNames): MaterialLock {
   switch (lock.kind) {
     case "from":
       return { ...nothing, kind: lock.kind, at: lock.at, reason: `Opens on ${instantText(lock.at)}.` };
@@ -39,6 +40,12 @@ export function sayLock(lock: Lock, { titles, groupNames }: LockNames): Material
       return { ...nothing, kind: lock.kind, materialId, materialTitle: title, reason };
     }
     case "after_assignment": {
+      if (reader.othersIds.has(lock.id))
+        return {
+          ...nothing,
+          kind: lock.kind,
+          reason: "Opens when an assignment or quiz is over for everyone.",
+        };
       const reason = "Opens when you've submitted an earlier assignment or quiz.";
       return { ...nothing, kind: lock.kind, assignmentId: lock.id, reason };
     }

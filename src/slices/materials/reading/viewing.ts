@@ -4,7 +4,6 @@
  */
 
 import type { Kysely } from "kysely";
-import type { z } from "zod";
 import { present } from "#base/assert.ts";
 import { hasCome, type Time } from "#base/time.ts";
 import type { CourseAccess } from "#contributions/membership.ts";
@@ -12,7 +11,7 @@ import type { MaterialLock } from "#contributions/reading.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { isToldToOthers } from "#kernel/access/view.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
-import { allActivitiesIn, submittedActivityIds } from "#slices/activities/api.ts";
+import { allActivitiesIn, loadOver, submittedActivityIds } from "#slices/activities/api.ts";
 import {
   groupNamesOf,
   groupsOfPersonByCourse,
@@ -24,7 +23,7 @@ import {
 import { captionsOf } from "../captions/captions.ts";
 import { locksOf, type ReaderFacts, type ReleaseRules, stateAt } from "../contents/release.ts";
 import { datesOf, materialOf } from "../material/materials.ts";
-import type { Material, Prerequisite } from "../schema.ts";
+import type { Material } from "../schema.ts";
 import type { MaterialReadingsTable, MaterialsTable, MaterialsTables } from "../tables.ts";
 import { type LockNames, sayLock } from "./lock-reasons.ts";
 
@@ -172,11 +171,7 @@ async function loadFacts(
       row.id,
       {
         ...datesOf(row),
-        after: prerequisites(row).map(({ kind, id, removedAt }) => ({
-          kind,
-          id,
-          removed: removedAt !== null,
-        })),
+        after: prerequisites(row).map(({ kind, id }) => ({ kind, id })),
         groupIds: groupIdsOf(row),
       },
     ]),
@@ -185,14 +180,19 @@ async function loadFacts(
   const withGroups = courseIdsOf(bound.filter(({ id }) => groupsOf.has(id)));
   const ownGroups = await groupsOfPersonByCourse(db, withGroups, viewer.personId ?? "");
   const afterWork = bound.filter((row) => prerequisites(row).some(({ kind }) => kind === "assignment"));
-  const submittedIds = await submittedOf(db, viewer, courseIdsOf(afterWork));
+  const work = await workOf(db, viewer, {
+    courseIds: courseIdsOf(afterWork),
+    ids: after.flatMap(({ kind, id }) => (kind === "assignment" ? id : [])),
+    now,
+  });
   const readIds = new Set([...readings].flatMap(([id, { read_at }]) => (read_at === null ? [] : id)));
   const facts = new Map<string, Facts>();
   for (const [courseId, ofCourse] of Map.groupBy(rows, (row) => row.course_id)) {
     const required = ofCourse.flatMap(prerequisites).filter(({ kind }) => kind === "material");
     const seenModules = new Set(required.length === 0 ? [] : await seenModuleIds(db, courseId));
     const mayBeNamed = required.filter(
-      ({ title, published, publishAt, moduleId }) =>
+      ({ title, published, publishAt, moduleId, removedAt }) =>
+        removedAt === null &&
         title !== null &&
         seenModules.has(moduleId ?? "") &&
         (published === true || (publishAt !== null && hasCome(publishAt, now))),
@@ -207,7 +207,7 @@ async function loadFacts(
         now,
         boundBy: viewer.boundBy,
         readIds,
-        submittedIds,
+        ...work,
         groupIds: new Set((ownGroups.get(courseId) ?? []).map(({ groupId }) => groupId)),
       },
     });
@@ -228,15 +228,28 @@ async function readingsOf(db: Db, viewer: Viewer, ids: readonly string[]) {
   return new Map(rows.map((row) => [row.material_id, row]));
 }
 
-/** Includes work that is in the trash or for other students, which must not lock anything for this one. */
-async function submittedOf(db: Db, viewer: Viewer, courseIds: readonly string[]) {
-  if (courseIds.length === 0 || viewer.personId === null) return new Set<string>();
-  const submitted = new Set(await submittedActivityIds(db, courseIds, viewer.personId));
-  const done = (await allActivitiesIn(db, courseIds)).filter(
-    (row) => row.deleted_at !== null || (submitted.has(row.id) && !(viewer.isForGraders && row.hides_names)),
+/** A material that waits for work may be its solution. So a reader who can't submit that work waits until it's over. */
+async function workOf(
+  db: Db,
+  viewer: Viewer,
+  { courseIds, ids, now }: Readonly<Record<"courseIds" | "ids", readonly string[]>> & { readonly now: Time },
+): Promise<Pick<ReaderFacts, "submittedIds" | "othersIds">> {
+  if (courseIds.length === 0 || viewer.personId === null)
+    return { submittedIds: new Set(), othersIds: new Set() };
+  const submittedIds = new Set(await submittedActivityIds(db, courseIds, viewer.personId));
+  if (viewer.isForGraders)
+    for (const row of await allActivitiesIn(db, courseIds)) if (row.hides_names) submittedIds.delete(row.id);
+  const othersIds = new Set(
+    viewer.boundBy === "dates"
+      ? ids
+      : (await loadAssigned(db, courseIds, [viewer.personId])).hiddenFrom(viewer.personId),
   );
-  const assigned = await loadAssigned(db, courseIds, [viewer.personId]);
-  return new Set([...done.map(({ id }) => id), ...assigned.hiddenFrom(viewer.personId)]);
+  const waiting = othersIds.intersection(new Set(ids));
+  if (waiting.size > 0) {
+    const overOf = await loadOver({ database: db, now }, courseIds);
+    for (const id of waiting) if (hasCome((await overOf(id)).at, now)) submittedIds.add(id);
+  }
+  return { submittedIds, othersIds };
 }
 
 function saidLocks(materialId: string, facts: Facts): MaterialLock[] {
@@ -245,14 +258,11 @@ function saidLocks(materialId: string, facts: Facts): MaterialLock[] {
 }
 
 function releaseOf(row: MaterialsTable, rules: ReleaseRules | undefined): NonNullable<Material["release"]> {
-  const after: z.output<typeof Prerequisite>[] = (rules?.after ?? [])
-    .filter(({ removed }) => !removed)
-    .map(({ kind, id }) => ({ kind, id }));
   return {
     publishAt: row.publish_at,
     availableFrom: row.available_from,
     availableUntil: row.available_until,
-    after,
+    after: [...(rules?.after ?? [])],
     groupIds: [...(rules?.groupIds ?? [])],
   };
 }

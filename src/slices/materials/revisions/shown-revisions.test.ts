@@ -93,6 +93,7 @@ eachCourse("revisions that were locked", [materialsSlice, questionBankSlice, qui
       await kernel.settle();
       await late.revise();
       for (const page of [early, late]) {
+        await page.setRules({});
         await page.publish(true);
         assert.equal(await page.isFirstOpen(), false, kind);
       }

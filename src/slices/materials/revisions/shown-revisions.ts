@@ -40,20 +40,6 @@ export async function shownToAudience(
   return wasShown.no;
 }
 
-/** Call this before you remove a material or an activity, because that unlocks the materials that require it. */
-export async function hideWhatRequired(
-  tx: Kysely<MaterialsTables>,
-  { courseId, id }: { readonly courseId: string; readonly id: string },
-): Promise<void> {
-  const unlocked = await tx
-    .selectFrom("material_prerequisites")
-    .select("material_id")
-    .where("course_id", "=", courseId)
-    .where("required_id", "=", id)
-    .execute();
-  for (const { material_id } of unlocked) await hideFromNewReaders(tx, material_id);
-}
-
 /** The material opens to more students, so it no longer counts that others could read a revision. */
 async function hideFromNewReaders(tx: Kysely<MaterialsTables>, materialId: string): Promise<void> {
   await tx
@@ -71,7 +57,8 @@ async function hideFromNewReaders(tx: Kysely<MaterialsTables>, materialId: strin
     .execute();
 }
 
-async function audienceOf(db: Kysely<MaterialsTables>, materialId: string): Promise<Audience> {
+/** Who its rules let in now. */
+export async function audienceOf(db: Kysely<MaterialsTables>, materialId: string): Promise<Audience> {
   const required = await db
     .selectFrom("material_prerequisites")
     .select("required_id")

@@ -60,7 +60,7 @@ export const uploadSheet = operation({
   },
 });
 
-/** The sheet keeps the file as it is now, whatever happens to the material. */
+/** The sheet keeps the file as it is now. Students only get its problems while they can open the material. */
 export const addSheetFromMaterial = operation({
   name: "problems.addSheetFromMaterial",
   summary: "Takes a material as an exercise sheet, or as its solutions, and starts to find its problems.",
@@ -94,7 +94,7 @@ type Context = CommandContext<
 async function addFile(
   context: Context,
   file: FileReference,
-  about: { readonly title: string; readonly moduleId: string | null },
+  about: { readonly title: string; readonly moduleId: string | null; readonly materialId?: string },
 ) {
   const {
     tx,
@@ -117,7 +117,11 @@ async function addFile(
   if (sheetId !== undefined && sheet.problem_strips === 0)
     throw invalidField("sheetId", "This sheet's own file couldn't be read. Remove it, and add another file.");
   const token = newId();
-  await sheetRows.update(context, sheet, { state: "reading", failure: "", job_token: token });
+  const material_ids =
+    about.materialId === undefined
+      ? sheet.material_ids
+      : [...new Set(sheet.material_ids).add(about.materialId)];
+  await sheetRows.update(context, sheet, { state: "reading", failure: "", job_token: token, material_ids });
   const source = columnsOfFile(file);
   // Held until the job has read it. The earlier file stays if that fails.
   await keepFiles(context, sheet, [{ ...source, role: "cuts", name: "upload" }]);
@@ -154,6 +158,8 @@ async function newSheet(
     title: about.title.slice(0, titleLengthMax).toWellFormed(),
     module_id: about.moduleId ?? "",
     activity_id: null,
+    material_ids: null,
+    is_released: false,
     state: "draft",
     failure: "",
     marks: [],

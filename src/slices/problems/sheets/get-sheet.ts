@@ -3,14 +3,15 @@
 import { z } from "zod";
 import { StrippedFile } from "#engines/documents/cutting/cut.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
+import { workInCourse } from "#slices/activities/api.ts";
 import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { moduleTitles } from "#slices/skills/api.ts";
 import { type FileRole, Mark } from "../marks/marks.ts";
 import { editsSheet } from "../policy.ts";
-import { ProblemImage, SheetState, sheetIdField } from "../schema.ts";
+import { ProblemImage, SheetState, SheetWait, sheetIdField } from "../schema.ts";
 import type { ProblemSheetsTable } from "../tables.ts";
 import { operation } from "../tables.ts";
-import { courseProblems, gradedTasks, sheetsIn } from "../work/open-problems.ts";
+import { courseProblems, sheetsIn } from "../work/open-problems.ts";
 import { loadStrips, ofSheet, pictureIdsIn, picturesOf, sheetFiles } from "./files.ts";
 
 const summaryFields = {
@@ -33,10 +34,9 @@ const ListedSheet = z
   .object({
     ...summaryFields,
     problems: z.int().meta({ description: "How many were confirmed." }),
-    withheld: z
-      .int()
-      .meta({ description: "How many of them students don't get yet, because graded work asks them." }),
-    withheldFor: z.array(z.string()).meta({ description: "The titles of that work." }),
+    withheld: z.int().meta({ description: "How many of them students don't get yet." }),
+    withheldFor: z.array(z.string()).meta({ description: "The titles in `waits`." }),
+    waits: z.array(SheetWait).meta({ description: "What they wait for." }),
   })
   .meta({ id: "ListedSheet" });
 
@@ -53,12 +53,15 @@ export const listSheets = operation({
     return {
       sheets: (await sheetsIn(db, courseId)).map((sheet) => {
         const own = bySheet.get(sheet.id) ?? [];
-        const titles = own.flatMap(({ withheldFor }) => withheldFor ?? []);
+        const waits = new Map(
+          own.flatMap((problem) => problem.waits).map((wait) => [JSON.stringify(wait), wait]),
+        );
         return {
           ...summaryOf(sheet),
           problems: own.length,
-          withheld: titles.length,
-          withheldFor: [...new Set(titles)],
+          withheld: own.filter((problem) => problem.waits.length > 0).length,
+          withheldFor: [...new Set(waits.values().map(({ title }) => title))],
+          waits: [...waits.values()],
         };
       }),
     };
@@ -75,6 +78,7 @@ export const getSheet = operation({
       ...summaryFields,
       version: z.int(),
       activityId: z.string().nullable(),
+      isReleased: z.boolean(),
       marks: z.array(Mark),
       fileNames: z.object({ problems: z.string().nullable(), solutions: z.string().nullable() }),
       gradedWork: z
@@ -92,12 +96,15 @@ export const getSheet = operation({
       ...summaryOf(row),
       version: row.version,
       activityId: row.activity_id,
+      isReleased: row.is_released,
       marks: row.marks,
       fileNames: { problems: nameOf("problems"), solutions: nameOf("solutions") },
-      gradedWork: (await gradedTasks({ database: db, slices }, row.course_id)).map(({ id, title }) => ({
-        activityId: id,
-        title,
-      })),
+      gradedWork: (await workInCourse({ database: db, slices }, row.course_id))
+        .filter(({ id, graded, declared }) => id === row.activity_id || (graded && !declared.isParticipation))
+        .map(({ id, title }) => ({
+          activityId: id,
+          title,
+        })),
       modules: [...(await moduleTitles(db, row.course_id, { drafts: true }))].flatMap(([moduleId, title]) =>
         moduleId === "" ? [] : { moduleId, title },
       ),

@@ -33,6 +33,7 @@ export const portableSheets: PortablePart<ProblemsTables, ProblemSheetsTable, Pr
     state: SheetState,
     marks: z.array(Mark).max(marksMax),
     failure: reset(""),
+    is_released: reset(false),
     job_token: reset(null),
     removed_at: reset(null),
   }),

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { invalidField } from "#kernel/declare/errors.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { activitiesIn } from "#slices/activities/api.ts";
-import { idField, onlyStaff, versionField } from "#slices/courses/api.ts";
+import { idField, manages, onlyStaff, versionField } from "#slices/courses/api.ts";
 import { moduleIdField } from "#slices/materials/api.ts";
 import { moduleTitles } from "#slices/skills/api.ts";
 import { problemsChanged } from "../events.ts";
@@ -27,6 +27,10 @@ export const saveSheet = operation({
     moduleId: moduleIdField.nullable().default(null),
     activityId: idField("graded work that asks these problems").nullable().default(null),
     marks: z.array(Mark).max(marksMax),
+    isReleased: z
+      .boolean()
+      .default(false)
+      .meta({ description: "For instructors: shows its problems without waiting for work or materials." }),
     isConfirmed: z.boolean().default(false),
   }),
   output: z.object({ version: z.int() }),
@@ -38,21 +42,29 @@ export const saveSheet = operation({
       tx,
       newId,
       enqueue,
-      found: { row },
+      found: { row, access },
     } = context;
-    const { title, moduleId, activityId, marks, isConfirmed } = input;
+    const { title, moduleId, activityId, marks, isReleased, isConfirmed } = input;
     const courseId = row.course_id;
     requireIdle(row);
     await sheetRows.requireVersion(tx, row, input.version);
     if (moduleId !== null && !(await moduleTitles(tx, courseId, { drafts: true })).has(moduleId))
       throw invalidField("moduleId", "Choose a module of this course.");
-    if (activityId !== null && !(await activitiesIn(tx, [courseId])).some(({ id }) => id === activityId))
-      throw invalidField("activityId", "Choose work of this course.");
-    const isReleased =
-      (row.module_id !== "" && moduleId !== row.module_id) ||
-      (row.activity_id !== null && activityId !== row.activity_id);
     if (
-      isReleased &&
+      activityId !== null &&
+      activityId !== row.activity_id &&
+      !(await activitiesIn(tx, [courseId])).some(({ id }) => id === activityId)
+    )
+      throw invalidField("activityId", "Choose work of this course.");
+    const stopsWaiting =
+      (isReleased && !row.is_released) || (row.activity_id !== null && activityId !== row.activity_id);
+    if (stopsWaiting && !manages(access))
+      throw new Refusal(
+        "forbidden",
+        "Students could see solutions sooner, so only an instructor can do this.",
+      );
+    if (
+      (stopsWaiting || (row.module_id !== "" && moduleId !== row.module_id)) &&
       !isConfirmed &&
       (await confirmedProblems(tx, courseId)).some(({ sheet }) => sheet.id === row.id)
     )
@@ -75,6 +87,7 @@ export const saveSheet = operation({
       title,
       module_id: moduleId ?? "",
       activity_id: activityId,
+      is_released: isReleased,
       marks,
       failure: "",
       state: isConfirmed ? "cutting" : "draft",

@@ -9,13 +9,14 @@ import { hasCome, type Time } from "#base/time.ts";
 import { minuteMs } from "#base/time-units.ts";
 import type { Assigned, Dates } from "#contributions/assigned.ts";
 import type { Database } from "#engines/store/port.ts";
-import type { DatedActivity, ExtensionRow, Timing } from "#slices/activities/api.ts";
+import type { DatedActivity, EndingActivity, ExtensionRow, Timing } from "#slices/activities/api.ts";
 import {
   assignedDates,
   closingDates,
   datesOfAll,
   extensionsIn,
   extensionsOf,
+  overAt,
   termsOf,
 } from "#slices/activities/api.ts";
 import { loadAssigned } from "#slices/courses/api.ts";
@@ -123,6 +124,8 @@ export interface ClassRules {
   readonly accommodatedIds: readonly string[];
   /** Each date on which the quiz closes for someone. Infinity means never. */
   closingDates(quiz: RuledQuiz): number[];
+  /** When no one can take it anymore. Infinity if no such time is known. */
+  overAt(quiz: RuledQuiz & EndingActivity): number;
   /** When someone last got an accommodation for the quiz after it had closed. 0 for never. */
   reopenedAt(quiz: RuledQuiz): number;
 }
@@ -155,6 +158,7 @@ export function classRulesOf(assigned: Assigned, rows: readonly ExtensionRow[]):
           )
           .map((row) => row.updated_at),
       ),
+    overAt: (quiz) => overAt(quizTiming, quiz, datesOfAll(quizTiming, quiz, assigned, byStudent)),
     closingDates: (quiz) => closingDates(datesOfAll(quizTiming, quiz, assigned, byStudent)),
   };
 }

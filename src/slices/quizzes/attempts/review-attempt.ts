@@ -16,7 +16,7 @@ import { namesForStaff, namesOf } from "#slices/identity/api.ts";
 import { type ItemContent, ItemImage, type Keys, loadKeys, variantOf } from "#slices/question-bank/api.ts";
 import { loadClassRules } from "../accommodations/rules.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
-import { loadOwnReview, type Review, reviewWaitsFor } from "../quiz/review.ts";
+import { loadOwnReview, loadReview, type Review, reviewWaitsFor } from "../quiz/review.ts";
 import { mayRequestFor } from "../regrade-requests/requests.ts";
 import { pointsOf } from "../results/grade.ts";
 import { Correction } from "../schema.ts";
@@ -133,7 +133,7 @@ export const reviewAttempt = operation({
       canContinue: !teaches(found.access) && hasTime,
       isTimeUp: attempt.submitted_at === null && !hasTime,
       showsSolutions: review.solutions,
-      hiddenUntil: reviewWaitsFor(quiz, review, { rules, now }),
+      hiddenUntil: reviewWaitsFor(quiz, review, { forAll: await loadReview(db, quiz, now), rules, now }),
       // The answers wait for the last assignee, whose date isn't this student's to know.
       closesAt: rules.assigned.ids.has(quiz.id) ? null : quiz.closes_at,
       questions: shown.map(({ graderId, ...question }) => ({

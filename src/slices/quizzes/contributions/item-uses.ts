@@ -41,11 +41,8 @@ export const itemsInQuizzes: Required<ActivityKind>["questions"] = async (databa
     return {
       id: quiz.id,
       title: quiz.title,
-      // A copy of a course has drafts with last term's dates.
       pendingSince:
-        quiz.graded && (!quiz.published || !isOver(quiz, rules, now))
-          ? Math.max(quiz.updated_at, rules.reopenedAt(quiz))
-          : null,
+        quiz.graded && !isOver(quiz, rules, now) ? Math.max(quiz.updated_at, rules.reopenedAt(quiz)) : null,
       itemIds: fixedIdsOf(parts),
       pools: parts.flatMap(({ slots }) => slots.flatMap(({ draw }) => draw?.pool ?? [])),
       ...(isVisible(quiz)
@@ -55,8 +52,9 @@ export const itemsInQuizzes: Required<ActivityKind>["questions"] = async (databa
   });
 };
 
+/** A release only shows results to those who have taken it, so it ends nothing here. */
 const isOver = (quiz: QuizzesTable, rules: ClassRules, now: Time) =>
-  hasCome(Math.max(...rules.closingDates(quiz)), now);
+  hasCome(rules.overAt({ ...quiz, released_at: null }), now);
 
 /**
  * Exams stay secret for good, because instructors use their questions again. A closed quiz that no one took has shown

@@ -36,9 +36,12 @@ export async function withinAssistantLimits<Result>(
   return result;
 }
 
+/** As if all were published, because students may have seen the keys of a quiz that is a draft again. */
 async function statesIn(db: Kysely<QuizzesTables>, courseId: string): Promise<Map<string, State>> {
   const rules = await loadClassRules(db, [courseId]);
-  return new Map((await quizzesIn(db, [courseId])).map((quiz) => [quiz.id, { quiz, rules }]));
+  return new Map(
+    (await quizzesIn(db, [courseId])).map((quiz) => [quiz.id, { quiz: { ...quiz, published: true }, rules }]),
+  );
 }
 
 function whyInstructorOnly(

@@ -2,11 +2,12 @@
 
 import type { Kysely } from "kysely";
 import { hasCome, type Time } from "#base/time.ts";
-import { activitiesByIds, shownFrom } from "#slices/activities/api.ts";
+import { activitiesByIds, type EndingActivity, loadOver, shownFrom } from "#slices/activities/api.ts";
 import { type ClassRules, datesOfQuiz, loadClassRules, type RuledQuiz } from "../accommodations/rules.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
 import { isInRoom } from "../exams/requirements.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
+import { fixedIdsOf } from "./parts.ts";
 import type { ReviewTime } from "./settings-schema.ts";
 
 /** Each includes the ones before it, because it would reveal them. */
@@ -19,13 +20,13 @@ export interface Review {
 }
 
 type ReviewedQuiz = RuledQuiz &
+  EndingActivity &
   Pick<
     QuizzesTable,
     | "graded"
     | "grade_release"
     | "review_answers"
     | "review_solutions"
-    | "released_at"
     | "requires_exam_browser"
     | "requires_school_network"
   >;
@@ -34,8 +35,30 @@ type ReviewedQuiz = RuledQuiz &
 export async function loadReview(db: Kysely<QuizzesTables>, quiz: ReviewedQuiz, now: Time): Promise<Review> {
   const rules = await loadClassRules(db, [quiz.course_id]);
   const grade = hasCome(gradeShownFrom(quiz, rules), now);
-  const answers = hasCome(answersShownFrom(quiz, rules), now);
-  return { grade, answers, solutions: answers && hasCome(shownAt(quiz.review_solutions, quiz, rules), now) };
+  const shows = async (time: ReviewTime, from: number) =>
+    hasCome(from, now) &&
+    (time !== "after_close" || quiz.released_at !== null || (await isOverWithRepeats(db, quiz, now)));
+  const answers = await shows(quiz.review_answers, answersShownFrom(quiz, rules));
+  const solutions =
+    answers && (await shows(quiz.review_solutions, shownAt(quiz.review_solutions, quiz, rules)));
+  return { grade, answers, solutions };
+}
+
+/** A make-up or duplicate only counts while it has one of the same questions or pools. */
+async function isOverWithRepeats(db: Kysely<QuizzesTables>, quiz: ReviewedQuiz, now: Time): Promise<boolean> {
+  const overOf = await loadOver({ database: db, now }, [quiz.course_id], async (work, repeat) => {
+    const rows = await db
+      .selectFrom("quizzes")
+      .select("parts")
+      .where("id", "in", [work.id, repeat.id])
+      .execute();
+    const [one = [], other = []] = rows.map(({ parts }) => [
+      ...fixedIdsOf(parts),
+      ...parts.flatMap(({ slots }) => slots.flatMap(({ draw }) => (draw ? JSON.stringify(draw.pool) : []))),
+    ]);
+    return one.some((asked) => other.includes(asked));
+  });
+  return hasCome((await overOf(quiz.id)).at, now);
 }
 
 /** The same for one student. While they have an attempt open, earlier ones would give its answers away. */
@@ -80,7 +103,7 @@ async function sharesItemWithOpenAttempt(
 
 /** From when students see their grades. Infinity if no such time is known. */
 export function gradeShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number {
-  return shownAt(quiz.grade_release, quiz, rules);
+  return shownFrom(quiz.grade_release, quiz, () => rules.closingDates(quiz));
 }
 
 /** From when students see which of their answers were right. */
@@ -105,7 +128,7 @@ function heldUntil(quiz: ReviewedQuiz, rules: ClassRules): number {
   if (!quiz.graded) return 0;
 
   if (sittings.size < 2) return isInRoom(quiz) ? shownAt("after_close", quiz, rules) : 0;
-  return Math.max(...rules.closingDates(quiz).map((at) => (at === Infinity ? (quiz.released_at ?? at) : at)));
+  return rules.overAt(quiz);
 }
 
 /** The same for the grade, the answers and the solutions. */
@@ -121,10 +144,10 @@ export function partsShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number[] 
 export function reviewWaitsFor(
   quiz: ReviewedQuiz,
   own: Review,
-  { rules, now }: { readonly rules: ClassRules; readonly now: Time },
+  { forAll, rules, now }: { readonly forAll: Review; readonly rules: ClassRules; readonly now: Time },
 ): "open_attempt" | "never" | "release" | "close" | null {
   if (own.solutions) return null;
-  if (hasCome(answersShownFrom(quiz, rules), now) && !own.answers) return "open_attempt";
+  if (forAll.answers && !own.answers) return "open_attempt";
   const times = own.answers ? [quiz.review_solutions] : [quiz.grade_release, quiz.review_answers];
   if (times.includes("never")) return "never";
   const held = heldUntil(quiz, rules);
@@ -137,4 +160,4 @@ function needsRelease(time: ReviewTime, quiz: ReviewedQuiz, rules: ClassRules): 
 }
 
 const shownAt = (time: ReviewTime, quiz: ReviewedQuiz, rules: ClassRules) =>
-  shownFrom(time, quiz, () => rules.closingDates(quiz));
+  shownFrom(time, quiz, () => [rules.overAt(quiz)]);

@@ -33,7 +33,7 @@ function ReleaseForm({ material, materials, onClose }: ReleaseFormProps) {
   const activities = useRead("materials.listActivities", { courseId });
   const [after, setAfter] = useState<readonly Prerequisite[]>(release?.after ?? []);
   const [groupIds, setGroupIds] = useState<readonly string[]>(release?.groupIds ?? []);
-  const choices = [
+  const offered = [
     ...materials
       .filter((other) => other.materialId !== materialId)
       .map((other) => ({
@@ -47,6 +47,10 @@ function ReleaseForm({ material, materials, onClose }: ReleaseFormProps) {
       label: text("release.submitFirst", { title: each.title }),
     })),
   ];
+  const missing = (activities.data === undefined ? [] : (release?.after ?? [])).filter(
+    ({ id }) => !offered.some((each) => each.id === id),
+  );
+  const choices = [...missing.map((each) => ({ ...each, label: text("release.deletedFirst") })), ...offered];
   const dateField = (name: keyof ValuesOf<typeof form>) => (
     <CourseDateField
       {...form.field(name)}

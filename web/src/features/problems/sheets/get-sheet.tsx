@@ -10,7 +10,7 @@ import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { imageUrlOf } from "../../../shared/markdown/markdown-image.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Skeleton } from "../../../ui/elements.tsx";
-import { Select } from "../../../ui/forms/choices.tsx";
+import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { limitOf } from "../../../ui/forms/form-for.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
@@ -22,7 +22,7 @@ import { inOrder, type Sheet, targetsOf } from "./marks.ts";
 import "../messages.ts";
 import "../problems.css";
 
-type Edited = Pick<Sheet, "title" | "moduleId" | "activityId" | "marks">;
+type Edited = Pick<Sheet, "title" | "moduleId" | "activityId" | "isReleased" | "marks">;
 
 /** A select can't have an empty key. */
 const none = "none";
@@ -67,6 +67,7 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
       title: sheet.title,
       moduleId: sheet.moduleId,
       activityId: sheet.activityId,
+      isReleased: sheet.isReleased,
       marks: inOrder(sheet.marks),
     };
     const kept = draftOf(draft).edited as Edited | undefined;
@@ -86,8 +87,8 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
   const change = (changes: Partial<Edited>) => show([...history, { ...edited, ...changes }]);
 
   async function save(isConfirmed: boolean) {
-    const { title, moduleId, activityId, marks } = edited;
-    await saving.run({ sheetId, version, title, moduleId, activityId, marks, isConfirmed });
+    const { title, moduleId, activityId, isReleased, marks } = edited;
+    await saving.run({ sheetId, version, title, moduleId, activityId, isReleased, marks, isConfirmed });
     forgetDraft(draft);
   }
 
@@ -156,7 +157,12 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
             onChange={(id) => change({ activityId: id === none ? null : id })}
           />
         </div>
-        {edited.activityId !== null && <p className="field-hint">{text("sheet.gradedHint")}</p>}
+        {edited.activityId !== null && !edited.isReleased && (
+          <p className="field-hint">{text("sheet.gradedHint")}</p>
+        )}
+        <Checkbox isSelected={edited.isReleased} onChange={(isReleased) => change({ isReleased })}>
+          {text("sheet.released")}
+        </Checkbox>
         {fileNames.solutions === null && solved < count && <IfOpen>{addSolutions}</IfOpen>}
       </div>
       <Loaded of={strips}>

@@ -9,7 +9,7 @@ import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { imageUrlOf } from "../../../shared/markdown/markdown-image.tsx";
 import { IconButton } from "../../../ui/button.tsx";
-import { Badge } from "../../../ui/elements.tsx";
+import { Badge, dateTimeText } from "../../../ui/elements.tsx";
 import { ProgressBar } from "../../../ui/progress.tsx";
 import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
@@ -49,9 +49,20 @@ export function SheetsPage() {
   );
 }
 
-function SheetLine({ sheet }: { readonly sheet: ReadOutput<"problems.listSheets">["sheets"][number] }) {
+type ListedSheet = ReadOutput<"problems.listSheets">["sheets"][number];
+
+function waitText({ reason, title, until }: ListedSheet["waits"][number]): string {
+  if (title === "") return text("sheets.wait.missing");
+  if (until === null) return text(`sheets.wait.${reason}`, { title });
+  return text(reason === "material" ? "sheets.wait.opens" : "sheets.wait.closes", {
+    title,
+    date: dateTimeText(until),
+  });
+}
+
+function SheetLine({ sheet }: { readonly sheet: ListedSheet }) {
   const { courseId } = useCourse();
-  const { sheetId, title, state, failure, problems, withheld, withheldFor } = sheet;
+  const { sheetId, title, state, failure, problems, withheld, waits } = sheet;
   const setRemoved = (isRemoved: boolean) => runCommand("problems.setSheetRemoved", { sheetId, isRemoved });
   const fail = (error: unknown) => toast(reasonOf(error));
   const remove = () =>
@@ -70,7 +81,7 @@ function SheetLine({ sheet }: { readonly sheet: ReadOutput<"problems.listSheets"
         </p>
         {withheld > 0 && (
           <p className="faint">
-            {text("sheets.withheld", { count: withheld, work: withheldFor.join(", ") })}
+            {text("sheets.waiting", { count: withheld })} {waits.map(waitText).join(" ")}
           </p>
         )}
       </div>

@@ -1,0 +1,113 @@
+/**
+ * When work is over for everyone who could still submit it. Whatever gives its answers away waits for that: problems, materials,
+ * hidden tests and keys. Infinity means that no such time is known, so what is missing or in doubt stays closed.
+ */
+
+import { hasCome } from "#base/time.ts";
+import type { Dates } from "#contributions/assigned.ts";
+import { taskFiles } from "#contributions/grades.ts";
+import type { Looking, School, Viewing } from "#contributions/subject.ts";
+import { gather } from "#kernel/contributions/point.ts";
+import { loadAssigned } from "#slices/courses/api.ts";
+import { originalIdOf } from "../activity/replacements.ts";
+import { allActivitiesIn } from "../activity/rows.ts";
+import { isVisibleToStudents } from "../activity/visibility.ts";
+import { extensionsIn } from "../extensions/extensions.ts";
+import { kindOf } from "../kind.ts";
+import type { ActivityRow } from "../tables.ts";
+import { closingDates, datesOfAll, type Timing } from "./dates.ts";
+import { loadClass } from "./former-students.ts";
+import { loadStandings } from "./load-standings.ts";
+
+export type EndingActivity = Pick<
+  ActivityRow,
+  "published" | "deleted_at" | "ended_at" | "released_at" | "copied_at"
+>;
+
+/**
+ * From `datesOfAll`, for this activity alone. A due date ends nothing, because late work is accepted, and no attempt outlasts
+ * its student's closing date. What never closes is over once an instructor releases the results of the whole class.
+ */
+export function overAt(kind: Timing, activity: EndingActivity, all: readonly Dates[]): number {
+  if (!activity.published || activity.deleted_at !== null) return Infinity;
+  // Late work is still accepted in the last millisecond.
+  const lastMs = kind.dates.includes("dueAt") ? 1 : 0;
+  const ends = closingDates(all).map((at) => (at === Infinity ? (activity.released_at ?? at) : at + lastMs));
+  const end = Math.min(Math.max(...ends), activity.ended_at ?? Infinity);
+  // A copy with last term's dates is yet to get its own.
+  return end < (activity.copied_at ?? 0) ? Infinity : end;
+}
+
+/** For callers without the slices. Accommodations then count for every kind, which can only make it later. */
+const anyTiming: Timing = { dates: ["closesAt"], isTimed: true };
+
+/**
+ * Returns a function that finds when work of these courses is over, along with its make-ups and duplicates. `last` is the one
+ * that ends last. `asksSame` is for a kind that can tell which of those have the same answers.
+ */
+export async function loadOver(
+  { database, slices, now }: Omit<Viewing, "actor">,
+  courseIds: readonly string[],
+  asksSame?: (work: ActivityRow, other: ActivityRow) => Promise<boolean>,
+) {
+  const activities = await allActivitiesIn(database, courseIds);
+  const assigned = await loadAssigned(database, courseIds);
+  const extensions = Map.groupBy(await extensionsIn(database, courseIds), (row) => row.course_id);
+
+  async function endOf(work: ActivityRow): Promise<number> {
+    if (!(await isVisibleToStudents(database, work))) return Infinity;
+    const kind = slices === undefined ? anyTiming : kindOf(slices, work);
+    if (slices !== undefined && !kind.dates.includes("closesAt"))
+      return (await isReturnedToAll({ database, slices, now }, work)) ? 0 : Infinity;
+    const byOwner = Map.groupBy(extensions.get(work.course_id) ?? [], (row) => row.owner_id);
+    return overAt(kind, work, datesOfAll(kind, work, assigned, byOwner));
+  }
+
+  async function isRepeat(work: ActivityRow, other: ActivityRow): Promise<boolean> {
+    if (other.id === work.id || other.deleted_at !== null || !other.graded) return false;
+    const isMakeUp = madeUpIdOf(work) === madeUpIdOf(other);
+    if (!isMakeUp && (work.first_id ?? work.id) !== (other.first_id ?? other.id)) return false;
+    if (asksSame !== undefined) return asksSame(work, other);
+    return isMakeUp || slices === undefined || hasSameTask({ database, slices }, work, other);
+  }
+
+  return async (id: string): Promise<{ readonly at: number; readonly last: ActivityRow | undefined }> => {
+    const work = activities.find((row) => row.id === id);
+    if (work === undefined) return { at: Infinity, last: undefined };
+    let over = { at: await endOf(work), last: work };
+    for (const other of activities) {
+      const at = (await isRepeat(work, other)) ? await endOf(other) : 0;
+      if (at > over.at) over = { at, last: other };
+    }
+    return over;
+  };
+}
+
+const madeUpIdOf = ({ id, replaces }: ActivityRow) => originalIdOf(replaces ?? undefined) ?? id;
+
+/** What an activity asks, as far as its kind can say: the text, and the hashes of its files. */
+export async function loadTask({ database, slices }: School, work: ActivityRow) {
+  const address = { courseId: work.course_id, id: work.id };
+  const files = await gather(taskFiles.of(slices), (list) => list(database, address));
+  return {
+    text: (await kindOf(slices, work).loadText?.(database, work)) ?? "",
+    hashes: files.map(({ sha256 }) => sha256),
+  };
+}
+
+/** Next week's homework often begins as a duplicate of this week's. */
+async function hasSameTask(school: School, work: ActivityRow, duplicate: ActivityRow): Promise<boolean> {
+  const [one, other] = [await loadTask(school, work), await loadTask(school, duplicate)];
+  return one.hashes.length > 0
+    ? one.hashes.some((hash) => other.hashes.includes(hash))
+    : other.text.includes(one.text);
+}
+
+/** For kinds that can't close, such as an exam on paper: anyone without a grade or an excuse may still take it. */
+async function isReturnedToAll(looking: Looking, work: ActivityRow): Promise<boolean> {
+  const students = await loadClass(looking.database, work.course_id);
+  const studentIds = students.studentIds.filter(students.isEnrolled);
+  const standings = await loadStandings(looking, [work], { studentIds, reader: "counter" });
+  const all = studentIds.map((id) => standings(work, id)).filter((own) => own.isAssigned && !own.isExcused);
+  return all.length > 0 && all.every((own) => own.isReleased && hasCome(own.dueAt ?? 0, looking.now));
+}

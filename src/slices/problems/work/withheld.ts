@@ -1,0 +1,97 @@
+/** What the problems of a course wait for: the work that asks them, and the materials that their sheets were made from. */
+
+import { LRUCache } from "lru-cache";
+import { hasCome } from "#base/time.ts";
+import type { Asking } from "#contributions/subject.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { sharedCount, shinglesOf } from "#engines/text-analysis/wording.ts";
+import { gather } from "#kernel/contributions/point.ts";
+import { allActivitiesIn, kindOf, loadOver, loadTask, workOpenTo } from "#slices/activities/api.ts";
+import { loadClosedSources } from "#slices/materials/api.ts";
+import type { SheetWait } from "../schema.ts";
+import { sheetFiles } from "../sheets/files.ts";
+import type { ProblemSheetsTable, ProblemsTables } from "../tables.ts";
+
+/** Texts that share this many runs of words were copied from each other. A short problem needs half of its own. */
+const copied = { runLength: 6, runs: 14 };
+
+const knownRuns = new LRUCache<string, ReadonlySet<string>>({
+  maxSize: 1_000_000,
+  sizeCalculation: (_runs, text) => text.length + 1,
+  memoMethod: (text) => shinglesOf(text, copied.runLength),
+});
+
+function hasWordsOf(task: ReadonlySet<string>, problem: string): boolean {
+  const own = task.size === 0 ? task : knownRuns.memo(problem);
+  return own.size > 0 && sharedCount(own, task) >= Math.min(copied.runs, own.size / 2);
+}
+
+type Listed = { readonly text: string; readonly sheet: Omit<ProblemSheetsTable, "marks"> };
+
+/**
+ * Adds to each problem what it waits for. Work asks a problem if an instructor has said so, or if it's graded and has one of the
+ * sheet's files or the problem's words. Drafts and the trash count too.
+ */
+export async function withWaits<Problem extends Listed>(
+  asking: Asking,
+  courseId: string,
+  problems: readonly Problem[],
+): Promise<(Problem & { readonly waits: SheetWait[] })[]> {
+  const { database, slices, now } = asking;
+  const files = await sheetFiles.list(tablesOf<ProblemsTables>(database), {
+    course_id: courseId,
+    name: "source",
+  });
+  const bySheet = Map.groupBy(files, (row) => row.sheet_id);
+  const hashesOf = ({ sheet }: Listed) => (bySheet.get(sheet.id) ?? []).map((row) => row.sha256);
+  const closedAmong = await loadClosedSources(asking, courseId, {
+    ids: problems.flatMap(({ sheet }) => sheet.material_ids ?? []),
+    hashes: files.map((row) => row.sha256),
+  });
+  const overOf = await loadOver(asking, [courseId]);
+  const own = new Map(
+    (await workOpenTo(asking, courseId, (work) => work.graded)).map((work) => [work.id, work]),
+  );
+
+  async function waitFor(id: string): Promise<SheetWait[]> {
+    const { at, last } = await overOf(id);
+    if (hasCome(at, now) && own.get(id)?.attempt === undefined) return [];
+    const title = last?.title ?? "";
+    if (last?.deleted_at !== null) return [{ reason: "deleted", title, until: null }];
+    const reason = kindOf(slices, last).dates.includes("closesAt") ? "closing" : "grades";
+    return [{ reason, title, until: at === Infinity ? null : at }];
+  }
+
+  const chosenIds = [...new Set(problems.flatMap(({ sheet }) => sheet.activity_id ?? []))];
+  const chosen = new Map(await gather(chosenIds, async (id) => [[id, await waitFor(id)] as const]));
+  const found = await gather(await allActivitiesIn(database, [courseId]), async (work) => {
+    const { dates, isOnlyColumn, isParticipation } = kindOf(slices, work);
+    if (!work.graded || isOnlyColumn || isParticipation) return [];
+    // Dates cost less than the task, and the task less than the grades of a class.
+    if (dates.includes("closesAt") && (await waitFor(work.id)).length === 0) return [];
+    const { text, hashes } = await loadTask(asking, work);
+    // Of a quiz, only the questions that this student has seen: a problem that vanished earlier would say what it asks.
+    const runs = knownRuns.memo(text || ((await own.get(work.id)?.loadText()) ?? ""));
+    const asked = new Set(
+      problems.filter(
+        (each) => hashesOf(each).some((hash) => hashes.includes(hash)) || hasWordsOf(runs, each.text),
+      ),
+    );
+    return asked.size === 0 ? [] : [{ asked, waits: await waitFor(work.id) }];
+  });
+
+  return problems.map((problem) => {
+    const { activity_id, material_ids, is_released } = problem.sheet;
+    const waits = [
+      ...(chosen.get(activity_id ?? "") ?? []),
+      ...found.flatMap((work) => (work.asked.has(problem) ? work.waits : [])),
+      ...closedAmong({ ids: material_ids ?? [], hashes: hashesOf(problem) }).map(
+        ({ isDeleted, ...material }): SheetWait => ({
+          reason: isDeleted ? "deleted" : "material",
+          ...material,
+        }),
+      ),
+    ];
+    return { ...problem, waits: is_released ? [] : waits };
+  });
+}

@@ -1,0 +1,263 @@
+/** Solutions stay closed until their work is over for everyone, even for a kind of work that has never heard of them. */
+
+import assert from "node:assert/strict";
+import { after, before, beforeEach, test } from "node:test";
+import type { OperationName, OutputOf } from "#app/client-types.ts";
+import { slices } from "#app/slices.ts";
+import type { JsonObject } from "#base/json.ts";
+import { hourMs } from "#base/time-units.ts";
+import { openTestKernel } from "#kernel/testing.ts";
+import { exportedFile, importsInto } from "#slices/course-import/testing/imports.ts";
+import { type BuiltCourse, buildCourse, type Persona } from "#slices/courses/fixtures.ts";
+import { buildGame, numberQuestion } from "#slices/games/fixtures.ts";
+import { buildPaperExam } from "#slices/paper-exams/fixtures.ts";
+import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
+import { postersSlice } from "../posters-slice.ts";
+
+const question = "A telescope gathers light with a round mirror that is two meters wide. What is its area?";
+const file = `The exam: Optics\n\n## Problem 1\n\n${question}\n\n## Solution\n\nIt's pi.`;
+
+let built: BuiltCourse;
+let courseId: string;
+let courseCount = 0;
+before(async () => {
+  built = await buildCourse(await openTestKernel({ slices: [...slices, postersSlice] }));
+});
+after(() => built.test.close());
+beforeEach(newCourse);
+
+const call = <Name extends OperationName>(name: Name, input: JsonObject, as: Persona = "instructor") =>
+  built.test.must<OutputOf<Name>>(built.people[as].token, name, input);
+const inHours = (hours: number) => built.test.clock.now() + hours * hourMs;
+const wait = (hours: number) => built.test.clock.advance(hours * hourMs);
+const upload = (text = file) =>
+  built.test.upload(`person:${built.people.instructor.id}`, "Sheet.md", Buffer.from(text));
+const onlyFor = (who: Persona) => ({
+  everyoneElse: false,
+  assignees: [{ kind: "student", id: built.people[who].id }],
+});
+const waitsIn = async (id = courseId) =>
+  (await call("problems.listSheets", { courseId: id })).sheets[0]?.waits;
+
+async function newCourse() {
+  ({ courseId } = await call("courses.createCourse", {
+    code: `S-${++courseCount}`,
+    term: "Fall",
+    title: "Optics",
+    published: true,
+  }));
+  built = { ...built, course: { ...built.course, courseId } };
+  for (const [who, role] of [
+    ["student", "student"],
+    ["classmate", "student"],
+    ["assistant", "teaching_assistant"],
+    ["observer", "observer"],
+  ] as const)
+    await call("courses.enrollPerson", { courseId, email: built.people[who].email, role });
+}
+
+async function confirm(sheetId: string, settings: JsonObject = {}, as: Persona = "instructor") {
+  await built.test.kernel.settle();
+  const { version, title, marks } = await call("problems.getSheet", { sheetId });
+  await call("problems.saveSheet", { sheetId, version, title, marks, isConfirmed: true, ...settings }, as);
+  await built.test.kernel.settle();
+  return sheetId;
+}
+
+const addSheet = async (settings: JsonObject = {}) =>
+  confirm((await call("problems.uploadSheet", { courseId, uploadId: await upload() })).sheetId, settings);
+
+async function addWork(settings: JsonObject = {}) {
+  const work = {
+    courseId,
+    title: "Homework",
+    pointsMax: 10,
+    published: true,
+    dueAt: inHours(1),
+    untilAt: inHours(1),
+  };
+  return (await call("assignments.createAssignment", { ...work, ...settings })).assignmentId;
+}
+
+async function addMaterial(rules: JsonObject, text = file) {
+  const { materialId, version } = await call("materials.courseMaterialUpload", {
+    courseId,
+    title: "Key",
+    published: true,
+    uploadId: await upload(text),
+  });
+  await call("materials.setMaterialRelease", { materialId, version, ...rules });
+  return materialId;
+}
+
+async function copyCourse(choices: string[]) {
+  const { course } = await call("courses.copyCourse", {
+    courseId,
+    code: `S-${++courseCount}`,
+    term: "Spring",
+    choices,
+  });
+  await built.test.kernel.settle();
+  return course?.courseId ?? "";
+}
+
+const isOpen = async () => (await call("practice.getStudy", { courseId }, "student")).sheets.length > 0;
+const isLocked = async (materialId: string, as: Persona = "student") =>
+  (await call("materials.getMaterial", { materialId }, as)).locks.length > 0;
+
+test("a trial kind of work keeps a sheet closed until the last student has a grade", async () => {
+  const id = "01900000-0000-7000-8000-000000000001";
+  await built.test.must(built.people.instructor.token, "posters.setPoster", {
+    courseId,
+    id,
+    title: "Poster",
+    points: 5,
+  });
+  await call("activities.updateActivity", { activityId: id, dueAt: inHours(1) });
+  await addSheet({ activityId: id });
+  await wait(2);
+  for (const who of ["student", "classmate"] as const) {
+    assert.equal(await isOpen(), false);
+    await call("grades.setGradeCells", {
+      courseId,
+      cells: [{ columnId: id, studentId: built.people[who].id, points: 3, version: 1 }],
+    });
+  }
+  assert.equal(await isOpen(), true);
+});
+
+for (const isHomework of [false, true])
+  test(`the file of ${isHomework ? "handwritten homework" : "a paper exam"} is noticed`, async () => {
+    const text = file.replace("The exam: ", "");
+    const { examId } = await buildPaperExam(built.test, built.people.instructor.token, {
+      courseId,
+      isHomework,
+      text,
+    });
+    const sheet = await call("problems.getSheet", { sheetId: await addSheet() });
+    assert.equal(sheet.gradedWork[0]?.activityId, examId);
+    assert.equal(await isOpen(), false);
+  });
+
+test("late work keeps a sheet closed, and only an instructor can choose otherwise, for this course alone", async () => {
+  const activityId = await addWork({ untilAt: null });
+  const sheetId = await addSheet({ activityId });
+  await wait(2);
+  assert.deepEqual(await waitsIn(), [{ reason: "closing", title: "Homework", until: null }]);
+  for (const change of [{ activityId, isReleased: true }, {}])
+    await assert.rejects(confirm(sheetId, change, "assistant"), { code: "forbidden" });
+  await confirm(sheetId, { activityId, isReleased: true });
+  assert.equal(await isOpen(), true);
+  assert.equal((await waitsIn(await copyCourse(["practice", "assignments"])))?.length, 1);
+});
+
+test("it waits for an extension, a duplicate with the same task, and copies with last term's dates", async () => {
+  const activityId = await addWork({ instructions: "Solve sheet 1." });
+  await addSheet({ activityId });
+  const dates = { dueAt: inHours(3), closesAt: inHours(3) };
+  await call("activities.setExtension", {
+    courseId,
+    activityId,
+    studentId: built.people.classmate.id,
+    ...dates,
+  });
+  await wait(2);
+  assert.partialDeepStrictEqual(await waitsIn(), [{ until: dates.closesAt + 1 }]);
+  await wait(2);
+  assert.equal(await isOpen(), true);
+  const exported = await exportedFile(built.test, built.people.instructor.token, courseId);
+  assert.partialDeepStrictEqual(await waitsIn(await copyCourse(["practice", "assignments"])), [
+    { until: null },
+  ]);
+
+  const { activityId: assignmentId } = await call("activities.duplicateActivity", { activityId });
+  assert.equal(await isOpen(), false);
+  await call("assignments.updateAssignment", { assignmentId, version: 1, instructions: "Solve sheet 2." });
+  assert.equal(await isOpen(), true);
+
+  await newCourse();
+  await importsInto(built).apply(await importsInto(built).preview(exported), {});
+  assert.partialDeepStrictEqual(await waitsIn(), [{ reason: "closing", until: null }]);
+});
+
+test("deleting work or a material opens nothing that waits for it", async () => {
+  const activityId = await addWork({ instructions: question });
+  await addSheet();
+  const first = await addMaterial({ after: [{ kind: "assignment", id: activityId }] }, "A hint");
+  const second = await addMaterial({ after: [{ kind: "material", id: first }] }, "The answer");
+  await call("activities.deleteActivity", { activityId });
+  await wait(2);
+  assert.deepEqual([await isOpen(), await isLocked(first)], [false, true]);
+  await call("materials.removeMaterial", { materialId: first });
+  assert.equal(await isLocked(second), true);
+});
+
+test("neither does work that is gone for good", async () => {
+  const { gameId } = await buildGame(built);
+  await addSheet({ activityId: gameId });
+  const materialId = await addMaterial({ after: [{ kind: "assignment", id: gameId }] }, "The answer");
+  await call("games.deleteGame", { gameId });
+  await built.test.kernel.settle();
+  assert.deepEqual([await isOpen(), await isLocked(materialId)], [false, true]);
+});
+
+test("people who can't submit the work get its solution once it's over", async () => {
+  const id = await addWork({ assignTo: onlyFor("classmate") });
+  const materialId = await addMaterial({ after: [{ kind: "assignment", id }] });
+  for (const expected of [true, false]) {
+    for (const who of ["student", "observer"] as const)
+      assert.equal(await isLocked(materialId, who), expected);
+    await wait(2);
+  }
+});
+
+test("a sheet follows the material that has its solutions, whatever happens to that", async () => {
+  const availableFrom = inHours(1);
+  const materialId = await addMaterial({ availableFrom }, "## Solution 1\n\nIt's pi.");
+  const sheetId = await addSheet();
+  await call("problems.addSheetFromMaterial", { courseId, sheetId, materialId });
+  await confirm(sheetId);
+  assert.equal(await isOpen(), false);
+  assert.deepEqual(await waitsIn(), [{ reason: "material", title: "Key", until: availableFrom }]);
+  await wait(2);
+  assert.equal(await isOpen(), true);
+  assert.partialDeepStrictEqual(await waitsIn(await copyCourse(["practice"])), [{ reason: "deleted" }]);
+  const exported = await exportedFile(built.test, built.people.instructor.token, courseId);
+  await call("materials.removeMaterial", { materialId });
+  assert.equal(await isOpen(), false);
+
+  await newCourse();
+  await importsInto(built).apply(await importsInto(built).preview(exported), { withoutDates: true });
+  assert.partialDeepStrictEqual(await waitsIn(), [{ reason: "material", title: "Key" }]);
+});
+
+test("so does a sheet that only has the same file as a locked material", async () => {
+  const materialId = await addMaterial({ availableFrom: inHours(1) });
+  await addSheet();
+  assert.equal(await isOpen(), false);
+  await call("materials.removeMaterial", { materialId });
+  assert.equal(await isOpen(), false);
+});
+
+test("a quiz's keys wait for a duplicate with its questions, unless they are released", async () => {
+  const { itemId } = await buildItem(built, numberQuestion(7));
+  const quizId = await buildQuiz(built, [{ itemId }], { closesAt: inHours(1) });
+  const attemptId = await buildAttempt(built, quizId);
+  const { activityId } = await call("activities.duplicateActivity", { activityId: quizId });
+  await call("activities.updateActivity", {
+    activityId,
+    published: true,
+    closesAt: inHours(3),
+    assignTo: onlyFor("classmate"),
+    replaces: null,
+  });
+  const showsKeys = async () =>
+    (await call("quizzes.reviewAttempt", { attemptId }, "student")).showsSolutions;
+  await wait(2);
+  for (const released of [true, false]) {
+    await call("quizzes.releaseResults", { quizId, released });
+    assert.equal(await showsKeys(), released);
+  }
+  await wait(2);
+  assert.equal(await showsKeys(), true);
+});
