@@ -1,4 +1,4 @@
-/** Uploads through a load balancer that sends each request to another of three nodes, as in docs/operate/cluster.md. */
+/** Uploads and an AI assistant's sign-in through a load balancer that sends each request to another of three nodes, as in docs/operate/cluster.md. */
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
@@ -10,8 +10,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Upload } from "tus-js-client";
 import { seededRandom } from "#base/random.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
+import { connectAssistant } from "../testing/assistant.ts";
 import { openRoundRobin, type RoundRobin } from "../testing/round-robin.ts";
 import { type ClusterMember, openTestCluster, type TestCluster } from "../testing/test-cluster.ts";
+import { adminEmail } from "../testing/test-node.ts";
 
 /** A sound file, because each node would spend seconds indexing this much text. */
 const bytes = Buffer.concat([Buffer.from([0xff, 0xfb, 0x90, 0x00]), seededRandom(22).bytes(3_000_000)]);
@@ -22,11 +24,13 @@ let cluster: TestCluster;
 let balancer: RoundRobin;
 
 before(async () => {
-  cluster = await openTestCluster();
+  balancer = await openRoundRobin(() => cluster.members.map(({ addresses }) => addresses.http.url));
+  cluster = await openTestCluster({
+    environment: { LYCEUM_PUBLIC_URL: `http://127.0.0.1:${balancer.port}` },
+  });
   await cluster.add("b");
   await cluster.add("c");
   await cluster.settled(3);
-  balancer = await openRoundRobin(() => cluster.members.map(({ addresses }) => addresses.http.url));
 });
 after(async () => {
   balancer?.close();
@@ -75,6 +79,46 @@ test(
         title: `through ${member.name}`,
         uploadId,
       });
+  },
+);
+
+test(
+  "an AI assistant signs in although each step reaches another node, and its refresh token works once",
+  limit,
+  async (context) => {
+    const url = `http://127.0.0.1:${balancer.port}`;
+    const course = await courseId();
+    await cluster.admin()("courses.enrollPerson", {
+      courseId: course,
+      email: adminEmail,
+      role: "instructor",
+    });
+    const { client, kept, use } = await connectAssistant(url, async ({ searchParams: query }) => {
+      const { code } = (await cluster.admin(cluster.members.slice(2))("identity.authorizeAssistant", {
+        clientId: query.get("client_id"),
+        redirectUri: query.get("redirect_uri"),
+        resource: query.get("resource"),
+        codeChallenge: query.get("code_challenge"),
+        courseIds: [course],
+      })) as { code: string };
+      return new URLSearchParams({ code, iss: url });
+    });
+    context.after(() => client.close());
+    for (const _ of cluster.members)
+      assert.partialDeepStrictEqual(await use("assistants_list_taught_courses"), {
+        courses: [{ courseId: course }],
+      });
+    const body = new URLSearchParams({
+      grant_type: "refresh_token",
+      client_id: kept.client?.client_id ?? "",
+      refresh_token: kept.tokens?.refresh_token ?? "",
+    });
+    const answers = await Promise.all(
+      cluster.members.map(({ addresses }) =>
+        fetch(`${addresses.http.url}/oauth/token`, { method: "POST", body }),
+      ),
+    );
+    assert.deepEqual(answers.map(({ status }) => status).sort(), [200, 400, 400]);
   },
 );
 

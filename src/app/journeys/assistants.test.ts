@@ -343,3 +343,53 @@ test("it renews its token until the person revokes it or an old one is reused, a
   await teach("identity.revokeAccessToken", { accessTokenId: sessionId });
   await assert.rejects(list(other), /connection has ended/);
 });
+
+test("its host is listed, audited and announced, and admins can allow only some", async (context) => {
+  const host = `${"long.".repeat(15)}example`;
+  const redirectUri = `https://${host}/done`;
+  const { client_id: clientId = "" } = await post(
+    "/oauth/register",
+    JSON.stringify({ redirect_uris: [redirectUri] }),
+  );
+  const authorize = () =>
+    teach("identity.authorizeAssistant", {
+      clientId,
+      redirectUri,
+      codeChallenge: "c".repeat(43),
+      courseIds: [courseId, otherId],
+    });
+  await authorize();
+  await kernel.kernel.settle();
+  for (const name of ["identity.listAccessTokens", "notifications.listNotifications"])
+    assert(JSON.stringify(await teach(name, {})).includes(host), name);
+  assert.partialDeepStrictEqual(
+    await kernel.must(school.admin.token, "system.listAuditEntries", { subjectId: otherId }),
+    { items: [{ subject: { host, courseId } }] },
+  );
+
+  const { use } = await connect(context);
+  async function allow(assistantHosts: string) {
+    const { version } = await kernel.must<{ version: number }>(null, "identity.getSchool", {});
+    await kernel.must(school.admin.token, "identity.updateSchool", { version, assistantHosts });
+  }
+  await assert.rejects(allow("*.example"), { code: "invalid_input" });
+  await allow(host.toUpperCase());
+  await authorize();
+  await assert.rejects(use("assistants_list_taught_courses"), /only allows certain/);
+  await allow("long.example, localhost");
+  await assert.rejects(authorize(), /only allows certain/);
+  await use("assistants_list_taught_courses");
+});
+
+test("a teaching assistant can neither connect one nor keep one", async (context) => {
+  const { token } = await connect(context);
+  const { admin, instructor } = school;
+  await teach("courses.enrollPerson", { courseId, email: admin.email, role: "instructor" });
+  await kernel.must(admin.token, "courses.enrollPerson", {
+    courseId,
+    email: instructor.email,
+    role: "teaching_assistant",
+  });
+  assert.equal(await refusalOf(token(), "assistants.listMaterials", { courseId }), "not_found");
+  await assert.rejects(connect(context), { code: "invalid_input" });
+});

@@ -125,10 +125,19 @@ export function subjectOf(
   for (const value of Object.values(input))
     if (value !== null && typeof value === "object" && !Array.isArray(value))
       named.push(...idsIn(value as Readonly<Record<string, unknown>>));
-  for (const { data } of events) named.push(...idsIn(data));
+  for (const { data } of events) named.push(...idsIn(data), ...accessIn(data));
   const subject: Record<string, string> = {};
   for (const [name, id] of named) if (Object.keys(subject).length < subjectIdsMax) subject[name] ??= id;
   return subject;
+}
+
+/** Who got access to which courses, for an event that names a `host`. */
+function accessIn({ host, courseIds }: Readonly<Record<string, unknown>>): [string, string][] {
+  if (typeof host !== "string" || !Array.isArray(courseIds)) return [];
+  return [
+    ["host", host],
+    ...courseIds.map((id, at): [string, string] => [at === 0 ? "courseId" : `courseId${at + 1}`, String(id)]),
+  ];
 }
 
 function idsIn(fields: Readonly<Record<string, unknown>>): [string, string][] {

@@ -36,6 +36,10 @@ export interface Person {
 /** An AI assistant that a person has connected, and what they let it read besides published materials. */
 export const Assistant = z.object({
   name: z.string(),
+  host: z.string().optional().meta({
+    description:
+      "Who got access: `localhost` for a program on the person's computer. Version 0.4 didn't store it.",
+  }),
   readsUnpublished: z.boolean(),
   readsExams: z.boolean(),
 });

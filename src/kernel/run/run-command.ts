@@ -22,7 +22,7 @@ import {
   type Outcome,
 } from "../audit/idempotency-records.ts";
 import { gather } from "../contributions/point.ts";
-import { type Actor, actorKey } from "../declare/actor.ts";
+import { type Actor, actorKey, assistantOf } from "../declare/actor.ts";
 import {
   asRefusal,
   type Failure,
@@ -105,6 +105,7 @@ async function runOnce(
       actor,
       prepared,
     );
+    const host = assistantOf(actor)?.host;
     // Together, they take one round trip.
     await Promise.all([
       key !== null && keepIdempotencyRecord(tx.database, name, inputHash, outcome, now),
@@ -116,6 +117,7 @@ async function runOnce(
           operation: operation.name,
           subject: {
             ...seenAs(actor),
+            ...(host !== undefined && { host }),
             ...(who === null ? {} : { personId: who.personId }),
             ...subjectOf(one.input, ownEvents),
           },

@@ -2,5 +2,9 @@
 import type { Database } from "#engines/store/port.ts";
 import type { TaughtCourse } from "./schema.ts";
 
-/** The courses that a person teaches. */
-export type CoursesTaughtBy = (database: Database, personId: string) => Promise<readonly TaughtCourse[]>;
+/** The courses that a person teaches, by default in either role. */
+export type CoursesTaughtBy = (
+  database: Database,
+  personId: string,
+  roles?: readonly ("instructor" | "teaching_assistant")[],
+) => Promise<readonly TaughtCourse[]>;

@@ -1,4 +1,4 @@
-/** Events about identity. They contain ids only. */
+/** Events about identity. They name people only by id. */
 import { eventType } from "#kernel/declare/event.ts";
 
 export const schoolSetUp = eventType<{ personId: string }>("school.set_up");
@@ -20,6 +20,13 @@ export const sessionRevoked = eventType<{ sessionId: string; personId: string }>
 export const accessTokenRevoked = eventType<{ accessTokenId: string; personId: string }>(
   "access_token.revoked",
 );
+/** Someone has let the AI assistant at `host` read these courses. */
+export const assistantConnected = eventType<{
+  accessTokenId: string;
+  personId: string;
+  host: string;
+  courseIds: string[];
+}>("assistant.connected");
 export const keysRotated = eventType<Record<string, never>>("keys.rotated");
 export const twoStepTurnedOn = eventType<{ personId: string }>("two_step.turned_on");
 export const twoStepTurnedOff = eventType<{ personId: string }>("two_step.turned_off");

@@ -66,6 +66,7 @@ export async function buildSchool(
         name: "Lindenhof School",
         instructors_create_courses: true,
         allows_assistants: true,
+        assistant_hosts: null,
         demo: false,
         time_zone: "Europe/Vienna",
         set_up_at: now,

@@ -378,4 +378,5 @@ export const migrations = [
   migration("identity/0003-require-own-sign-in", [
     { addColumn: "requires_own_sign_in", to: "people", as: "flag not null default 0" },
   ]),
+  migration("identity/0004-assistant-hosts", [{ addColumn: "assistant_hosts", to: "school", as: "json" }]),
 ];

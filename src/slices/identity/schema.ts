@@ -116,6 +116,9 @@ export const School = z
     isDemo: z.boolean(),
     instructorsCreateCourses: z.boolean().meta({ description: "Whether instructors may create courses." }),
     allowsAssistants: z.boolean().meta({ description: "Whether instructors may connect AI assistants." }),
+    assistantHosts: z
+      .array(z.string())
+      .meta({ description: "The only hosts that those can have. Empty for any." }),
     twoStepRequiredFor: twoStepRequirementField,
     demoAccounts: z.array(
       z

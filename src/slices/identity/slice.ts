@@ -25,6 +25,7 @@ import { sendMail } from "./mail/send-mail.ts";
 import { migrations } from "./migrations.ts";
 import { authorizeAssistantWith, checkAssistantWith } from "./oauth/assistants/authorize-assistant.ts";
 import { issueAssistantTokens } from "./oauth/assistants/issue-assistant-tokens.ts";
+import { assistantNotification } from "./oauth/assistants/notification.ts";
 import { authorizeCli } from "./oauth/authorize-cli.ts";
 import { oauthEndpoints } from "./oauth/endpoints.ts";
 import { issueClientToken } from "./oauth/issue-client-token.ts";
@@ -240,6 +241,6 @@ export function identitySlice({ coursesTaughtBy }: { readonly coursesTaughtBy: C
     schedules: [forgetMails, peopleImporter.forget, noteLastUse, forgetErasures],
     nodeSchedules: [leaveNoTrace],
     person: identityPerson,
-    contributes: [uploadAction(uploading), ...identityActs, ...identityWebhooks],
+    contributes: [assistantNotification, uploadAction(uploading), ...identityActs, ...identityWebhooks],
   } as const satisfies Slice;
 }

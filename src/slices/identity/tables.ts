@@ -53,6 +53,8 @@ export const identityTables = declareTables({
       networks: textList.orNull,
       /** Whether people can connect AI assistants. */
       allows_assistants: flag.withDefault(true),
+      /** The only hosts that they can have. Null or empty for any. */
+      assistant_hosts: json(z.array(z.string())).orNull,
     },
     key: ["id"],
     personal: [],

@@ -77,7 +77,9 @@ export const AuditEntry = z
     actor: z.string().meta({ description: "person:<id>, system:<name> or anonymous." }),
     actorName: z.string().nullable().meta({ description: "The person's current name. Otherwise null." }),
     operation: z.string().meta({ description: "The command, such as courses.createCourse." }),
-    subject: z.record(z.string(), z.string()).meta({ description: "The ids in the command, by field name." }),
+    subject: z
+      .record(z.string(), z.string())
+      .meta({ description: "The ids in the command by field name, and an AI assistant's `host`." }),
     about: z.array(AuditSubject).meta({ description: "The same ids, with their names." }),
     outcome: z.string().meta({ description: "`done`, or the error code." }),
     requestId: z.string(),

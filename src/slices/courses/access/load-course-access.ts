@@ -2,7 +2,7 @@
 
 import type { CourseAccess, CourseRole } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { type Actor, isWithinCourses, previewsCourse } from "#kernel/declare/actor.ts";
+import { type Actor, assistantOf, isWithinCourses, previewsCourse } from "#kernel/declare/actor.ts";
 import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
 import type { CoursesTables } from "../tables.ts";
 import { type CourseLifeFacts, courseAccessOf, limitByCourseState } from "./course-access.ts";
@@ -94,6 +94,8 @@ async function accessTo(
   course: CourseWithRole | null,
 ): Promise<CourseAccess> {
   if (course === null || !(await mayStillView(database, actor, courseId))) return { kind: "outsider" };
+  // An AI assistant only works for someone who is still an instructor.
+  if (assistantOf(actor) !== undefined && course.role !== "instructor") return { kind: "outsider" };
   // You can preview a draft before you publish it.
   if (previewsCourse(actor, courseId))
     return limitByCourseState(courseAccessOf(actor, "student"), { ...course, published: true });

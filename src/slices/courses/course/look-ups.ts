@@ -91,14 +91,18 @@ export async function isLiveCourse(database: Database, courseId: string): Promis
 }
 
 /** The courses that a person teaches, as instructor or teaching assistant, newest first. For FacultyLogin. */
-export async function coursesTaughtBy(database: Database, personId: string): Promise<TaughtCourse[]> {
+export async function coursesTaughtBy(
+  database: Database,
+  personId: string,
+  roles: readonly CourseRole[] = ["instructor", "teaching_assistant"],
+): Promise<TaughtCourse[]> {
   const rows = await tablesOf<CoursesTables>(database)
     .selectFrom("enrollments")
     .innerJoin("courses", "courses.id", "enrollments.course_id")
     .select(["courses.id as id", "courses.code as code", "courses.title as title", "courses.term as term"])
     .where("enrollments.person_id", "=", personId)
     .where("enrollments.ended_at", "is", null)
-    .where("enrollments.role", "in", ["instructor", "teaching_assistant"])
+    .where("enrollments.role", "in", roles)
     .where("courses.trashed_at", "is", null)
     .where("courses.staged", "=", false)
     .orderBy("courses.id", "desc")

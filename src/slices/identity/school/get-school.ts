@@ -32,6 +32,7 @@ export const getSchool = operation({
         isDemo: false,
         instructorsCreateCourses: false,
         allowsAssistants: false,
+        assistantHosts: [],
         twoStepRequiredFor: "nobody" as const,
         demoAccounts: [],
         missingDemoCourses: [],
@@ -61,6 +62,7 @@ export const getSchool = operation({
       instructorsCreateCourses: school.instructors_create_courses,
       // The column is missing until the update from 0.3 is finished, and no one could sign in.
       allowsAssistants: school.allows_assistants ?? false,
+      assistantHosts: school.assistant_hosts ?? [],
       twoStepRequiredFor: school.two_step_required_for,
       demoAccounts: demoPeople.map(({ name, email, roles }) => ({ name, email, roles })),
       missingDemoCourses: school.missing_demo_courses ?? [],

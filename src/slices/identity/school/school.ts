@@ -20,10 +20,17 @@ export async function findSchool(database: Database): Promise<SchoolTable | null
   return school ?? null;
 }
 
-/** Refuses while the school has turned AI assistants off. Their connections work again once it's turned on. */
-export async function requireAssistantsAllowed(database: Database): Promise<void> {
-  if ((await findSchool(database))?.allows_assistants !== true)
+/** Refuses while the school allows no AI assistants, or none from this host. Their connections work again once it does. */
+export async function requireAssistantAllowed(database: Database, host: string | undefined): Promise<void> {
+  const school = await findSchool(database);
+  if (school?.allows_assistants !== true)
     throw new Refusal("forbidden", "Your school has turned off AI assistants.");
+  const hosts = school.assistant_hosts ?? [];
+  if (hosts.length > 0 && !hosts.some((each) => each === host))
+    throw new Refusal(
+      "forbidden",
+      "Your school only allows certain AI assistants. Ask an admin to add this one.",
+    );
 }
 
 /** The token in the link that the server prints while the school has no admin. */

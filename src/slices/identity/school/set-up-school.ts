@@ -66,6 +66,7 @@ export const setUpSchool = operation({
         name: cleanLine(input.schoolName),
         instructors_create_courses: true,
         allows_assistants: true,
+        assistant_hosts: null,
         demo: false,
         time_zone: facts.timeZone,
         language: input.language,

@@ -1,11 +1,12 @@
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
-import { Refusal } from "#kernel/declare/errors.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { languageField } from "#kernel/declare/language-field.ts";
 import { hasRole } from "#kernel/declare/policy.ts";
 import { timeZoneField } from "#kernel/declare/time-zone-field.ts";
 import { demandSignIn } from "../access-tokens/admins-by-token.ts";
 import { schoolUpdated } from "../events.ts";
+import { hostOf } from "../oauth/assistants/clients.ts";
 import { nameField, StorageLimits, twoStepRequirementField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { Branding } from "./branding.ts";
@@ -22,6 +23,10 @@ export const updateSchool = operation({
     name: nameField.optional(),
     instructorsCreateCourses: z.boolean().optional(),
     allowsAssistants: z.boolean().optional(),
+    assistantHosts: z.string().max(2_000).optional().meta({
+      description:
+        "The only hosts that AI assistants can have, separated by commas or spaces. Empty for any.",
+    }),
     timeZone: timeZoneField.optional(),
     language: languageField.optional(),
     twoStepRequiredFor: twoStepRequirementField.optional(),
@@ -32,6 +37,7 @@ export const updateSchool = operation({
     name: z.string(),
     instructorsCreateCourses: z.boolean(),
     allowsAssistants: z.boolean(),
+    assistantHosts: z.array(z.string()),
     version: z.int(),
     timeZone: z.string(),
     language: languageField,
@@ -70,6 +76,7 @@ export const updateSchool = operation({
         name,
         instructors_create_courses: instructorsCreateCourses,
         allows_assistants: input.allowsAssistants,
+        ...(input.assistantHosts !== undefined && { assistant_hosts: hostsIn(input.assistantHosts) }),
         time_zone: timeZone,
         two_step_required_for: twoStepRequiredFor,
         question_bytes_max: input.questionBytesMax,
@@ -89,6 +96,7 @@ export const updateSchool = operation({
       name,
       instructorsCreateCourses,
       allowsAssistants: saved.allows_assistants,
+      assistantHosts: saved.assistant_hosts ?? [],
       version,
       timeZone,
       language,
@@ -97,3 +105,12 @@ export const updateSchool = operation({
     };
   },
 });
+
+function hostsIn(text: string): string[] {
+  const hosts = (text.match(/[^\s,]+/g) ?? []).map((host) => {
+    if (/[/*@?#\\]/.test(host) || !URL.canParse(`https://${host}`))
+      throw invalidField("assistantHosts", "Enter only host names, such as assistant.example.com.");
+    return hostOf(`https://${host}`);
+  });
+  return [...new Set(hosts)];
+}

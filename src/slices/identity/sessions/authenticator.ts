@@ -16,7 +16,7 @@ import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
 import { lastFourOf, looksLikeAccessToken, splitAccessToken } from "../access-tokens/access-tokens.ts";
 import { holds, rolesInScope } from "../policy.ts";
-import { requireAssistantsAllowed } from "../school/school.ts";
+import { requireAssistantAllowed } from "../school/school.ts";
 import type { IdentityTables } from "../tables.ts";
 
 /**
@@ -42,7 +42,8 @@ export const actorOfSession: Authenticator["actorOf"] = async (database, { sessi
   const rows = await bySession(database, { id: sessionId });
   if (rows.length === 0) {
     const program = actorOfToken(await byAccessToken(database, { id: sessionId }), { sessionId, now });
-    if (assistantOf(program) !== undefined) await requireAssistantsAllowed(database);
+    const assistant = assistantOf(program);
+    if (assistant !== undefined) await requireAssistantAllowed(database, assistant.host);
     return program;
   }
   const [row] = rows;

@@ -9,4 +9,5 @@ export const feature: Feature = {
     school: { path: "/school", shownTo: "admins" },
   },
   things: { person: { beforeId: "/people/" } },
+  notifications: { assistant_connected: { icon: "lock", role: "teacher" } },
 };

@@ -74,6 +74,7 @@ function CommandCell({ entry, onAbout }: CommandCellProps) {
         )}
       </span>
       {seenAs !== undefined && <span>{text("audit.seenAs", { name: seenAs.name ?? seenAs.id })}</span>}
+      {entry.subject.host !== undefined && <span className="mono">{entry.subject.host}</span>}
       {named.length > 0 && (
         <span className="row">
           {named.map(({ field, id, name }) => (

@@ -7,14 +7,16 @@ import type { PrepareContext } from "#kernel/declare/operation.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { insertAccessToken } from "../../access-tokens/access-tokens.ts";
 import type { CoursesTaughtBy } from "../../courses-taught.ts";
+import { assistantConnected } from "../../events.ts";
 import { signedInThemselves } from "../../policy.ts";
 import { TaughtCourse, tokenLimitFields } from "../../schema.ts";
-import { requireAssistantsAllowed } from "../../school/school.ts";
+import { requireAssistantAllowed } from "../../school/school.ts";
 import { type IdentityTables, operation } from "../../tables.ts";
 import { codeChallengeField } from "../authorize-cli.ts";
 import {
   clientIdLengthMax,
   findClient,
+  hostOf,
   isLoopback,
   isOurResource,
   redirectLengthMax,
@@ -42,10 +44,11 @@ async function checkRequest(
     services,
   }: PrepareContext<IdentityTables, z.output<typeof AuthorizationRequest>>,
 ) {
-  await read(requireAssistantsAllowed);
-  const courses = await read((db) => coursesTaughtBy(db, personOf(actor).personId));
+  const host = URL.canParse(input.redirectUri) ? hostOf(input.redirectUri) : "";
+  await read((db) => requireAssistantAllowed(db, host));
+  const courses = await read((db) => coursesTaughtBy(db, personOf(actor).personId, ["instructor"]));
   if (courses.length === 0)
-    throw new Refusal("teaches_no_course", "Only people who teach a course can connect an AI assistant.", {
+    throw new Refusal("teaches_no_course", "Only the instructors of a course can connect an AI assistant.", {
       kind: "forbidden",
     });
   const issuer = services.publicUrl();
@@ -59,7 +62,7 @@ async function checkRequest(
       "invalid_client",
       "This link doesn't work. Remove the school from your assistant, and add it again.",
     );
-  return { name: client.client_name, issuer, courses: [...courses] };
+  return { name: client.client_name, host, issuer, courses: [...courses] };
 }
 
 /** A command, because it can call the assistant's server. It changes nothing. */
@@ -85,8 +88,7 @@ export const checkAssistantWith = (coursesTaughtBy: CoursesTaughtBy) =>
     prepare: (context) => checkRequest(coursesTaughtBy, context),
     async handle({ input, facts, skipAudit }) {
       skipAudit();
-      const url = new URL(input.redirectUri);
-      return { ...facts, host: isLoopback(url) ? null : url.host };
+      return { ...facts, host: isLoopback(new URL(input.redirectUri)) ? null : facts.host };
     },
   });
 
@@ -123,17 +125,23 @@ export const authorizeAssistantWith = (coursesTaughtBy: CoursesTaughtBy) =>
     refusals: { ...refusals, too_many_access_tokens: "failed_precondition" },
     prepare: (context) => checkRequest(coursesTaughtBy, context),
     async handle(context) {
-      const { input, now, facts } = context;
+      const { input, now, facts, emit } = context;
       const { clientId, redirectUri, codeChallenge, readsUnpublished, readsExams } = input;
       const courseIds = [...new Set(input.courseIds)];
       if (!courseIds.every((id) => facts.courses.some((course) => course.id === id)))
         throw invalidField("courseIds", "Choose courses that you teach.");
-      const { name } = facts;
-      const { id } = await insertAccessToken(context, {
+      const { name, host } = facts;
+      const { id, person_id: personId } = await insertAccessToken(context, {
         name,
         expiresAt: now + codeMs,
-        limits: { readOnly: false, areas: [], courseIds, assistant: { name, readsUnpublished, readsExams } },
+        limits: {
+          readOnly: false,
+          areas: [],
+          courseIds,
+          assistant: { name, host, readsUnpublished, readsExams },
+        },
       });
+      emit(assistantConnected, { accessTokenId: id, personId, host, courseIds });
       return { accessTokenId: id, clientHash: clientHashOf(clientId), redirectUri, codeChallenge };
     },
     secrets: {

@@ -34,6 +34,12 @@ function comparable(redirectUri: string): string | null {
 /** Whether an address leads to the person's own computer. */
 export const isLoopback = ({ hostname }: URL): boolean => loopbackHosts.includes(hostname);
 
+/** Who gets the code, and with it access. Unlike its name, an assistant can't make that up. */
+export function hostOf(redirectUri: string): string {
+  const url = new URL(redirectUri);
+  return isLoopback(url) ? "localhost" : url.host;
+}
+
 /** Whether a code may be sent there. */
 export function redirectsTo({ redirect_uris }: Client, redirectUri: string): boolean {
   const asked = comparable(redirectUri);

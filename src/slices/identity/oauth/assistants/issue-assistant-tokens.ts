@@ -6,7 +6,7 @@ import { sealAccessToken } from "../../access-tokens/access-tokens.ts";
 import { accessTokenRevoked } from "../../events.ts";
 import { holds } from "../../policy.ts";
 import { idField } from "../../schema.ts";
-import { requireAssistantsAllowed } from "../../school/school.ts";
+import { requireAssistantAllowed } from "../../school/school.ts";
 import { operation } from "../../tables.ts";
 
 const connectionMs = 90 * dayMs;
@@ -33,14 +33,14 @@ export const issueAssistantTokens = operation({
   refusals: { invalid_grant: "unauthenticated" },
   async handle({ input, tx, now, identified, emit }) {
     const { accessTokenId } = input;
-    await requireAssistantsAllowed(tx);
     const row = await tx
       .selectFrom("access_tokens")
       .innerJoin("people", "people.id", "access_tokens.person_id")
-      .select(["person_id", "revoked_at", "expires_at as ends_at", "rotation", "active"])
+      .select(["person_id", "revoked_at", "expires_at as ends_at", "rotation", "active", "limits"])
       .where("access_tokens.id", "=", accessTokenId)
       .executeTakeFirst();
     if (row === undefined || !holds(row, now)) throw connectionEnded();
+    await requireAssistantAllowed(tx, row.limits?.assistant?.host);
     const update = tx.updateTable("access_tokens").where("id", "=", accessTokenId);
     const isSpent = row.rotation !== input.rotation;
     identified({ personId: row.person_id, isSignedIn: !isSpent });

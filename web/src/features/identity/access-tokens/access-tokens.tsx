@@ -76,6 +76,7 @@ function TokenLimits({ token: { readOnly, areas, courseIds, assistant } }: { rea
   const named = areas.map((area) => labelOf(`tokens.area.${area}`));
   const limits = [
     ...(assistant === null ? [] : [text("assistant.label")]),
+    ...(assistant?.host ? [assistant.host] : []),
     ...(readOnly ? [text("tokens.readOnly")] : []),
     ...(areas.length === 0
       ? []

@@ -27,7 +27,7 @@ import { formFor } from "../../../ui/forms/form-for.ts";
 import { KeysSection } from "./rotate-keys.tsx";
 import { SchoolNetworks } from "./set-school-networks.tsx";
 
-const form = formFor("identity.updateSchool", ["name", "twoStepRequiredFor"]);
+const form = formFor("identity.updateSchool", ["assistantHosts", "name", "twoStepRequiredFor"]);
 
 const adminPages = [
   { to: "/integrations", title: "nav.integrations", hint: "school.integrationsHint" },
@@ -90,6 +90,7 @@ function Settings({ school, onReload }: SettingsProps) {
   const [name, setName] = useState(school.name);
   const [mayCreate, setMayCreate] = useState(school.instructorsCreateCourses);
   const [assistants, setAssistants] = useState(school.allowsAssistants);
+  const [hosts, setHosts] = useState(hostsText(school));
   const [twoStep, setTwoStep] = useState(school.twoStepRequiredFor);
   const [timeZone, setTimeZone] = useState(school.timeZone);
   const [language, setLanguage] = useState(school.language);
@@ -99,6 +100,7 @@ function Settings({ school, onReload }: SettingsProps) {
     name !== start.name ||
     mayCreate !== start.instructorsCreateCourses ||
     assistants !== start.allowsAssistants ||
+    hosts !== hostsText(start) ||
     timeZone !== start.timeZone ||
     language !== start.language ||
     twoStep !== start.twoStepRequiredFor ||
@@ -114,6 +116,7 @@ function Settings({ school, onReload }: SettingsProps) {
         ...(name === start.name ? {} : { name }),
         ...(mayCreate === start.instructorsCreateCourses ? {} : { instructorsCreateCourses: mayCreate }),
         ...(assistants === start.allowsAssistants ? {} : { allowsAssistants: assistants }),
+        ...(hosts === hostsText(start) ? {} : { assistantHosts: hosts }),
         ...(timeZone === start.timeZone ? {} : { timeZone }),
         ...(language === start.language ? {} : { language }),
         ...(twoStep === start.twoStepRequiredFor ? {} : { twoStepRequiredFor: twoStep }),
@@ -121,6 +124,7 @@ function Settings({ school, onReload }: SettingsProps) {
       });
       setStart({ ...school, ...saved });
       setName(saved.name);
+      setHosts(hostsText(saved));
       setStorage(storageTexts(saved));
       toast(text("school.saved"));
       showLanguage({ school: saved.language });
@@ -139,6 +143,7 @@ function Settings({ school, onReload }: SettingsProps) {
     if (!keepMine || mayCreate === start.instructorsCreateCourses)
       setMayCreate(school.instructorsCreateCourses);
     if (!keepMine || assistants === start.allowsAssistants) setAssistants(school.allowsAssistants);
+    if (!keepMine || hosts === hostsText(start)) setHosts(hostsText(school));
     if (!keepMine || timeZone === start.timeZone) setTimeZone(school.timeZone);
     if (!keepMine || language === start.language) setLanguage(school.language);
     if (!keepMine || twoStep === start.twoStepRequiredFor) setTwoStep(school.twoStepRequiredFor);
@@ -184,6 +189,16 @@ function Settings({ school, onReload }: SettingsProps) {
               <Checkbox isSelected={assistants} onChange={setAssistants}>
                 {text("school.assistants")}
               </Checkbox>
+              {assistants && (
+                <TextField
+                  {...form.field("assistantHosts")}
+                  label={text("school.assistantHosts")}
+                  hint={text("school.assistantHostsHint")}
+                  autoComplete="off"
+                  value={hosts}
+                  onChange={setHosts}
+                />
+              )}
               <Select
                 label={text("school.language")}
                 options={languageOptions()}
@@ -222,6 +237,8 @@ function Settings({ school, onReload }: SettingsProps) {
   );
 }
 
+const hostsText = ({ assistantHosts }: Pick<School, "assistantHosts">) => assistantHosts.join(", ");
+
 function hasSameSettings(one: School, other: School): boolean {
   const fields = [
     "name",
@@ -232,5 +249,5 @@ function hasSameSettings(one: School, other: School): boolean {
     "twoStepRequiredFor",
     ...storageFields,
   ] as const;
-  return fields.every((field) => one[field] === other[field]);
+  return hostsText(one) === hostsText(other) && fields.every((field) => one[field] === other[field]);
 }
