@@ -22,6 +22,7 @@ const limit = { timeout: 60_000 };
 
 let cluster: TestCluster;
 let balancer: RoundRobin;
+let courseCount = 0;
 
 before(async () => {
   balancer = await openRoundRobin(() => cluster.members.map(({ addresses }) => addresses.http.url));
@@ -57,7 +58,7 @@ function send(options: { readonly beforeRequest?: (url: string) => Promise<void>
 }
 
 async function courseId(): Promise<string> {
-  const input = { title: "Weather", code: `WEA-${balancer.served.length}`, term: "Winter" };
+  const input = { title: "Weather", code: `WEA-${++courseCount}`, term: "Winter" };
   return ((await cluster.admin()("courses.createCourse", input)) as { courseId: string }).courseId;
 }
 

@@ -146,7 +146,7 @@ export interface ActivityKind {
   readonly openTo?: (student: Asking, courseId: string) => Promise<readonly OpenWork[]>;
   /** The courses in which the student may have an exam open. Most of their requests ask, so it must be quick. */
   readonly coursesWithExams?: (student: Viewing, courseIds: readonly string[]) => Promise<readonly string[]>;
-  /** What it asks from the question bank, drafts included. */
+  /** What it asks from the question bank, with drafts, and with the trash as if it were restored. */
   readonly questions?: (
     database: Database,
     question: { readonly courseId: string; readonly now: Time },

@@ -120,7 +120,7 @@ test("a trial kind of work keeps a sheet closed until the last student has a gra
     assert.equal(await isOpen(), false);
     await call("grades.setGradeCells", {
       courseId,
-      cells: [{ columnId: id, studentId: built.people[who].id, points: 3, version: 1 }],
+      cells: [{ columnId: id, studentId: built.people[who].id, points: 3, excused: false, version: 1 }],
     });
   }
   assert.equal(await isOpen(), true);
@@ -260,4 +260,16 @@ test("a quiz's keys wait for a duplicate with its questions, unless they are rel
   }
   await wait(2);
   assert.equal(await showsKeys(), true);
+});
+
+test("a quiz in the trash keeps its questions out of practice until it would have closed", async () => {
+  const { itemId } = await buildItem(built, numberQuestion(7));
+  const activityId = await buildQuiz(built, [{ itemId }], { closesAt: inHours(1) });
+  await call("activities.deleteActivity", { activityId });
+  for (const availability of ["reserved", "unused"]) {
+    assert.partialDeepStrictEqual(await call("practice.listSubjects", { courseId }), {
+      items: [{ availability }],
+    });
+    await wait(2);
+  }
 });

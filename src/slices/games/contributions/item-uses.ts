@@ -26,7 +26,11 @@ export const itemsInGames: Required<ActivityKind>["questions"] = async (database
     .where("practice_of", "is", null)
     .orderBy("id")
     .execute();
-  const games = await withLastDates(database, await withActivities(database, rows));
+  const all = await withActivities(database, rows, { inTrash: true });
+  const games = await withLastDates(
+    database,
+    all.map((game) => ({ ...game, deleted_at: null })),
+  );
   // A rehearsal with simulated players has shown the class nothing, and neither has homework that no one played.
   const counted = games.filter((game) => game.was_played || game.graded || !isOver(game, now));
   return counted.map((game) => ({

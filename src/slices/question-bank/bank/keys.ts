@@ -8,7 +8,9 @@ import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import {
   activityKind,
+  allActivitiesIn,
   commonDates,
+  deletedIdsIn,
   otherStudentsHave,
   ownStandings,
   shownDates,
@@ -21,12 +23,25 @@ import { ItemPool } from "../schema.ts";
 import { listedItems } from "./look-ups.ts";
 import { itemsInPools, poolHasAny } from "./pools.ts";
 
-/** All work in a course that asks questions of the bank, drafts included. */
+/**
+ * All work in a course that asks questions of the bank, drafts included. Work in the trash reserves its questions while students
+ * could take it once it's restored. If it never closes, it pauses no other work, because that would be for good.
+ */
 export async function loadItemUses({ database, slices, now }: Looking, courseId: string): Promise<ItemUse[]> {
-  return gather(
+  const uses = await gather(
     activityKind.of(slices),
     async ({ questions }) => (await questions?.(database, { courseId, now })) ?? [],
   );
+  const activities = uses.length === 0 ? [] : await allActivitiesIn(database, [courseId]);
+  const trash = activities.filter((row) => row.deleted_at !== null);
+  return uses.flatMap((use) => {
+    const deleted = trash.find(({ id }) => id === use.id);
+    if (deleted === undefined) return use;
+    if (!deleted.published || use.pendingSince === null) return [];
+    return deleted.closes_at === null || deleted.closes_at < (deleted.copied_at ?? 0)
+      ? { ...use, pendingSince: null }
+      : use;
+  });
 }
 
 /** The work that asks one of these items, or can draw it. */
@@ -98,6 +113,7 @@ export async function loadKeys(asking: Asking, showing: Showing): Promise<Keys> 
 async function isAnyToCome(asking: Asking, showing: Showing, ids: readonly string[]): Promise<boolean> {
   const { database } = asking;
   const { courseId } = showing;
+  if ((await deletedIdsIn(database, courseId)).some((id) => ids.includes(id))) return true;
   // A draft may never be published, so it doesn't stop what was there before it. Ids sort by age.
   const work = (await workInCourse(asking, courseId)).filter(
     ({ id, published }) => ids.includes(id) && (published || id <= showing.id),

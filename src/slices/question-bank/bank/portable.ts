@@ -3,6 +3,7 @@
 import { emptyPortableItem, type PortableItem, portableKindFor } from "#contributions/portable.ts";
 import { changedBy } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { deletedIdsIn } from "#slices/activities/api.ts";
 import { itemsChanged } from "../events.ts";
 import { ItemPool, NewItem } from "../schema.ts";
 import type { QuestionBankTables } from "../tables.ts";
@@ -32,7 +33,9 @@ export const portableQuestions = portableKindFor<QuestionBankTables>()({
   },
   /** Questions are archived and never deleted, because answers can refer to them. */
   async remove({ tx, now, emit, slices, courseId }, id) {
-    const title = (await usesOfItems({ database: tx, slices, now }, courseId, [id]))[0]?.title;
+    const deletedIds = await deletedIdsIn(tx, courseId);
+    const uses = await usesOfItems({ database: tx, slices, now }, courseId, [id]);
+    const title = uses.find((use) => !deletedIds.includes(use.id))?.title;
     if (title !== undefined) throw new Refusal("failed_precondition", `“${title}” still asks it.`);
     await tx.updateTable("items").set({ archived_at: now }).where("id", "=", id).execute();
     emit(itemsChanged, { courseId });

@@ -1,6 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { Time } from "#base/time.ts";
+import { hasCome } from "#base/time.ts";
 import { teaches } from "#slices/courses/api.ts";
 import {
   ChosenLevel,
@@ -134,8 +135,11 @@ export const reviewAttempt = operation({
       isTimeUp: attempt.submitted_at === null && !hasTime,
       showsSolutions: review.solutions,
       hiddenUntil: reviewWaitsFor(quiz, review, { forAll: await loadReview(db, quiz, now), rules, now }),
-      // The answers wait for the last assignee, whose date isn't this student's to know.
-      closesAt: rules.assigned.ids.has(quiz.id) ? null : quiz.closes_at,
+      // The answers wait for the last student, whose date isn't this student's to know.
+      closesAt:
+        rules.assigned.ids.has(quiz.id) || (!review.solutions && hasCome(quiz.closes_at ?? Infinity, now))
+          ? null
+          : quiz.closes_at,
       questions: shown.map(({ graderId, ...question }) => ({
         ...question,
         gradedBy: graderId && nameOf(graderId),

@@ -4,19 +4,23 @@ import { hasCome, type Time } from "#base/time.ts";
 import type { UseState } from "#contributions/grades.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { ActivityKind } from "#slices/activities/api.ts";
-import { loadVisibility } from "#slices/activities/api.ts";
+import { allActivitiesIn, loadVisibility } from "#slices/activities/api.ts";
 import { loadAssigned } from "#slices/courses/api.ts";
 import { asAssigned, type ClassRules, classRulesOf, loadClassRules } from "../accommodations/rules.ts";
 import { fixedIdsOf } from "../quiz/parts.ts";
-import { quizzesIn } from "../quiz/quizzes.ts";
 import { partsShownFrom } from "../quiz/review.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 
 export const itemsInQuizzes: Required<ActivityKind>["questions"] = async (database, { courseId, now }) => {
-  const quizzes = await quizzesIn(database, [courseId]);
-  if (quizzes.length === 0) return [];
-  const isVisible = await loadVisibility(database, quizzes);
   const db = tablesOf<QuizzesTables>(database);
+  const rows = await db.selectFrom("quizzes").selectAll().where("course_id", "in", [courseId]).execute();
+  if (rows.length === 0) return [];
+  const byId = new Map(rows.map((row) => [row.id, row]));
+  const quizzes = (await allActivitiesIn(database, [courseId])).flatMap((activity) => {
+    const row = byId.get(activity.id);
+    return row === undefined ? [] : { ...row, ...activity, deleted_at: null };
+  });
+  const isVisible = await loadVisibility(database, quizzes);
   // Accommodations only matter here once a quiz is over without them.
   const usual = classRulesOf(await loadAssigned(db, [courseId], []), []);
   const rules = quizzes.some((quiz) => isOver(quiz, usual, now))
