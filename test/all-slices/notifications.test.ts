@@ -18,13 +18,24 @@ test("every kind reaches the people who teach a draft course, and no one else", 
   const school = await buildMatrixSchool(kernel);
   const { store } = kernel.kernel;
   const now = kernel.clock.now();
+  const courseId = String(present(school.inputs["courses.getCourse"], "its input")().courseId);
+  const redirectUri = "https://helper.example/";
+  await kernel.must(present(school.people.teacher, "the teacher").token, "identity.authorizeAssistant", {
+    clientId: await kernel.kernel.services.tokens.seal(
+      "oauth-client",
+      { redirect_uris: [redirectUri] },
+      now + 60_000,
+    ),
+    redirectUri,
+    codeChallenge: "c".repeat(43),
+    courseIds: [courseId],
+  });
   const { value: events } = await store.read((database) => readEvents(database, { after: 0, limit: 10_000 }));
   const records = [
     ...Object.values(school.inputs).map((input) => input()),
     ...events.map(({ data }) => data),
   ];
   const ids = [...new Set(records.flatMap((record) => Object.values(record).map(String)))];
-  const courseId = String(present(school.inputs["courses.getCourse"], "its input")().courseId);
   /** The first thing of this kind that an input or an event names, and that the teacher sees. */
   async function idOf(about: Subject): Promise<string> {
     const actor = present(school.actors.teacher, "the teacher");
@@ -46,6 +57,7 @@ test("every kind reaches the people who teach a draft course, and no one else", 
     const staff = ["assistant", "double", ...(kind === "enrollment_started" ? [] : ["teacher"])];
     // Admins can open every course, but only get the kinds that ask for it.
     const admins = reachesNonMembers ? ["admin"] : [];
-    assert.deepEqual(told.map((id) => names.get(id)).sort(), [...admins, ...staff], kind);
+    const expected = kind === "assistant_connected" ? ["teacher"] : [...admins, ...staff];
+    assert.deepEqual(told.map((id) => names.get(id)).sort(), expected, kind);
   }
 });

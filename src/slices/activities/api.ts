@@ -51,6 +51,7 @@ export { activityPartFor, copiedIds } from "./copies/activity-part.ts";
 export {
   activityGradeChanged,
   activityMaximumChanged,
+  activityRemoved,
 } from "./events.ts";
 export {
   dropExtension,

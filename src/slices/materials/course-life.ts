@@ -12,7 +12,7 @@ import type { PortablePart } from "#kernel/imports/portable-part.ts";
 import { rowSchema } from "#kernel/schema/row-schema.ts";
 import { outlineOf } from "#slices/courses/api.ts";
 import { portableGroups, portablePrerequisites, portableRelease } from "./contents/portable-release.ts";
-import { releaseDueAt } from "./contents/release.ts";
+import { draftColumns, releaseDueAt } from "./contents/release.ts";
 import { captionFiles, currentFiles, pageImages, releaseFiles } from "./material/material-files.ts";
 import { bytesByCourse } from "./material/storage.ts";
 import { captionBytesMax, captionsMax } from "./schema.ts";
@@ -163,11 +163,7 @@ const prerequisites = part({
       const required = newIdIfCopied(required_id);
       // It may be a solution, so it must not appear without its lock.
       if (required === null)
-        await tx
-          .updateTable("materials")
-          .set({ published: false, publish_at: null, released_at: null, release_due_at: null })
-          .where("id", "=", newIdOf(material_id))
-          .execute();
+        await tx.updateTable("materials").set(draftColumns).where("id", "=", newIdOf(material_id)).execute();
       else
         await tx
           .insertInto("material_prerequisites")

@@ -19,6 +19,7 @@ import { getCourseContents } from "./contents/get-course-contents.ts";
 import { listActivities } from "./contents/list-activities.ts";
 import { listPlacedAssignments } from "./contents/list-placed-assignments.ts";
 import { moveMaterial } from "./contents/move-material.ts";
+import { onActivities } from "./contents/on-activities.ts";
 import { onModulesShown } from "./contents/on-modules-shown.ts";
 import { placeAssignment } from "./contents/place-assignment.ts";
 import { portableMaterials } from "./contents/portable.ts";
@@ -209,7 +210,7 @@ export const materialsSlice = {
   ],
   tables: materialsTables,
   things: materialsThings,
-  subscribers: [onModulesShown],
+  subscribers: [onActivities, onModulesShown],
   jobs: [readDocument, convertSlides, transcribeRecording],
   schedules: [releaseDue, keepDocuments, keepSlides],
   course: materialsLife,

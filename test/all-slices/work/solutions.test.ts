@@ -198,7 +198,8 @@ test("neither does work that is gone for good", async () => {
   const materialId = await addMaterial({ after: [{ kind: "assignment", id: gameId }] }, "The answer");
   await call("games.deleteGame", { gameId });
   await built.test.kernel.settle();
-  assert.deepEqual([await isOpen(), await isLocked(materialId)], [false, true]);
+  assert.equal(await isOpen(), false);
+  await assert.rejects(isLocked(materialId), { code: "not_found" });
 });
 
 test("people who can't submit the work get its solution once it's over", async () => {
@@ -267,7 +268,7 @@ test("a quiz in the trash keeps its questions out of practice until it would hav
   const activityId = await buildQuiz(built, [{ itemId }], { closesAt: inHours(1) });
   await call("activities.deleteActivity", { activityId });
   for (const availability of ["reserved", "unused"]) {
-    assert.partialDeepStrictEqual(await call("practice.listSubjects", { courseId }), {
+    assert.partialDeepStrictEqual(await call("practice.listSubjects", { courseId, list: "bank" }), {
       items: [{ availability }],
     });
     await wait(2);

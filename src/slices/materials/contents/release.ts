@@ -39,6 +39,9 @@ export type Lock =
   | { readonly kind: "after_material" | "after_assignment"; readonly id: string }
   | { readonly kind: "group"; readonly groupIds: readonly string[] };
 
+/** Makes a material a draft that no date publishes. */
+export const draftColumns = { published: false, publish_at: null, released_at: null, release_due_at: null };
+
 /** The state at a given time. A draft whose date has come is published, even if no schedule has run. */
 export function stateAt(dates: Dates, now: Time): "draft" | "scheduled" | "published" {
   if (dates.published) return "published";
