@@ -142,13 +142,13 @@ export interface ActivityKind {
   };
   /** For extensions that give more than a later deadline, or have rules of their own. */
   readonly extensions?: ExtensionRules;
-  /** The task, so that the tutor recognizes it. */
+  /** The task, so that the tutor and problem sheets recognize it. It may be in the trash. */
   loadText?(database: Database, activity: ActivityRow): Promise<string>;
   /** What a student has open. By default, that follows from their standing. */
   readonly openTo?: (student: Asking, courseId: string) => Promise<readonly OpenWork[]>;
   /** The courses in which the student may have an exam open. Most of their requests ask, so it must be quick. */
   readonly coursesWithExams?: (student: Viewing, courseIds: readonly string[]) => Promise<readonly string[]>;
-  /** What it asks from the question bank, drafts included. */
+  /** What it asks from the question bank, with drafts, and with the trash as if it were restored. */
   readonly questions?: (
     database: Database,
     question: { readonly courseId: string; readonly now: Time },

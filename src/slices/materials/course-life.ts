@@ -12,7 +12,7 @@ import type { PortablePart } from "#kernel/imports/portable-part.ts";
 import { rowSchema } from "#kernel/schema/row-schema.ts";
 import { outlineOf } from "#slices/courses/api.ts";
 import { portableGroups, portablePrerequisites, portableRelease } from "./contents/portable-release.ts";
-import { releaseDueAt } from "./contents/release.ts";
+import { draftColumns, releaseDueAt } from "./contents/release.ts";
 import { captionFiles, currentFiles, pageImages, releaseFiles } from "./material/material-files.ts";
 import { bytesByCourse } from "./material/storage.ts";
 import { captionBytesMax, captionsMax } from "./schema.ts";
@@ -161,11 +161,14 @@ const prerequisites = part({
   async write({ tx, courseId, newIdOf, newIdIfCopied }, rows) {
     for (const { material_id, kind, required_id } of rows) {
       const required = newIdIfCopied(required_id);
-      if (required === null) continue;
-      await tx
-        .insertInto("material_prerequisites")
-        .values({ material_id: newIdOf(material_id), kind, required_id: required, course_id: courseId })
-        .execute();
+      // It may be a solution, so it must not appear without its lock.
+      if (required === null)
+        await tx.updateTable("materials").set(draftColumns).where("id", "=", newIdOf(material_id)).execute();
+      else
+        await tx
+          .insertInto("material_prerequisites")
+          .values({ material_id: newIdOf(material_id), kind, required_id: required, course_id: courseId })
+          .execute();
     }
   },
 });

@@ -12,6 +12,7 @@ import { workInCourse } from "../activity/course-work.ts";
 import { loadVisibility } from "../activity/visibility.ts";
 import { hundredthsMaxOf } from "../kind.ts";
 import { commonDates, shownDates } from "../standing/dates.ts";
+import { loadOver } from "../standing/over.ts";
 import type { ActivityRow } from "../tables.ts";
 import { assistedCourses, loadWasStarted, startedWork } from "./started-work.ts";
 import { loadContents } from "./work-contents.ts";
@@ -55,8 +56,10 @@ export const assistantGuard = changeGuards(async (permission, question, { leaves
   return gather(await assistedCourses(permission, question), async (courseId) => {
     const before = await loadCompared(question, courseId);
     const wasStarted = await loadWasStarted(question, before.work);
+    // Without the slices, it only looks at dates.
+    const overOf = await loadOver({ database: question.database, now: question.now }, [courseId]);
     const running = await gather([...before.work.values()], async (work) =>
-      work.graded && !isOver(work, question.now) && (await wasStarted(work)) ? [work.id] : [],
+      work.graded && (await overOf(work.id)).at > question.now && (await wasStarted(work)) ? [work.id] : [],
     );
     const contents = await loadContents(question, courseId, running);
     async function check() {
@@ -84,9 +87,6 @@ export const assistantGuard = changeGuards(async (permission, question, { leaves
   });
 });
 
-const isOver = ({ ended_at, closes_at }: ActivityRow, now: number) =>
-  (ended_at ?? closes_at ?? Infinity) <= now;
-
 /** Whether it counts differently, is hidden or shortened, is no longer an exam, or opens again after it has shown its keys. */
 function needsInstructor(
   before: ComparedWork | undefined,
@@ -95,6 +95,7 @@ function needsInstructor(
 ): boolean {
   if (before === undefined || after === undefined)
     return [before, after].some((work) => work && hundredthsMaxOf(work) !== 0);
+  const isOver = ({ ended_at, closes_at }: ActivityRow) => (ended_at ?? closes_at ?? Infinity) <= now;
   return (
     hundredthsMaxOf(before) !== hundredthsMaxOf(after) ||
     before.graded !== after.graded ||
@@ -103,7 +104,7 @@ function needsInstructor(
       before.isVisible &&
       (!after.isVisible || isShortened(before, after, now))) ||
     (before.is_exam && !after.is_exam) ||
-    (before.declared.showsKeys === true && isOver(before, now) && !isOver(after, now))
+    (before.declared.showsKeys === true && isOver(before) && !isOver(after))
   );
 }
 

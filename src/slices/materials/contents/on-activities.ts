@@ -1,33 +1,24 @@
-/** Follows deleted activities, because materials can wait for them. */
+/** A material whose required work is gone for good becomes a draft. It may be a solution, and no student could unlock it. */
 
 import { tablesOf } from "#engines/store/port.ts";
-import { on } from "#kernel/declare/event.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
-import { activityDeleted, activityRemoved } from "#slices/activities/api.ts";
-import { hideWhatRequired } from "../revisions/shown-revisions.ts";
+import { activityRemoved } from "#slices/activities/api.ts";
 import type { MaterialsTables } from "../tables.ts";
-
-const rules = [
-  on([activityDeleted], (activity) => ({ ...activity, isGone: false })),
-  on([activityRemoved], (activity) => ({ ...activity, isGone: true })),
-];
+import { draftColumns } from "./release.ts";
 
 /** Its stored name says "assignments", because those were the first activities. */
 export const onActivities: ClusterSubscriber = {
   where: "once",
   name: "materials.onAssignments",
-  events: rules.flatMap(({ events }) => events),
+  events: [activityRemoved],
   async take({ database, event }) {
+    if (!activityRemoved.matches(event)) return;
     const tx = tablesOf<MaterialsTables>(database);
-    for (const { courseId, activityId: id, isGone } of rules.flatMap((rule) => rule.read(event) ?? [])) {
-      await hideWhatRequired(tx, { courseId, id });
-      // What is in the trash locks nothing, but does again once it's restored.
-      if (isGone)
-        await tx
-          .deleteFrom("material_prerequisites")
-          .where("course_id", "=", courseId)
-          .where("required_id", "=", id)
-          .execute();
-    }
+    const waiting = tx
+      .selectFrom("material_prerequisites")
+      .select("material_id")
+      .where("course_id", "=", event.data.courseId)
+      .where("required_id", "=", event.data.activityId);
+    await tx.updateTable("materials").set(draftColumns).where("id", "in", waiting).execute();
   },
 };

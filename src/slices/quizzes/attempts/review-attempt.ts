@@ -1,6 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import type { Time } from "#base/time.ts";
+import { hasCome } from "#base/time.ts";
 import { teaches } from "#slices/courses/api.ts";
 import {
   ChosenLevel,
@@ -16,7 +17,7 @@ import { namesForStaff, namesOf } from "#slices/identity/api.ts";
 import { type ItemContent, ItemImage, type Keys, loadKeys, variantOf } from "#slices/question-bank/api.ts";
 import { loadClassRules } from "../accommodations/rules.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
-import { loadOwnReview, type Review, reviewWaitsFor } from "../quiz/review.ts";
+import { loadOwnReview, loadReview, type Review, reviewWaitsFor } from "../quiz/review.ts";
 import { mayRequestFor } from "../regrade-requests/requests.ts";
 import { pointsOf } from "../results/grade.ts";
 import { Correction } from "../schema.ts";
@@ -133,9 +134,12 @@ export const reviewAttempt = operation({
       canContinue: !teaches(found.access) && hasTime,
       isTimeUp: attempt.submitted_at === null && !hasTime,
       showsSolutions: review.solutions,
-      hiddenUntil: reviewWaitsFor(quiz, review, { rules, now }),
-      // The answers wait for the last assignee, whose date isn't this student's to know.
-      closesAt: rules.assigned.ids.has(quiz.id) ? null : quiz.closes_at,
+      hiddenUntil: reviewWaitsFor(quiz, review, { forAll: await loadReview(db, quiz, now), rules, now }),
+      // The answers wait for the last student, whose date isn't this student's to know.
+      closesAt:
+        rules.assigned.ids.has(quiz.id) || (!review.solutions && hasCome(quiz.closes_at ?? Infinity, now))
+          ? null
+          : quiz.closes_at,
       questions: shown.map(({ graderId, ...question }) => ({
         ...question,
         gradedBy: graderId && nameOf(graderId),
