@@ -1,5 +1,7 @@
 /** From a blank PDF to answers that can be graded, through the real printing, reading and cutting. */
+
 import assert from "node:assert/strict";
+import { test } from "node:test";
 import { slices } from "#app/slices.ts";
 import { present } from "#base/assert.ts";
 import { grow } from "#engines/documents/scans/geometry.ts";
@@ -17,6 +19,10 @@ import { examCalls } from "#slices/paper-exams/testing.ts";
 
 const used = slices.filter(({ name }) => name !== "identity" && name !== "courses");
 const whole = { left: 0, top: 0, right: 595, bottom: 842 };
+const smallPhoto = () =>
+  imageOf({ data: new Uint8Array(600).fill(200), width: 20, height: 30, channels: 1 })
+    .jpeg()
+    .toBuffer();
 
 eachCourse("paper scans", used, (built) => {
   const { courseId, idOf, send, settle, build, refusedWith } = examCalls(built);
@@ -185,11 +191,35 @@ eachCourse("paper scans", used, (built) => {
     );
   });
 
+  test("homework counts from when it's submitted, and its pages follow", async () => {
+    const { examId, questionId } = await build({ isHomework: true });
+    const school = built().test;
+    const photo = await smallPhoto();
+    const own = async (as: Persona) => (await send(as, "getMyPaper", { examId })).homework;
+    const submittedAt = school.clock.now();
+    for (const [as, bytes] of [
+      ["student", photo],
+      ["classmate", photo.subarray(0, 60)],
+    ] as const) {
+      await assert.rejects(send(as, "submitHomework", { examId }), refusedWith("Add a page"));
+      const uploadId = await school.upload(`person:${idOf(as)}`, "page.jpg", bytes);
+      await send(as, "uploadHomeworkPages", { examId, uploadId });
+      await send(as, "submitHomework", { examId });
+      assert.equal((await own(as))?.uploads[0]?.isSubmitted, true);
+    }
+    school.clock.advance(1_000);
+    await settle();
+    assert.deepEqual(
+      [(await own("student"))?.submittedAt, (await own("classmate"))?.submittedAt],
+      [submittedAt, null],
+    );
+    const [answerId = ""] = (await send("instructor", "claimPaperAnswers", { examId, questionId })).answerIds;
+    assert.equal((await send("instructor", "getPaperAnswer", { answerId })).pictures.length, 1);
+  });
+
   onSqlite().test("a student submits photos with their questions, until grading begins", async () => {
     const { examId, questionId } = await build({ isHomework: true });
-    const photo = await imageOf({ data: new Uint8Array(600).fill(200), width: 20, height: 30, channels: 1 })
-      .jpeg()
-      .toBuffer();
+    const photo = await smallPhoto();
     await upload("student", "uploadHomeworkPages", examId, photo.subarray(0, 60), "broken.jpg");
     await upload("student", "uploadHomeworkPages", examId, photo, "page.jpg");
     const { homework } = await send("student", "getMyPaper", { examId });

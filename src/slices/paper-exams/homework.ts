@@ -1,7 +1,6 @@
 /** Students upload photos of their pages, and say which page answers which question. The rest is like an exam. */
 
 import { z } from "zod";
-import { present } from "#base/assert.ts";
 import type { Time } from "#base/time.ts";
 import { hasCome, hasPassed } from "#base/time.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
@@ -17,6 +16,7 @@ import {
   seenCostFields,
 } from "#slices/activities/api.ts";
 import type { FoundRow } from "#slices/courses/api.ts";
+import { idField } from "#slices/courses/api.ts";
 import { questionsOf } from "./exam/exams.ts";
 import {
   homeworkTiming,
@@ -27,11 +27,12 @@ import {
   papersByStudent,
   setPaper,
 } from "./papers/papers.ts";
-import { answersOf, settlePaper } from "./papers/settle.ts";
+import { answersOf } from "./papers/settle.ts";
 import { isHomework, takesExam } from "./policy.ts";
-import { cutPagesJob } from "./scans/cut-pages.ts";
 import { deletePage, takeOut } from "./scans/pages.ts";
-import { addStack, requireScans, stackRefusals, stacksOfPaper } from "./scans/upload-scans.ts";
+import { setStack } from "./scans/read-stack.ts";
+import { hasWork, placeRest, prepareForGrading } from "./scans/submitted-files.ts";
+import { addStack, requireScans, stackRefusals, stacksMax, stacksOfPaper } from "./scans/upload-scans.ts";
 import {
   examIdField,
   homeworkPagesMax,
@@ -87,7 +88,7 @@ export const uploadHomework = operation({
   kind: "command",
   accepts: "blob",
   input: z.strictObject({ examId: examIdField, uploadId: uploadIdField }),
-  output: z.object({}),
+  output: z.object({ stackId: z.string() }),
   policy: takesExam,
   refusals: { ...stackRefusals, ...closedRefusals },
   prepare: (context) => requireScans(context, photoBytesMax),
@@ -99,9 +100,9 @@ export const uploadHomework = operation({
     const own = await openPaper(context);
     const paper = own.paper ?? (await paperNumbered(context, exam, null));
     await setPaper(tx, paper, { student_id: own.studentId });
-    await addStack(context, exam, paper);
+    const stackId = await addStack(context, exam, paper);
     await recordFacts(tx, paperFacts, exam.id, [own.studentId]);
-    return {};
+    return { stackId };
   },
 });
 
@@ -150,9 +151,13 @@ export const submitHomework = operation({
           })
           .meta({ id: "SubmittedHomeworkPage" }),
       )
-      .min(1)
       .max(homeworkPagesMax)
+      .default([])
       .meta({ description: "In order. Submitted pages that you leave out are deleted." }),
+    stackIds: z.array(idField("an uploaded file")).max(stacksMax.homework).default([]).meta({
+      description:
+        "Files to submit whole. Their pages that aren't in `pages` count for every question. Files that are still being read are always submitted like this.",
+    }),
     ...seenCostFields,
   }),
   output: z.object({ submittedAt: z.int() }),
@@ -165,7 +170,6 @@ export const submitHomework = operation({
       input,
       tx,
       now,
-      enqueue,
       found: { row: exam },
     } = context;
     const { paper, studentId } = await openPaper(context);
@@ -187,17 +191,17 @@ export const submitHomework = operation({
         question_ids: [...new Set(questionIds)],
       });
     }
-    const own = present(paper, "it has pages");
-    await removePages(context, own, [...left.values()].filter(isPlaced));
+    const nothing = () => invalidField("pages", "Add a page before you submit.");
+    if (paper === undefined) throw nothing();
+    const isLeftOut = (page: PageRow) => isPlaced(page) && !input.stackIds.includes(page.stack_id);
+    await removePages(context, paper, [...left.values()].filter(isLeftOut));
+    for (const stack of await stacksOfPaper(tx, paper))
+      if (stack.state !== "done") await setStack(tx, stack.id, { state: "submitted" });
+      else if (input.stackIds.includes(stack.id)) await placeRest(context, paper, stack);
+    if (!(await hasWork(context, { ...paper, submitted_at: now }))) throw nothing();
 
-    await setPaper(tx, own, { submitted_at: now });
-    await settlePaper(context, own.id);
-    await enqueue(cutPagesJob, {
-      courseId: exam.course_id,
-      examId: exam.id,
-      stackId: null,
-      paperIds: [own.id],
-    });
+    await setPaper(tx, paper, { submitted_at: now });
+    await prepareForGrading(context, paper);
     return { submittedAt: now };
   },
 });

@@ -96,7 +96,8 @@ export const paperExamsTables = declareTables({
       title: text,
       /** The file's SHA-256, to notice when it's uploaded again. */
       digest: text,
-      state: text.as<"reading" | "sorting" | "done">(),
+      /** Homework is `submitted` if its student didn't wait for the end of `reading`. */
+      state: text.as<"reading" | "submitted" | "sorting" | "done">(),
       /** 0 until the file was opened. */
       page_count: integer,
       pages_read: integer,

@@ -35,7 +35,7 @@ export async function hasScans(db: Db, { id }: Pick<ExamRow, "id">): Promise<boo
   return (
     (
       await stack
-        .where((row) => row("pages_read", ">", 0).or("state", "=", "reading"))
+        .where((row) => row("pages_read", ">", 0).or("state", "in", ["reading", "submitted"]))
         .limit(1)
         .execute()
     ).length > 0

@@ -154,6 +154,8 @@ const Homework = z
     uploads: z.array(
       z
         .object({
+          stackId: z.string(),
+          isSubmitted: z.boolean(),
           title: z.string(),
           failure: serverText.nullable().meta({ description: "Null while it's being read." }),
         })
@@ -181,7 +183,12 @@ export const getMyPaper = operation({
     if (paper && isReturned(exam, paper))
       return { paper: counted(await loadPaper(db, exam, paper, now), standing), homework: null };
     if (!isHomework(exam)) return { paper: null, homework: null };
-    const pages = paper ? await pagesOfPaper(db, paper) : [];
+    const stacks = paper ? await stacksOfPaper(db, paper) : [];
+    // A file's pages come all at once, because it's submitted whole until then.
+    const unread = stacks.flatMap(({ id, state }) => (state === "done" ? [] : id));
+    const pages = (paper ? await pagesOfPaper(db, paper) : []).filter(
+      (page) => isPlaced(page) || !unread.includes(page.stack_id),
+    );
     const fileOf = await fileReader(db, pages, ["original"]);
     const homework = {
       pages: pages.flatMap((page) => {
@@ -196,8 +203,15 @@ export const getMyPaper = operation({
               file,
             };
       }),
-      uploads: (paper ? await stacksOfPaper(db, paper) : []).flatMap(({ title, state, failure }) =>
-        state === "done" && failure === "" ? [] : { title, failure: state === "done" ? failure : null },
+      uploads: stacks.flatMap(({ id, title, state, failure }) =>
+        state === "done" && failure === ""
+          ? []
+          : {
+              stackId: id,
+              isSubmitted: state === "submitted",
+              title,
+              failure: state === "done" ? failure : null,
+            },
       ),
       submittedAt: paper?.submitted_at ?? null,
       closedBecause: await whyClosed(db, exam, { studentId: personId, paper }, now),

@@ -134,20 +134,40 @@ export async function setPaper(
   await tx.updateTable("papers").set(columns).where("id", "=", id).execute();
 }
 
-/** A paper counts once it has pages and a student. */
-export const paperFacts: FactSource = async (database, { id, kind }, studentIds) =>
-  [...(await papersByStudent(tablesOf<PaperExamsTables>(database), id, studentIds))].map(
-    ([studentId, paper]) => [
-      studentId,
-      paper.page_count === 0
-        ? { is_in_progress: kind === homeworkSubject.kind }
-        : {
-            is_started: true,
-            is_submitted: true,
-            submitted_at: paper.submitted_at,
-            to_grade: paper.hundredths === null ? 1 : 0,
-            hundredths: paper.hundredths,
-            released_at: paper.hundredths === null ? null : paper.returned_at,
-          },
-    ],
-  );
+/** The ids of the papers that were submitted with a file that is still being read. */
+export async function papersBeingRead(
+  db: Db,
+  examId: string,
+  papers: readonly PaperRow[],
+): Promise<Set<string | null>> {
+  const ids = papers.flatMap(({ id, submitted_at }) => (submitted_at === null ? [] : id));
+  if (ids.length === 0) return new Set();
+  const stacks = await db
+    .selectFrom("paper_stacks")
+    .select("paper_id")
+    .where("exam_id", "=", examId)
+    .where("paper_id", "in", ids)
+    .where("state", "=", "submitted")
+    .execute();
+  return new Set(stacks.map(({ paper_id }) => paper_id));
+}
+
+/** A paper counts once it has a student, and pages or a submitted file. */
+export const paperFacts: FactSource = async (database, { id, kind }, studentIds) => {
+  const db = tablesOf<PaperExamsTables>(database);
+  const papers = await papersByStudent(db, id, studentIds);
+  const beingRead = await papersBeingRead(db, id, [...papers.values()]);
+  return [...papers].map(([studentId, paper]) => [
+    studentId,
+    paper.page_count === 0 && !beingRead.has(paper.id)
+      ? { is_in_progress: kind === homeworkSubject.kind }
+      : {
+          is_started: true,
+          is_submitted: true,
+          submitted_at: paper.submitted_at,
+          to_grade: paper.hundredths === null ? 1 : 0,
+          hundredths: paper.hundredths,
+          released_at: paper.hundredths === null ? null : paper.returned_at,
+        },
+  ]);
+};

@@ -10,7 +10,15 @@ import { ofOwner, paperFiles } from "../files.ts";
 import { placeOf, writeAnswer } from "../grading/scores.ts";
 import { isHomework } from "../policy.ts";
 import type { AnswerRow, Db, PageRow, PaperRow, QuestionRow, Writing } from "../tables.ts";
-import { isIncomplete, isPlaced, pagesOfPaper, paperById, paperFacts, setPaper } from "./papers.ts";
+import {
+  isIncomplete,
+  isPlaced,
+  pagesOfPaper,
+  paperById,
+  paperFacts,
+  papersBeingRead,
+  setPaper,
+} from "./papers.ts";
 import { scaledAnswer } from "./scaled-answer.ts";
 
 /** Whether a page shows some of the answer to a question. */
@@ -132,6 +140,7 @@ export async function settlePaper(step: Writing, paperId: string): Promise<void>
     pages.length > 0 &&
     pages.every(({ cut_for }) => cut_for > 0) &&
     !hasUnplaced &&
+    (await papersBeingRead(tx, exam.id, [paper])).size === 0 &&
     !isIncomplete({ ...paper, missing_pages });
   // A grader who opened an answer before its pages changed must look again.
   if (is_ready && !paper.is_ready)

@@ -34,6 +34,7 @@ import { cutPagesJob } from "./cut-pages.ts";
 import { putInto, setPage } from "./pages.ts";
 import type { Sorted } from "./sort-stack.ts";
 import { sortStack } from "./sort-stack.ts";
+import { completeSubmission } from "./submitted-files.ts";
 
 const Order = z.object({ courseId: z.string(), stackId: z.string() });
 type Order = z.output<typeof Order>;
@@ -99,10 +100,11 @@ export function newPage({ newId }: Writing, stack: StackRow, { position, finding
 /** Deletes the file, because it has many students' pages. What was read of a damaged one is sorted all the same. */
 async function endReading(step: Writing, input: Order, failure: string): Promise<void> {
   const stack = await stackById(step.tx, input.stackId);
-  if (stack?.state !== "reading") return;
+  if (stack?.state !== "reading" && stack?.state !== "submitted") return;
   await paperFiles.drop(step, ofOwner(stack));
   await setStack(step.tx, stack.id, { failure, state: stack.paper_id === null ? "sorting" : "done" });
   if (stack.paper_id === null) await step.enqueue(sortStackJob, input);
+  if (stack.state === "submitted") await completeSubmission(step, stack);
 }
 
 export const readStackJob = job<Order, { failure: string }, Chunk>({
@@ -163,7 +165,7 @@ export const readStackJob = job<Order, { failure: string }, Chunk>({
   async save(step) {
     const { tx, input, chunk } = step;
     const stack = await stackById(tx, input.stackId);
-    if (stack?.state !== "reading") return;
+    if (stack?.state !== "reading" && stack?.state !== "submitted") return;
     const printed = (await examById(tx, stack.exam_id))?.last_number ?? 0;
     const fresh = chunk.pages.filter(({ position }) => position >= stack.pages_read);
     for (const read of fresh) {

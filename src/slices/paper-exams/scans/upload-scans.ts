@@ -18,7 +18,7 @@ import { operation } from "../tables.ts";
 import { readStackJob, setStack } from "./read-stack.ts";
 
 /** In one exam, or from one student. */
-const stacksMax = { scans: 1_000, homework: 2 * homeworkPagesMax };
+export const stacksMax = { scans: 1_000, homework: 2 * homeworkPagesMax };
 
 export const stackRefusals = {
   ...fileRefusals,

@@ -43,10 +43,11 @@ export function Homework({ exam, homework }: { readonly exam: Exam; readonly hom
     const choice = isOpen ? choices[page.pageId] : {};
     return choice?.isLeftOut || !(isOpen || page.isSubmitted) ? [] : { ...page, ...choice };
   });
-  const isChanged = Object.keys(choices).length > 0 || pages.some((page) => !page.isSubmitted);
-  const isReading = homework.uploads.some(({ failure }) => failure === null) || uploads.items.some(isBusy);
+  const unread = homework.uploads.filter(({ failure }) => failure === null);
+  const isChanged =
+    Object.keys(choices).length > 0 || [...pages, ...unread].some((each) => !each.isSubmitted);
   const unanswered = exam.questions.filter(
-    ({ questionId }) => !pages.some((page) => page.questionIds.includes(questionId)),
+    ({ questionId }) => unread.length === 0 && !pages.some((page) => page.questionIds.includes(questionId)),
   );
 
   function choose(pageId: string, choice: Choice) {
@@ -65,6 +66,7 @@ export function Homework({ exam, homework }: { readonly exam: Exam; readonly hom
       {
         examId,
         ...seenCost(homework.lateCost),
+        stackIds: unread.map(({ stackId }) => stackId),
         pages: pages.map(({ pageId, turns, questionIds }) => ({
           pageId,
           turns,
@@ -91,20 +93,21 @@ export function Homework({ exam, homework }: { readonly exam: Exam; readonly hom
         <LateCostNotice cost={homework.lateCost} work={activity} />
       )}
       {isOpen && (
-        <div className="stack-tight">
-          <UploadField
-            uploads={uploads}
-            label={text("paper.dropPhotos")}
-            hint={text("paper.dropPhotosHint")}
-            accept={scanTypes}
-          />
-          {homework.uploads.map(({ title, failure }) => (
-            <Notice key={title} tone={failure === null ? "accent" : "danger"} title={title}>
-              {failure ?? text("paper.readingPhoto")}
-            </Notice>
-          ))}
-        </div>
+        <UploadField
+          uploads={uploads}
+          label={text("paper.dropPhotos")}
+          hint={text("paper.dropPhotosHint")}
+          accept={scanTypes}
+        />
       )}
+      {homework.uploads
+        .filter(({ failure, isSubmitted }) => isOpen || isSubmitted || failure !== null)
+        .map(({ stackId, title, failure, isSubmitted }) => (
+          <Notice key={stackId} tone={failure === null ? "accent" : "danger"} title={title}>
+            {failure ??
+              `${text("paper.readingPhoto")} ${text(isSubmitted ? "paper.unreadSubmitted" : "paper.unreadHint")}`}
+          </Notice>
+        ))}
       <ol className="paper-photos">
         {pages.map((page, at) => (
           <li key={page.pageId} className="card">
@@ -132,7 +135,7 @@ export function Homework({ exam, homework }: { readonly exam: Exam; readonly hom
           </li>
         ))}
       </ol>
-      {isOpen && pages.length > 0 && isChanged && (
+      {isOpen && pages.length + unread.length > 0 && isChanged && (
         <div className="paper-footer stack-tight">
           {!isAsking && <ErrorNotice error={submitting.error} />}
           <div className="row">
@@ -144,7 +147,7 @@ export function Homework({ exam, homework }: { readonly exam: Exam; readonly hom
             </p>
             <Button
               look="primary"
-              isDisabled={isReading}
+              isDisabled={uploads.items.some(isBusy)}
               isPending={submitting.isPending}
               onPress={() => (unanswered.length > 0 ? setAsking(true) : void submit().catch(() => {}))}
             >
