@@ -304,4 +304,5 @@ export const migrations = [
     { dropIndex: "quiz_regrade_requests_by_attempt" },
     { dropTable: "quiz_regrade_requests" },
   ]),
+  migration("quizzes/0007-attempt-device", [{ addColumn: "device", to: "quiz_attempts", as: "text" }]),
 ];

@@ -69,6 +69,8 @@ export const quizzesTables = declareTables({
       is_unlocked: flag.withDefault(false),
       /** In a room: what a proctor has given the student to continue on another device. It works once. */
       move_code: text.orNull,
+      /** In a room: a hash of the browser and address that have it, or `several` (`exams/device.ts`). */
+      device: text.orNull,
       /** How answers are scored, as set when it started. */
       scoring: json(Scoring),
       /** The sum so far. Null while it's open. */
@@ -84,7 +86,7 @@ export const quizzesTables = declareTables({
       quiz_attempts_by_student: ["student_id"],
       quiz_attempts_by_submission: ["submitted_at"],
     },
-    personal: ["student_id", "points_hundredths"],
+    personal: ["student_id", "points_hundredths", "device"],
     person: { theirs: ["student_id"], shown: { by: "attempts" }, inView: true },
   }),
 

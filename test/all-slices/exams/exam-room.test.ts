@@ -7,12 +7,14 @@ import type { JsonObject } from "#base/json.ts";
 import { hourMs, minuteMs } from "#base/time-units.ts";
 import type { CallOptions } from "#kernel/testing.ts";
 import { codeOf, openTestKernel } from "#kernel/testing.ts";
+import { uploadMissing } from "#shared/final-refusal.ts";
 import { type BuiltCourse, buildCourse } from "#slices/courses/fixtures.ts";
 import { inExamBrowser } from "#slices/quizzes/exams/testing.ts";
 import { buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 
 type Answer = Record<`${"attempt" | "material" | "assignment" | "thread" | "course"}Id` | "code", string> & {
   messages: { text: string }[];
+  students: { hasChangedDevice: boolean }[];
 };
 
 let built: BuiltCourse;
@@ -31,8 +33,8 @@ function device(sessionId: string, options?: CallOptions) {
   };
 }
 
-async function sit(settings: JsonObject = { timeLimitMinutes: 60 }) {
-  const quizId = await buildQuiz(built, [{ itemId }], { requiresExamBrowser: true, ...settings });
+async function sit(settings: JsonObject = { timeLimitMinutes: 60 }, askedId = itemId) {
+  const quizId = await buildQuiz(built, [{ itemId: askedId }], { requiresExamBrowser: true, ...settings });
   const options = await inExamBrowser(built.test, quizId);
   const browser = device("exam", options);
   const { attemptId } = await browser.must("quizzes.startAttempt", {
@@ -168,6 +170,38 @@ test("a replaced laptop takes a proctor's code, which works once", async () => {
   assert.deepEqual([await move(spare, code), await move(browser, code)], ["done", "invalid_input"]);
   assert.equal(await browser.tries("quizzes.getAttempt", { attemptId }), "closed_book");
   await spare.must("quizzes.submitAttempt", { attemptId });
+});
+
+test("a file whose upload began before the exam doesn't get into the room", async () => {
+  const upload = () =>
+    built.test.upload(`person:${built.people.student.id}`, "notes.txt", Buffer.from("Xylem"));
+  const early = await upload();
+  built.test.clock.advance(minuteMs);
+  const item = await buildItem(built, { type: "file_upload", text: "Draw it." });
+  const { attemptId, browser } = await sit({}, item.itemId);
+  const add = (uploadId: string) =>
+    browser.tries("quizzes.addAnswerFile", { attemptId, position: 0, uploadId });
+  assert.deepEqual([await add(early), await add(await upload())], [uploadMissing, "done"]);
+  await browser.must("quizzes.submitAttempt", { attemptId });
+});
+
+test("a shared sign-in neither reads nor answers without showing on the monitor", async () => {
+  for (const [name, input] of [
+    ["quizzes.resumeAttempt", {}],
+    ["quizzes.saveAnswer", { position: 0, sequence: 1, response: { text: "Xylem" } }],
+  ] as const) {
+    const { quizId, attemptId, browser, options } = await sit();
+    const friend = device("exam", { ...options, address: "198.51.100.7" });
+    const outcome = async () => [
+      await friend.tries("quizzes.getAttempt", { attemptId }),
+      (await teach("quizzes.monitorExam", { quizId })).students.some((each) => each.hasChangedDevice),
+    ];
+    await browser.must("quizzes.resumeAttempt", { attemptId });
+    assert.deepEqual(await outcome(), ["attempt_elsewhere", false]);
+    await friend.must(name, { attemptId, ...input });
+    assert.deepEqual(await outcome(), ["done", true]);
+    await browser.must("quizzes.submitAttempt", { attemptId });
+  }
 });
 
 test("the lock follows extra time, and ends with the time, when staff end it, or after eight hours", async () => {

@@ -1,10 +1,13 @@
 import { z } from "zod";
+import { timeOfId } from "#base/ids.ts";
 import { requireAttachable } from "#kernel/attachments/attachments.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { ownStorageRefusals } from "#kernel/attachments/own-storage.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
+import { missingUpload } from "#kernel/files/upload-facts.ts";
+import { isInRoom } from "../exams/requirements.ts";
 import { operation } from "../tables.ts";
 import { answerFiles, requireRoomForFiles } from "./answer-files.ts";
 import { answerAt, contentOf } from "./attempts.ts";
@@ -31,6 +34,9 @@ export const addAnswerFile = operation({
   async handle(context) {
     const { input, found, tx, now, newId } = context;
     await requireHeld(tx, context);
+    // Students can open their answers' files, so an older upload would carry notes into the room.
+    if (isInRoom(found.parent) && timeOfId(input.uploadId) < found.row.started_at)
+      throw missingUpload("This upload began before your attempt. Upload the file again.");
     const answer = await answerAt(tx, input);
     const { type, extensions, filesMax } = await contentOf(tx, answer);
     if (type !== "file_upload") throw invalidField("position", "This question doesn't take files.");

@@ -4,14 +4,17 @@ import type { Kysely } from "kysely";
 import { hasCome, type Time } from "#base/time.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import type { Origin } from "#kernel/declare/operation.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { deadlineOf, loadRules, type QuizRules } from "../accommodations/rules.ts";
+import { isNewDevice } from "../exams/device.ts";
 import type { QuizAttemptsTable, QuizzesTables } from "../tables.ts";
 import type { FoundAttempt } from "./policy.ts";
 
 interface Asking {
   readonly found: FoundAttempt;
   readonly actor: Actor;
+  readonly origin: Origin;
   readonly input: { readonly tab: string };
   readonly now: number;
 }
@@ -53,12 +56,13 @@ export function isRunning(
 /** The state of an attempt for the tab that asks, and the student's rules. */
 export async function loadAttemptState(
   db: Kysely<QuizzesTables>,
-  { found: { row, parent }, actor, input, now }: Asking,
+  { found: { row, parent }, actor, origin, input, now }: Asking,
 ): Promise<{ readonly state: AttemptState; readonly rules: QuizRules }> {
   const rules = await loadRules(db, parent, row.student_id);
   if (!isRunning(row, rules, now))
     return { rules, state: row.submitted_by === "student" ? "submitted" : "time_up" };
-  return { rules, state: row.holder === holderOf(actor, input.tab) ? "open" : "elsewhere" };
+  const isHere = row.holder === holderOf(actor, input.tab) && !isNewDevice(row, { origin });
+  return { rules, state: isHere ? "open" : "elsewhere" };
 }
 
 /** Says why a tab can't work on an attempt. */

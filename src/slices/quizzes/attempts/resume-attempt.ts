@@ -1,5 +1,7 @@
 import { z } from "zod";
+import { admitDevice, bindDevice } from "../exams/device.ts";
 import { isLocking } from "../exams/lock.ts";
+import { isInRoom } from "../exams/requirements.ts";
 import { operation } from "../tables.ts";
 import { heldRefusals, holderOf, isInSession, loadAttemptState, refusalIn } from "./holder.ts";
 import { limitGuesses, passwordRefusals, requireMoveCode, requirePassword } from "./password.ts";
@@ -42,6 +44,8 @@ export const resumeAttempt = operation({
       .set({ holder: holderOf(actor, input.tab), ...(isMoving && { move_code: null }) })
       .where("id", "=", input.attemptId)
       .execute();
+    if (isMoving && isInRoom(found.parent)) await bindDevice(context, found.row);
+    else await admitDevice(context, found.row);
     // Saving only reads the holder. This write conflicts with a save that is under way, which this tab would otherwise miss.
     await tx
       .updateTable("quiz_answers")

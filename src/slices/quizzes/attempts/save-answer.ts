@@ -6,6 +6,7 @@ import { preparedForRow } from "#kernel/declare/prepared.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { withoutLanguage } from "#shared/questions/same-response.ts";
 import { ItemResponse, isBlank, responseProblem } from "#slices/question-bank/api.ts";
+import { admitDevice } from "../exams/device.ts";
 import type { KeyScores } from "../stored-values.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
 import { answerFiles } from "./answer-files.ts";
@@ -91,7 +92,9 @@ export const saveAnswer = operation({
     )
       return { savedAt: answer.saved_at ?? now };
 
-    await requireHeld(tx, context);
+    // A new address must not cost an answer.
+    const row = await admitDevice(context, attempt);
+    await requireHeld(tx, { ...context, found: { ...context.found, row } });
     if (next.sequence <= answer.sequence)
       throw new Refusal("answer_outdated", "A newer answer to this question is already saved.", {
         kind: "conflict",

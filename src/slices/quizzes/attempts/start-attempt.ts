@@ -5,6 +5,8 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { keyRefusals, requireKeys } from "#slices/question-bank/api.ts";
 import { loadRules, type QuizRules, windowAt } from "../accommodations/rules.ts";
+import { bindDevice } from "../exams/device.ts";
+import { isInRoom } from "../exams/requirements.ts";
 import { settingsOf } from "../quiz/quizzes.ts";
 import { attemptsMax } from "../quiz/settings-schema.ts";
 import { quizIdField } from "../schema.ts";
@@ -100,6 +102,7 @@ export const startAttempt = operation({
         is_unlocked: false,
       })
       .execute();
+    if (isInRoom(quiz)) await bindDevice(context, { id: attemptId, device: null });
     const blank = {
       ...shared,
       manual_hundredths: null,

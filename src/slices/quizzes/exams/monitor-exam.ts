@@ -12,6 +12,7 @@ import { ExamMessage, nowField } from "../attempts/schema.ts";
 import { isStaffOfQuiz } from "../policy.ts";
 import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { hasChangedDevice } from "./device.ts";
 import { isLocking } from "./lock.ts";
 import { isInRoom } from "./requirements.ts";
 
@@ -28,6 +29,10 @@ const MonitoredStudent = z
       .nullable()
       .meta({ description: "When the time of their latest attempt is up. Milliseconds UTC." }),
     extraMinutes: z.int(),
+    hasChangedDevice: z.boolean().meta({
+      description:
+        "In a room: whether one sign-in has used an attempt from more than one browser or address.",
+    }),
     isLocked: z.boolean().nullable().meta({
       description: "Whether everything else is paused for them. Null without an open attempt in a room.",
     }),
@@ -65,7 +70,7 @@ export const monitorExam = operation({
     const page = await studentsByName(db, courseId, { among, limit: studentsMax });
     const attempts = await db
       .selectFrom("quiz_attempts")
-      .select(["student_id", "started_at", "submitted_by", "is_unlocked"])
+      .selectAll()
       .where("quiz_id", "=", quiz.id)
       .orderBy("id")
       .execute();
@@ -80,6 +85,7 @@ export const monitorExam = operation({
         state: attempt === undefined ? "not_started" : states[attempt.submitted_by ?? "open"],
         endsAt: attempt === undefined ? null : deadlineOf(rules, attempt.started_at),
         extraMinutes: rules.extraMinutes,
+        hasChangedDevice: own.some(hasChangedDevice),
         isLocked: attempt?.submitted_by === null && isInRoom(quiz) ? isLocking(attempt, quiz, now) : null,
       };
     });

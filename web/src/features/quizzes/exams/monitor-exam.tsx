@@ -70,6 +70,9 @@ export function MonitorPage() {
               </details>
             )}
             {hasMore && <Notice tone="warm">{text("monitor.hasMore")}</Notice>}
+            {students.some((each) => each.hasChangedDevice) && (
+              <Notice tone="warm">{text("monitor.changedDeviceHint")}</Notice>
+            )}
             <Students rows={students.map(rowOf)} search={search} serverAheadMs={now - exam.dataUpdatedAt} />
           </>
         )}
@@ -105,10 +108,11 @@ function Students({ rows, search, serverAheadMs }: StudentsProps) {
     { title: text("name"), isLead: true, cell: ({ name }) => <span className="item-title">{name}</span> },
     {
       title: text("status"),
-      cell: ({ status, isLocked }) => (
+      cell: ({ status, isLocked, hasChangedDevice }) => (
         <>
           <Badge tone={tones[status]}>{text(`monitor.${status}`)}</Badge>{" "}
-          {isLocked === false && <Badge tone="warm">{text("monitor.notLocked")}</Badge>}
+          {isLocked === false && <Badge tone="warm">{text("monitor.notLocked")}</Badge>}{" "}
+          {hasChangedDevice && <Badge tone="warm">{text("monitor.changedDevice")}</Badge>}
         </>
       ),
     },

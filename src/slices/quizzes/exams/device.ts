@@ -1,0 +1,50 @@
+/**
+ * A student can copy their sign-in to a friend before an exam in a room. That looks the same as a laptop that gets a new address,
+ * so we don't refuse it. But a second device only gets the attempt through a command, which tells the proctor.
+ */
+import { hash } from "node:crypto";
+import type { Kysely } from "kysely";
+import type { Origin } from "#kernel/declare/operation.ts";
+import { hasMigration } from "#kernel/schema/has-migration.ts";
+import type { QuizAttemptsTable, QuizzesTables } from "../tables.ts";
+
+type Attempt = Pick<QuizAttemptsTable, "id" | "device">;
+type Request = { readonly origin: Origin };
+type Command = Request & { readonly tx: Kysely<QuizzesTables> };
+
+const several = "several";
+
+const deviceOf = ({ id }: Attempt, { address, agent }: Origin) => hash("sha256", `${id} ${address} ${agent}`);
+
+/** Whether one sign-in has used the attempt from more than one browser or address. */
+export const hasChangedDevice = ({ device }: Attempt) => device === several;
+
+/** Whether the request comes from a second device, and the proctor hasn't been told yet. */
+export function isNewDevice(attempt: Attempt, request: Request): boolean {
+  return (
+    attempt.device != null &&
+    !hasChangedDevice(attempt) &&
+    attempt.device !== deviceOf(attempt, request.origin)
+  );
+}
+
+/** For a sign-in that starts the attempt, or may take it over. What the proctor was told stays. */
+export async function bindDevice({ tx, origin }: Command, attempt: Attempt): Promise<void> {
+  if (hasChangedDevice(attempt) || !(await hasMigration(tx, "quizzes/0007-attempt-device"))) return;
+  await tx
+    .updateTable("quiz_attempts")
+    .set({ device: deviceOf(attempt, origin) })
+    .where("id", "=", attempt.id)
+    .execute();
+}
+
+/** Lets a new device in, and tells the proctor. Returns the attempt as it is then. */
+export async function admitDevice(command: Command, attempt: QuizAttemptsTable): Promise<QuizAttemptsTable> {
+  if (!isNewDevice(attempt, command)) return attempt;
+  await command.tx
+    .updateTable("quiz_attempts")
+    .set({ device: several })
+    .where("id", "=", attempt.id)
+    .execute();
+  return { ...attempt, device: several };
+}
