@@ -3,8 +3,9 @@
  * each pool can be shared fairly, without an argument that a slice could forget to pass on.
  */
 import { AsyncLocalStorage } from "node:async_hooks";
+import { hash } from "node:crypto";
 
-/** The caller of Lyceum's own work: jobs, subscribers and schedules. */
+/** The caller of Lyceum's own work: subscribers, schedules, and jobs for the whole school. */
 export const background = "background";
 
 const callers = new AsyncLocalStorage<string>();
@@ -17,4 +18,12 @@ export function asCaller<T>(caller: string, work: () => T): T {
 /** Who is waiting for the running code. Only for sharing resources, never for deciding what is allowed. */
 export function currentCaller(): string {
   return callers.getStore() ?? background;
+}
+
+/**
+ * What a job remembers of its caller, and then runs as. It's enough to tell people apart, while their id would show who did
+ * something private. A tag is its own tag, so a person's calls and jobs have one share.
+ */
+export function tagOf(caller: string): string {
+  return caller.startsWith("#") ? caller : `#${hash("sha1", caller).slice(0, 4)}`;
 }

@@ -45,10 +45,11 @@ export class FairQueue<Item> {
     return null;
   }
 
-  /** Removes an item if it's still waiting. */
-  delete(caller: string, item: Item): void {
+  /** Removes an item if it's still waiting, and returns whether it was. */
+  delete(caller: string, item: Item): boolean {
     const at = this.#lines.get(caller)?.indexOf(item) ?? -1;
     if (at >= 0) this.#takeAt(caller, at);
+    return at >= 0;
   }
 
   /** Removes all items and returns them. */
@@ -66,4 +67,12 @@ export class FairQueue<Item> {
     this.#size--;
     return item;
   }
+}
+
+/**
+ * The rule of every pool and lane: the last free place is for someone who holds none. A pool of one can only take turns, so
+ * it's for work that is short, or that students can't start.
+ */
+export function mayTakePlace({ free, held }: { readonly free: number; readonly held: number }): boolean {
+  return free > (held === 0 ? 0 : 1);
 }

@@ -1,12 +1,14 @@
 /** Who is next when many wait. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
+import { tagOf } from "./caller.ts";
 import { Unavailable } from "./errors.ts";
 import { createLimiter } from "./limiter.ts";
 
-function start() {
-  const limiter = createLimiter({ atOnceMax: 2, waitingMax: 8, busy: "Too many." });
+function start(atOnceMax = 2) {
+  const limiter = createLimiter({ atOnceMax, waitingMax: 8, busy: "Too many." });
   const running: string[] = [];
   const ends = new Map<string, () => void>();
   return {
@@ -52,4 +54,11 @@ test("one person can't fill the queue", async () => {
     await end(name);
   }
   await Promise.all(tasks);
+});
+
+test("the last free place is for someone who holds none, also through a job", async () => {
+  const { running, begin } = start(3);
+  for (const owner of ["ada", "ben", "ben", tagOf("ada"), "cleo"]) void begin(owner, owner);
+  await setImmediate();
+  assert.deepEqual(running, ["ada", "ben", "cleo"]);
 });

@@ -2,8 +2,10 @@
  * Limits how many tasks run and wait at the same time. Further tasks are told to try again later. People take turns, so
  * that one person's slow tasks don't hold up the others.
  */
+import { type Clock, systemClock } from "#base/clock.ts";
+import { tagOf } from "./caller.ts";
 import { Unavailable } from "./errors.ts";
-import { FairQueue } from "./fair-queue.ts";
+import { FairQueue, mayTakePlace } from "./fair-queue.ts";
 
 export interface Limiter {
   /** Runs `work` when it's `owner`'s turn. */
@@ -14,20 +16,29 @@ export function createLimiter({
   atOnceMax,
   waitingMax,
   busy,
-  ownMax = Math.max(1, atOnceMax - 1),
+  ownMax = atOnceMax,
+  waitMsMax,
+  clock = systemClock,
 }: {
   readonly atOnceMax: number;
   readonly waitingMax: number;
   /** What people are told if too many tasks wait. */
   readonly busy: string;
-  /** How many of one owner's tasks run at a time. By default, one place is left for the others. */
+  /** How many of one owner's tasks run at a time. Whatever it is, the last free place is left for the others. */
   readonly ownMax?: number;
+  /** By default, a task waits as long as it takes. */
+  readonly waitMsMax?: number;
+  readonly clock?: Clock;
 }): Limiter {
   const waiting = new FairQueue<PromiseWithResolvers<void> & { readonly owner: string }>(waitingMax);
   const running: string[] = [];
 
-  const mayStart = (owner: string) =>
-    running.length < atOnceMax && running.filter((each) => each === owner).length < ownMax;
+  const tooBusy = () => new Unavailable(busy, { retryAfterMs: 5_000 });
+
+  function mayStart(owner: string): boolean {
+    const held = running.filter((each) => each === owner).length;
+    return held < ownMax && mayTakePlace({ free: atOnceMax - running.length, held });
+  }
 
   async function acquire(owner: string): Promise<void> {
     if (mayStart(owner)) {
@@ -35,20 +46,27 @@ export function createLimiter({
       return;
     }
     const place = { owner, ...Promise.withResolvers<void>() };
-    waiting.push(owner, place)?.reject(new Unavailable(busy, { retryAfterMs: 5_000 }));
-    await place.promise;
+    waiting.push(owner, place)?.reject(tooBusy());
+    const giveUp = () => {
+      if (waiting.delete(owner, place)) place.reject(tooBusy());
+    };
+    await place.promise.finally(waitMsMax === undefined ? null : clock.after(waitMsMax, giveUp));
   }
 
   function release(owner: string): void {
     running.splice(running.indexOf(owner), 1);
-    const next = waiting.shift(mayStart);
-    if (next === null) return;
-    running.push(next.owner);
-    next.resolve();
+    // Two can start: one who has waited for a second free place, and this owner, who may hold none now.
+    while (running.length < atOnceMax) {
+      const next = waiting.shift(mayStart);
+      if (next === null) return;
+      running.push(next.owner);
+      next.resolve();
+    }
   }
 
   return {
-    async take(owner, work) {
+    async take(caller, work) {
+      const owner = tagOf(caller);
       await acquire(owner);
       try {
         return await work();

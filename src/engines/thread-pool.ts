@@ -3,7 +3,6 @@ import { present } from "#base/assert.ts";
 import { type Clock, systemClock } from "#base/clock.ts";
 import { createThread, type Thread, ThreadEnded, type ThreadFunctions } from "#base/workers/thread.ts";
 import { currentCaller } from "./caller.ts";
-import { Unavailable } from "./errors.ts";
 import { createLimiter } from "./limiter.ts";
 
 const threadsMax = 2;
@@ -24,7 +23,7 @@ export function createThreadPool<Functions extends ThreadFunctions<Functions> & 
   program: URL,
   { runMsMax, clock = systemClock }: { readonly runMsMax: number; readonly clock?: Clock },
 ) {
-  const turns = createLimiter({ atOnceMax: threadsMax, ownMax: 1, waitingMax, busy });
+  const turns = createLimiter({ atOnceMax: threadsMax, waitingMax, waitMsMax, clock, busy });
   const free = Array.from({ length: threadsMax }, () => ({
     thread: createThread<Functions>(program, { heapMebibytesMax }),
     cancelEnd: () => {},
@@ -34,9 +33,7 @@ export function createThreadPool<Functions extends ThreadFunctions<Functions> & 
     name: Name,
     ...args: Parameters<Functions[Name]>
   ): Promise<ReturnType<Functions[Name]> | null> => {
-    const askedAt = clock.monotonic();
     return turns.take(currentCaller(), async () => {
-      if (clock.monotonic() - askedAt > waitMsMax) throw new Unavailable(busy, { retryAfterMs: 5_000 });
       const place = present(free.pop(), "each turn has a thread");
       const { thread } = place;
       place.cancelEnd();

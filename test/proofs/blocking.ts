@@ -5,6 +5,7 @@
  * 1. Each command's input grows field by field, as far as the command accepts it. These calls are rolled back.
  * 2. Commands that accept much are repeated for real, up to `count` times, to fill the lists that reads return.
  * 3. Every operation is called on that data, in a large class, and on the largest quizzes that the school accepts.
+ * 4. One student sends many calls that each take that long (`blocking/flood.ts`).
  *
  * Heavy reads are left out, because they run in their own process. So are the contents of files (see `bad-files`).
  */
@@ -17,6 +18,7 @@ import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
+import { proveFloods } from "./blocking/flood.ts";
 import { studentCopier } from "./blocking/large-class.ts";
 import { largeQuizzes, type Scene } from "./blocking/large-data.ts";
 import {
@@ -64,6 +66,7 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
   for (const [name, { blockedMs, about }] of ranked.slice(0, blocking.length + 10))
     print(`${blockedMs.toFixed(0).padStart(6)} ms  ${name} (${about})`);
   assert.deepEqual(blocking, [], `these block the event loop for more than ${blockedMsMax} ms of CPU`);
+  await proveFloods(blockedMsMax, print);
 }
 
 async function callEverything(

@@ -10,7 +10,7 @@ import { type Clock, systemClock } from "#base/clock.ts";
 import { startProcess } from "#base/workers/process.ts";
 import { background, currentCaller } from "#engines/caller.ts";
 import type { Keys } from "#engines/encryption/keys.ts";
-import { FairQueue } from "#engines/fair-queue.ts";
+import { FairQueue, mayTakePlace } from "#engines/fair-queue.ts";
 import { type Failure, refusalOf, Unavailable } from "#kernel/declare/errors.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import type { CallAnswer } from "#kernel/run/call.ts";
@@ -130,8 +130,9 @@ export function createHeavyReaders(options: HeavyReaderOptions): HeavyReaders {
 
   /** A process that is ending still counts for its caller, so canceling reads can't end all of them. */
   function mayStart(caller: string): boolean {
-    const own = [...readers].filter(({ job }) => job?.caller === caller);
-    return caller === background || own.length < Math.max(1, limits.processesMax - 1);
+    const holders = [...readers].flatMap(({ job }) => job?.caller ?? []);
+    const held = holders.filter((each) => each === caller).length;
+    return caller === background || mayTakePlace({ free: limits.processesMax - holders.length, held });
   }
 
   function give(reader: Reader, job: Job): void {

@@ -70,20 +70,16 @@ export function createDocumentReader(
   const clock = options.clock ?? systemClock;
   const { processesMax, waitingMax } = limits;
   const busy = "Too many files are being checked right now. Try again in a moment.";
-  const looking = createLimiter({ atOnceMax: processesMax, waitingMax, busy });
-  const lane = (atOnceMax: number, pdfMsMax: number) => ({
-    limiter: createLimiter({ atOnceMax, waitingMax, busy }),
-    pdfMsMax,
-  });
-  // Only jobs read exams, so no place is kept free for someone else.
-  const exams = createLimiter({ atOnceMax: processesMax, ownMax: processesMax, waitingMax, busy });
+  const newLimiter = () => createLimiter({ atOnceMax: processesMax, waitingMax, busy });
+  const [looking, exams] = [newLimiter(), newLimiter()];
+  const lane = (pdfMsMax: number) => ({ limiter: newLimiter(), pdfMsMax });
   const lanes = {
-    own: lane(processesMax, limits.readMsMax),
-    text: lane(1, limits.readMsMax),
-    scans: lane(1, limits.scanMsMax),
-    attachment: lane(processesMax, limits.documentMsMax),
-    title: lane(processesMax, Math.min(limits.documentMsMax, titleMsMax)),
-    submissions: lane(1, limits.readMsMax),
+    own: lane(limits.readMsMax),
+    text: lane(limits.readMsMax),
+    scans: lane(limits.scanMsMax),
+    attachment: lane(limits.documentMsMax),
+    title: lane(Math.min(limits.documentMsMax, titleMsMax)),
+    submissions: lane(limits.readMsMax),
   };
   async function run(localPath: string, task: Task): Promise<Outcome> {
     const isReadWhole = readableKindOf(task.type) === "document" || readableKindOf(task.type) === "image";

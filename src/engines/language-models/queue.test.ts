@@ -72,6 +72,13 @@ test("people take turns, and jobs come last", async () => {
   assert.deepEqual(started, ["ada", "ben", "cleo", "ada", "ada", "job 1", "job 2", "job 1"]);
 });
 
+test("one person doesn't get the last free place", async () => {
+  const { started, ask } = openModel(2);
+  for (const id of ["ada", "ada", "ben"]) void ask(id);
+  await setImmediate();
+  assert.deepEqual(started, ["ada", "ben"]);
+});
+
 test("jobs leave half of a larger server free", async () => {
   const { started, ask } = openModel(4);
   for (const id of ["job", "job", "job", "ada", "ben", "cleo"]) void ask(id);

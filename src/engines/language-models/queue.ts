@@ -3,9 +3,11 @@
  * told their place. It lives in the process that talks to the model, so helper processes share it, and so do all nodes
  * that use one tutoring server.
  */
+
 import { EventEmitter, on } from "node:events";
 import type { Clock } from "#base/clock.ts";
 import { minuteMs } from "#base/time-units.ts";
+import { mayTakePlace } from "../fair-queue.ts";
 import { type Caller, type ChatChunk, type Complete, ModelFailure } from "./port.ts";
 
 /** Enough for a class of 30 on a model that needs 15 seconds for an answer. Jobs wait as long as it takes. */
@@ -135,9 +137,10 @@ class Queue {
   }
 
   /** Jobs leave half of a server for people. */
-  #hasRoom({ isBatch, parallelMax }: Caller): boolean {
+  #hasRoom({ id, isBatch, parallelMax }: Caller): boolean {
     const running = this.#calls.filter(({ place }) => place === 0);
-    if (running.length >= parallelMax) return false;
+    const held = running.filter(({ caller }) => caller.id === id).length;
+    if (!mayTakePlace({ free: parallelMax - running.length, held })) return false;
     const batches = running.filter(({ caller }) => caller.isBatch);
     return !isBatch || batches.length < Math.min(batchesRunningMax, Math.ceil(parallelMax / 2));
   }

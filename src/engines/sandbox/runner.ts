@@ -1,6 +1,8 @@
 /** Runs programs and autograders on a container engine. An autograder gets the folders that Gradescope gives it. */
+
 import { hash } from "node:crypto";
 import { availableParallelism } from "node:os";
+import { currentCaller } from "../caller.ts";
 import { Unavailable } from "../errors.ts";
 import { createLimiter } from "../limiter.ts";
 import { hasSucceeded, requireSuccess } from "./command.ts";
@@ -89,13 +91,12 @@ export function createRunner({
     `localhost/lyceum-autograder:${hash("sha256", base + digest).slice(0, 32)}`;
   const limiter = createLimiter({
     atOnceMax: runningMax,
-    ownMax: runningMax,
     waitingMax: 1_000,
     busy: "The runner is busy.",
   });
   /** Waits for a free place. After a failure, the next `status` checks the engine again. */
   const inTurn = <Outcome>(run: () => Promise<Outcome>) =>
-    limiter.take("", run).catch((error: unknown) => {
+    limiter.take(currentCaller(), run).catch((error: unknown) => {
       if (error instanceof Unavailable) opened = null;
       throw error;
     });

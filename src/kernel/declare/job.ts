@@ -17,7 +17,7 @@ export class NotYet extends Error {}
 /** Jobs only wait for other jobs in their own lane. */
 export interface Lane {
   readonly name: string;
-  /** How many of its jobs a node runs at the same time. */
+  /** How many of its jobs a node runs at the same time. The last free place is for someone who holds none. */
   readonly runningMax: number;
   /** The default for its jobs. */
   readonly quietMsMax?: number;

@@ -47,6 +47,8 @@ export interface StepDependencies {
   readonly store: Store;
   readonly clock: Clock;
   readonly random: Random;
+  /** The jobs that the steps add use this caller's share. */
+  readonly causedBy?: string | null;
 }
 
 /** What work in a transaction can use. Its events are collected in `events`. */
@@ -54,7 +56,7 @@ export function stepIn<Tables>(
   database: Database,
   source: Pick<Step<Tables>, "now" | "newId" | "random"> & {
     readonly events: NewEvent[];
-    readonly causedBy?: string | undefined;
+    readonly causedBy?: string | null | undefined;
   },
 ): Step<Tables> {
   const { now, newId, random, events, causedBy } = source;
@@ -73,7 +75,12 @@ export function stepIn<Tables>(
 /** Runs `work` as a step in an open transaction. */
 export async function takeStep<Tables, Result>(
   transaction: WriteTransaction,
-  { clock, random, nextId }: Omit<StepDependencies, "store"> & { readonly nextId: (now: number) => string },
+  {
+    clock,
+    random,
+    nextId,
+    causedBy,
+  }: Omit<StepDependencies, "store"> & { readonly nextId: (now: number) => string },
   work: (step: Step<Tables>) => Promise<Result>,
 ): Promise<Result> {
   const now = clock.now();
@@ -83,6 +90,7 @@ export async function takeStep<Tables, Result>(
     newId: () => nextId(now),
     random: (count) => random.bytes(count),
     events,
+    causedBy,
   });
   const result = await work(step);
   if (events.length > 0) await appendEvents(transaction, events, now);
@@ -91,7 +99,7 @@ export async function takeStep<Tables, Result>(
 
 /** The steps of one job. `check` runs first in each transaction, and throws if the job is no longer ours. */
 export function stepsOf<Tables>(
-  { store, clock, random }: StepDependencies,
+  { store, clock, random, causedBy = null }: StepDependencies,
   check: (database: Database) => Promise<void> = async () => {},
 ): Steps<Tables> {
   const nextId = createIdSource(random);
@@ -102,7 +110,7 @@ export function stepsOf<Tables>(
     async write(work) {
       const { value } = await store.write(async (transaction) => {
         await check(transaction.database);
-        return takeStep(transaction, { clock, random, nextId }, work);
+        return takeStep(transaction, { clock, random, nextId, causedBy }, work);
       });
       return value;
     },

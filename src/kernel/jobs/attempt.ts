@@ -136,7 +136,7 @@ export class Attempt {
     const alive = () => {
       this.#aliveAt = clock.monotonic();
     };
-    const steps = stepsOf<never>(this.#options, async (database) => {
+    const steps = stepsOf<never>({ ...this.#options, causedBy: claim.causedBy }, async (database) => {
       if ((await heldJob(database, this.lease)) === null) this.interrupt();
       signal.throwIfAborted();
       alive();

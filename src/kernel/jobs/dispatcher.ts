@@ -2,6 +2,7 @@
  * Gives jobs to workers and commits what they report, on the node that writes. Each request is one transaction that
  * checks the fence first, so an effect is committed once, however often or late it's reported.
  */
+
 import { assert } from "#base/assert.ts";
 import { createIdSource } from "#base/ids.ts";
 import type { JsonObject } from "#base/json.ts";
@@ -13,6 +14,7 @@ import type { Log } from "../declare/log.ts";
 import { type StepDependencies, takeStep } from "../declare/step.ts";
 import type { JobsTable } from "../events/event-log-tables.ts";
 import { nextJobs } from "./fair-order.ts";
+import { causeOf } from "./job-queue.ts";
 import {
   completeJob,
   endLease,
@@ -63,7 +65,7 @@ export function createDispatcher({ store, clock, random, jobs, nodeId, log }: Di
   ) {
     const hook = jobOf(row)[name];
     if (hook === undefined) return;
-    await takeStep(tx, { clock, random, nextId }, (step) =>
+    await takeStep(tx, { clock, random, nextId, causedBy: causeOf(row) }, (step) =>
       hook({ ...step, ...given, input: row.input } as never),
     );
   }
@@ -93,6 +95,7 @@ export function createDispatcher({ store, clock, random, jobs, nodeId, log }: Di
         names: names.filter((name) => mayRun(jobs.get(name))),
         running: alive.filter(({ name }) => jobs.get(name)?.lane.name === lane),
         after: lastTurns.get(lane) ?? "",
+        free,
         limit: Math.min(free, rowsPerClaimMax - claims.length),
         now,
       });

@@ -2,9 +2,11 @@
  * Who is next in a lane. Each course has a queue, and so has each person in it. The queue with the fewest running jobs
  * goes first, and equal ones take turns. Every look-up is one step in an index, however many jobs are waiting.
  */
+import { mayTakePlace } from "#engines/fair-queue.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
 import type { EventLogTables, JobsTable } from "../events/event-log-tables.ts";
+import { ownerOf } from "./job-queue.ts";
 
 export interface FairOrderOptions {
   /** The kinds of jobs to choose from. */
@@ -13,6 +15,8 @@ export interface FairOrderOptions {
   readonly running: readonly JobsTable[];
   /** The queue that had the last turn. */
   readonly after: string;
+  /** The free places of the lane on the node that asks. */
+  readonly free: number;
   readonly limit: number;
   readonly now: number;
 }
@@ -45,34 +49,57 @@ const oldestIn = prepared<EventLogTables>()(
 
 /** Up to `limit` jobs that are due, in the order in which they should start. */
 export async function nextJobs(database: Database, options: FairOrderOptions): Promise<JobsTable[]> {
+  const { running, free, limit } = options;
+  const chosen: JobsTable[] = [];
+  const holders = running.map(ownerOf);
+  if (limit === 0) return chosen;
+  for await (const row of inOrder(database, options)) {
+    const owner = ownerOf(row);
+    const held = owner === null ? 0 : holders.filter((each) => each === owner).length;
+    if (!mayTakePlace({ free: free - chosen.length, held })) continue;
+    holders.push(owner);
+    if (chosen.push(row) === limit) break;
+  }
+  return chosen;
+}
+
+/** The first jobs of each queue. It goes on to further queues when asked, because one person can have many. */
+async function* inOrder(database: Database, options: FairOrderOptions): AsyncGenerator<JobsTable> {
   const { names, running, limit, now } = options;
   const busy = Map.groupBy(running, (row) => row.queue);
   // Enough queues to fill every free place from an idle one.
-  const queues = await nextQueues(database, options, limit + busy.size);
-  // If short queues leave places free, the worker asks again immediately.
-  const share = Math.min(limit, Math.ceil((limit + running.length) / queues.length));
-  const candidates: { row: JobsTable; ahead: number }[] = [];
-  for (const queue of queues) {
-    const rows: JobsTable[] = [];
-    for (const name of names) rows.push(...(await oldestIn(database, { name, queue, now, limit: share })));
-    rows.sort((a, b) => a.due_at - b.due_at);
-    candidates.push(...rows.map((row, index) => ({ row, ahead: (busy.get(queue)?.length ?? 0) + index })));
+  for await (const queues of nextQueues(database, options, limit + busy.size)) {
+    // If short queues leave places free, the worker asks again immediately. One more, in case a batch's first job must wait.
+    const share = Math.min(limit, Math.ceil((limit + running.length) / queues.length)) + 1;
+    const candidates: { row: JobsTable; ahead: number }[] = [];
+    for (const queue of queues) {
+      const rows: JobsTable[] = [];
+      for (const name of names) rows.push(...(await oldestIn(database, { name, queue, now, limit: share })));
+      rows.sort((a, b) => a.due_at - b.due_at);
+      candidates.push(...rows.map((row, index) => ({ row, ahead: (busy.get(queue)?.length ?? 0) + index })));
+    }
+    yield* candidates.sort((a, b) => a.ahead - b.ahead).map(({ row }) => row);
   }
-  candidates.sort((a, b) => a.ahead - b.ahead);
-  return candidates.slice(0, limit).map(({ row }) => row);
 }
 
-/** Up to `count` queues with due jobs: those after the last turn, then those from the beginning. */
-async function nextQueues(database: Database, options: FairOrderOptions, count: number): Promise<string[]> {
+/** The queues with due jobs, `count` at a time: those after the last turn, then those from the beginning. */
+async function* nextQueues(
+  database: Database,
+  options: FairOrderOptions,
+  count: number,
+): AsyncGenerator<string[]> {
   const { names, now } = options;
-  const queues = new Set<string>();
-  for (let { after } = options; queues.size < count; ) {
+  const seen = new Set<string>();
+  const queues: string[] = [];
+  for (let { after } = options; ; ) {
     const firsts: (string | undefined)[] = [];
     for (const name of names) firsts.push((await firstAfter(database, { name, after, now }))[0]?.queue);
     const [next] = firsts.sort();
-    if (next === undefined ? after === "" : queues.has(next)) break;
-    if (next !== undefined) queues.add(next);
+    if (next === undefined ? after === "" : seen.has(next)) break;
     after = next ?? "";
+    if (next === undefined) continue;
+    seen.add(next);
+    if (queues.push(next) === count) yield queues.splice(0);
   }
-  return [...queues];
+  if (queues.length > 0) yield queues;
 }

@@ -1,11 +1,12 @@
 /** The queue for commands. A job is a row, written in the command's transaction. */
-import { hash } from "node:crypto";
+
 import type { JsonObject } from "#base/json.ts";
+import { tagOf } from "#engines/caller.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { startSpan } from "#engines/telemetry/spans.ts";
 import type { EnqueueOptions, JobType } from "../declare/job.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
-import type { EventLogTables } from "../events/event-log-tables.ts";
+import type { EventLogTables, JobsTable } from "../events/event-log-tables.ts";
 
 type Values = { id: string; name: string; input: JsonObject; dueAt: number; now: number; queue: string };
 
@@ -32,14 +33,13 @@ export async function enqueueJob<Input extends JsonObject>(
     readonly type: JobType<Input>;
     readonly input: Input;
     readonly now: number;
-    /** The person whose command adds it. */
-    readonly causedBy?: string | undefined;
+    /** The caller whose command or job adds it. */
+    readonly causedBy?: string | null | undefined;
   },
 ): Promise<string> {
   const { id, type, input, now, notBefore = now } = job;
   const courseId = job.courseId ?? input.courseId;
-  // Enough to tell people apart. Their id would show who did something private.
-  const person = job.causedBy === undefined ? "" : ` ${hash("sha1", job.causedBy).slice(0, 4)}`;
+  const person = job.causedBy == null ? "" : ` ${tagOf(job.causedBy)}`;
   await insert(database, {
     id,
     name: type.name,
@@ -53,9 +53,19 @@ export async function enqueueJob<Input extends JsonObject>(
   return id;
 }
 
+/** The tag of the person who has caused a job, also through other jobs. A subscriber can name them as `personTag` in the input. */
+export function causeOf({ queue, input }: JobsTable): string | null {
+  return typeof input.personTag === "string" ? input.personTag : (/ (#\w+)$/.exec(queue)?.[1] ?? null);
+}
+
+/** Whose share a job uses: its person's, or else that of its course or batch. Jobs for the whole school have no owner. */
+export function ownerOf(row: JobsTable): string | null {
+  return causeOf(row) ?? (row.queue === row.name ? null : row.queue);
+}
+
 /**
  * For work that only needs to be done once, however often it's asked for: gives the course's job that hasn't started
- * yet this input. Returns false if there is none, so that one must be added. In a command, add it with the course
+ * yet this input. Returns false if there is none, so that one must be added. In a command or job, add it with the course
  * as its `batchId`, or it would wait in the person's queue.
  */
 export async function updateWaitingJob<Input extends JsonObject & { readonly courseId: string }>(

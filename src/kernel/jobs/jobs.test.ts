@@ -199,7 +199,7 @@ eachEngine("lanes and leases", (engine) => {
     assert.deepEqual(started, [11, 21, 31, 12, 22, 13, 14]);
   });
 
-  test("a course with a long job running lets the others go first", async (t) => {
+  test("a course with a long job running leaves the last place to the others", async (t) => {
     const { clock, runner, enqueue } = await setUp(t, engine);
     const started: number[] = [];
     const type = inLane(2, started);
@@ -209,9 +209,11 @@ eachEngine("lanes and leases", (engine) => {
     }
     const worker = runner(type);
     worker.start();
-    await until(() => started.lastIndexOf(0) > 0);
+    await until(() => started.includes(3));
+    await enqueue(4, { type, courseId: "c" });
+    await until(() => started.length === 5);
     await worker.close();
-    assert.deepEqual(started, [0, 1, 2, 3, 0]);
+    assert.deepEqual(started, [0, 1, 2, 3, 4]);
   });
 
   test("a job that makes progress shows it, and keeps its lease for as long as it takes", async (t) => {

@@ -1,10 +1,12 @@
 /** The rows of running jobs: who runs which job until when. Times come from the clock of the node that writes. */
+
 import { present } from "#base/assert.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { fenced } from "../declare/fence.ts";
 import type { Job } from "../declare/job.ts";
 import { type Parameter, prepared } from "../declare/prepared.ts";
 import type { EventLogTables, JobsTable } from "../events/event-log-tables.ts";
+import { causeOf, ownerOf } from "./job-queue.ts";
 import type { Claim, Lease } from "./messages.ts";
 
 /** How long the jobs of a lost node wait for another one. Long enough to outlast an election. */
@@ -71,6 +73,8 @@ export async function grantLease(
     attempt,
     fence,
     chunksSaved: row.chunks_saved ?? 0,
+    owner: ownerOf(row),
+    causedBy: causeOf(row),
   };
 }
 

@@ -14,6 +14,9 @@ const Claim = Lease.extend({
   input: anyJsonObject,
   attempt: z.int(),
   chunksSaved: z.int(),
+  /** See `ownerOf` and `causeOf`. */
+  owner: z.string().nullable().default(null),
+  causedBy: z.string().nullable().default(null),
 });
 export type Claim = z.output<typeof Claim>;
 

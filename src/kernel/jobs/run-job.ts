@@ -1,7 +1,9 @@
 /** Calls a job's `run`, in the process that holds its lease or in a helper of that process. */
+
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Clock } from "#base/clock.ts";
 import type { JsonObject, Serializable } from "#base/json.ts";
+import { asCaller, background } from "#engines/caller.ts";
 import type { Store } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { AnyNodeRun, Job, JobRun } from "../declare/job.ts";
@@ -42,7 +44,7 @@ export interface JobEnvironment {
 /** Returns the job's result, or throws what it throws. */
 export async function runJob(
   job: Job,
-  { jobId, input, attempt, chunksSaved, position }: PlannedJob,
+  { jobId, input, attempt, chunksSaved, position, owner }: PlannedJob,
   reports: JobReports,
   { store, clock, ...given }: JobEnvironment,
 ): Promise<Serializable> {
@@ -64,7 +66,7 @@ export async function runJob(
     },
     progress: reports.progress,
   };
-  return job.run(run as never);
+  return asCaller(owner ?? background, () => job.run(run as never));
 }
 
 let lastTurn: Promise<void> = Promise.resolve();

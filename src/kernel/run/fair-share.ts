@@ -3,7 +3,7 @@
  * 200 ms each, from as many sessions as they like, and everyone else would wait behind them.
  *
  * - Slow work is charged to its caller. Callers who use more than half of the thread's time are paused.
- * - A caller has only a few reads and commands in the store's queues. The rest wait in the caller's own line.
+ * - A caller has only a few reads and commands in the store's queues, and in `prepare`. The rest wait in their own line.
  */
 import type { Clock } from "#base/clock.ts";
 import { background, currentCaller } from "#engines/caller.ts";
@@ -11,6 +11,7 @@ import type { Store } from "#engines/store/port.ts";
 import { withAccess } from "#engines/store/with-access.ts";
 import { Refusal } from "../declare/errors.ts";
 import type { CallQueue } from "./call-queue.ts";
+import { createThreadMeter } from "./thread-meter.ts";
 
 /** Work up to this long is free, so that ordinary requests never wait. Their number is limited by the transports. */
 const freeMs = 4;
@@ -20,6 +21,8 @@ const payOffFactor = 2;
 export const burstMs = 300;
 /** How many of a caller's reads and commands are in the store at a time. PostgreSQL has only a few connections. */
 export const inStoreMax = { sqlite: 64, postgres: 8 } as const;
+/** How many calls of one operation a caller prepares at a time. A whole school can sign in from one address. */
+export const preparingMax = { person: 2, address: 512 } as const;
 /** How many more can wait. */
 const waitingMax = 1_024;
 
@@ -28,6 +31,10 @@ export interface FairShare {
   readonly store: Store;
   /** Resolves when the caller is within their share. */
   wait(): Promise<void>;
+  /** Waits for the caller's share, runs `work`, and charges them for all of its time on the thread. */
+  run<T>(work: () => T): Promise<Awaited<T>>;
+  /** The same for an operation's `prepare`. Each has its own line, so that slow uploads don't hold up their sender's answers. */
+  prepare<T>(operation: string, work: () => T): Promise<Awaited<T>>;
   /** Runs `work` and charges the caller for what it does before it returns. */
   charged<T>(work: () => T): T;
   /** Charges the caller for work that can't be measured. */
@@ -42,7 +49,8 @@ export function createFairShare(store: Store, clock: Clock, queue: Pick<CallQueu
   const cpuMs = () => clock.threadCpuMs?.() ?? 0;
   /** By caller: when their slow work will be paid off. */
   const paidOffAt = new Map<string, number>();
-  const lines = new Map<string, { inStore: number; readonly waiting: (() => void)[] }>();
+  const lines = new Map<string, { running: number; readonly waiting: (() => void)[] }>();
+  const meter = createThreadMeter(cpuMs, charge);
   let sweepAt = 0;
 
   const pauseMs = (caller: string) =>
@@ -63,11 +71,21 @@ export function createFairShare(store: Store, clock: Clock, queue: Pick<CallQueu
     while (pauseMs(caller) > 0) await new Promise<void>((resolve) => clock.after(pauseMs(caller), resolve));
   }
 
-  /** Runs `use` when there is room for the caller in the store. */
-  async function inLine<T>(caller: string, use: () => Promise<T>): Promise<T> {
-    const line = lines.get(caller) ?? { inStore: 0, waiting: [] };
-    lines.set(caller, line);
-    if (line.inStore < inStoreMax[store.engine]) line.inStore++;
+  async function run<T>(work: () => T): Promise<Awaited<T>> {
+    const caller = currentCaller();
+    while (pauseMs(caller) > 0) await wait(caller);
+    return await measured(caller, work);
+  }
+
+  function measured<T>(caller: string, work: () => T) {
+    return caller === background || clock.threadCpuMs === undefined ? work() : meter.measure(caller, work);
+  }
+
+  /** Runs `use` when fewer than `runningMax` of this line are running. */
+  async function inLine<T>(name: string, runningMax: number, use: () => Promise<T>): Promise<T> {
+    const line = lines.get(name) ?? { running: 0, waiting: [] };
+    lines.set(name, line);
+    if (line.running < runningMax) line.running++;
     else if (line.waiting.length < waitingMax) await new Promise<void>((start) => line.waiting.push(start));
     else
       throw new Refusal("rate_limited", "You have too many requests in progress. Send fewer at a time.", {
@@ -79,7 +97,7 @@ export function createFairShare(store: Store, clock: Clock, queue: Pick<CallQueu
       // The place goes straight to the next in line.
       const start = line.waiting.shift();
       if (start !== undefined) start();
-      else if (--line.inStore === 0) lines.delete(caller);
+      else if (--line.running === 0) lines.delete(name);
     }
   }
 
@@ -88,11 +106,11 @@ export function createFairShare(store: Store, clock: Clock, queue: Pick<CallQueu
     work: (access: Access) => Promise<Value>,
   ): Promise<Result> {
     const caller = currentCaller();
-    if (caller === background) return submit(work);
-    // Work on PostgreSQL waits for the network, and the time in between belongs to others.
-    if (store.engine === "postgres") return inLine(caller, () => wait(caller).then(() => submit(work)));
+    if (caller === background) return meter.leaveOut(() => submit(work));
     const chargedWork = async (access: Access) => {
       if (pauseMs(caller) > 0) throw new OverShare();
+      // Work on PostgreSQL waits for the network, and the time in between belongs to others.
+      if (store.engine === "postgres") return measured(caller, () => work(access));
       const began = cpuMs();
       try {
         return await work(access);
@@ -100,11 +118,11 @@ export function createFairShare(store: Store, clock: Clock, queue: Pick<CallQueu
         charge(caller, cpuMs() - began);
       }
     };
-    return inLine(caller, async () => {
+    return inLine(caller, inStoreMax[store.engine], async () => {
       for (;;) {
         if (pauseMs(caller) > 0) await wait(caller);
         try {
-          return await submit(chargedWork);
+          return await meter.leaveOut(() => submit(chargedWork));
         } catch (error) {
           if (!(error instanceof OverShare)) throw error;
         }
@@ -120,6 +138,13 @@ export function createFairShare(store: Store, clock: Clock, queue: Pick<CallQueu
   return {
     store: withAccess(store, own),
     wait: () => wait(currentCaller()),
+    run,
+    prepare(operation, work) {
+      const caller = currentCaller();
+      if (caller === background) return run(work);
+      const runningMax = preparingMax[caller.startsWith("address:") ? "address" : "person"];
+      return inLine(`${caller} ${operation}`, runningMax, () => run(work));
+    },
     charge: (usedMs) => charge(currentCaller(), usedMs),
     charged(work) {
       const began = cpuMs();

@@ -25,6 +25,7 @@ import { type Permission, refusalOfDecision } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { CallAnswer } from "./call.ts";
 import { refuseIfUpdating } from "./during-update.ts";
+import type { FairShare } from "./fair-share.ts";
 import type { RegisteredOperation } from "./registry.ts";
 
 /** Who asks: the claims of a token, an actor that Lyceum vouches for, or no one. */
@@ -57,6 +58,8 @@ export interface ReadDependencies {
   readonly clusterStatus?: ClusterStatus | null;
   /** Missing in a separate process. */
   readonly textIndex?: TextIndex | null;
+  /** Missing in a separate process, which answers one read at a time. */
+  readonly fairShare?: Pick<FairShare, "prepare">;
   readonly embedder?: Embedder | undefined;
   readonly blobs?: Pick<BlobStore, "unfinishedUploads" | "open"> | null;
   readonly slices: readonly Slice[];
@@ -129,13 +132,14 @@ async function factsOf(
   read: PlannedRead,
   options: ReadOptions,
 ): Promise<unknown> {
-  if (operation.prepareRead === null) return undefined;
+  const { prepareRead } = operation;
+  if (prepareRead === null) return undefined;
   const { store, textIndex, blobs } = dependencies;
   const { input, origin, now } = read;
   const { actor, found } = (
     await store.read((database) => admit(dependencies, database, operation, read), options)
   ).value;
-  return operation.prepareRead({
+  const context: Parameters<typeof prepareRead>[0] = {
     input: input as never,
     actor,
     found,
@@ -163,7 +167,8 @@ async function factsOf(
           options,
         )
       ).value,
-  });
+  };
+  return dependencies.fairShare?.prepare(operation.name, () => prepareRead(context)) ?? prepareRead(context);
 }
 
 /** Identifies the actor, on the same snapshot or transaction as the policy. */

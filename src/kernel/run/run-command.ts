@@ -192,7 +192,7 @@ async function prepare(
         upload === null
           ? await uploadedBlob(partsOfUpload(kernel, dependencies), actor, input)
           : foundBlob(upload, actor);
-    const facts = await operation.prepare?.({
+    const context = {
       input,
       actor,
       found,
@@ -207,7 +207,10 @@ async function prepare(
       random: (count: number) => dependencies.random.bytes(count),
       services: kernel.services,
       blob,
-    } as never);
+    };
+    const facts = await dependencies.fairShare.prepare(operation.name, () =>
+      operation.prepare?.(context as never),
+    );
     return { facts, blob, refusal: null };
   } catch (error) {
     const refusal = asRefusal(error);
@@ -253,7 +256,7 @@ async function runHandler(
     newId: () => kernel.newId(now),
     random: (count: number) => dependencies.random.bytes(count),
     events,
-    causedBy: actor.kind === "person" ? actor.personId : undefined,
+    causedBy: actor.kind === "person" ? actorKey(actor) : undefined,
   };
   const context: Omit<CommandContext<never, JsonObject, unknown>, "found"> = {
     input: ownInput(operation, input),

@@ -160,7 +160,7 @@ export async function runStream(
     return new Promise((resolve, reject) => {
       const abort = () => reject(signal.reason);
       signal.addEventListener("abort", abort);
-      forCaller(() => dependencies.fairShare.charged(() => handler.next()))
+      forCaller(() => dependencies.fairShare.run(() => handler.next()))
         .finally(() => signal.removeEventListener("abort", abort))
         .then(resolve, (error: unknown) => {
           if (signal.aborted) logIfBug(error);

@@ -96,10 +96,6 @@ export async function openMeasuredSchool(folder: string) {
 
 /** The most CPU time of this thread between two turns of the event loop. Unlike wall time, it ignores other programs. */
 export async function longestBlock(work: () => Promise<unknown>): Promise<number> {
-  const cpuMs = () => {
-    const { user, system } = process.threadCpuUsage();
-    return (user + system) / 1_000;
-  };
   let longest = 0;
   let last = cpuMs();
   const look = () => {
@@ -116,4 +112,10 @@ export async function longestBlock(work: () => Promise<unknown>): Promise<number
   // Lets the timers and sockets of the store have a turn before the next call.
   await nextTurn();
   return longest;
+}
+
+/** The CPU time that this thread has used. */
+export function cpuMs(): number {
+  const { user, system } = process.threadCpuUsage();
+  return (user + system) / 1_000;
 }

@@ -1,7 +1,9 @@
 /** The school's side of a runner on another machine. That machine runs hostile code, so its replies are checked. */
+
 import { type IncomingMessage, request as plainRequest } from "node:http";
 import { request as secureRequest } from "node:https";
 import { z } from "zod";
+import { currentCaller, tagOf } from "../../caller.ts";
 import { Unavailable } from "../../errors.ts";
 import {
   type Autograder,
@@ -11,7 +13,14 @@ import {
   type Runner,
   RunnerStatus,
 } from "../port.ts";
-import { heartbeatMs, partsHeader, readAtMost, replyBytesMax, sourceMissing } from "./protocol.ts";
+import {
+  callerHeader,
+  heartbeatMs,
+  partsHeader,
+  readAtMost,
+  replyBytesMax,
+  sourceMissing,
+} from "./protocol.ts";
 
 export interface RemoteRunnerOptions {
   readonly url: string;
@@ -34,6 +43,7 @@ export function remoteRunner({ url, token, silentMsMax = 3 * heartbeatMs }: Remo
     const headers = {
       authorization: `Bearer ${token}`,
       "content-length": parts.reduce((sum, { length }) => sum + length, 0),
+      [callerHeader]: tagOf(currentCaller()),
       [partsHeader]: parts.map(({ length }) => length).join(","),
     };
     const send = url.startsWith("https:") ? secureRequest : plainRequest;

@@ -7,6 +7,8 @@ import { Unavailable } from "../../errors.ts";
 
 /** The header with the lengths of the three parts. The source is left out unless the runner has asked for it. */
 export const partsHeader = "lyceum-parts";
+/** The header with the tag of the person whose share of the runner the call uses. */
+export const callerHeader = "lyceum-caller";
 /** Archives are larger than their files: 100 MB for a submission, and 200 MB for an autograder. */
 export const partBytesMax = [64e6, 128e6, 228e6] as const;
 export const replyBytesMax = 128e6;

@@ -1,4 +1,5 @@
 /** Offers a runner to a school on other machines. It only answers callers that have its token. */
+
 import { hash } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
@@ -7,9 +8,17 @@ import type { AddressInfo } from "node:net";
 import { LRUCache } from "lru-cache";
 import { z } from "zod";
 import { hasToken } from "../../bearer-token.ts";
+import { asCaller, background } from "../../caller.ts";
 import { Unavailable } from "../../errors.ts";
 import { Autograder, AutograderOrder, ProgramOrder, type Runner } from "../port.ts";
-import { heartbeatMs, partBytesMax, partsHeader, readAtMost, sourceMissing } from "./protocol.ts";
+import {
+  callerHeader,
+  heartbeatMs,
+  partBytesMax,
+  partsHeader,
+  readAtMost,
+  sourceMissing,
+} from "./protocol.ts";
 
 type Tls = { readonly cert: string; readonly key: string };
 
@@ -84,7 +93,8 @@ export async function startRunnerServer(runner: Runner, options: RunnerServerOpt
     if (typeof call === "number") return endWith(call);
     const heartbeat = setInterval(() => response.write(" "), heartbeatMs);
     try {
-      response.end(JSON.stringify({ value: await call(closed.signal) }));
+      const caller = String(request.headers[callerHeader] ?? background);
+      response.end(JSON.stringify({ value: await asCaller(caller, () => call(closed.signal)) }));
     } catch (error) {
       if (!(error instanceof Unavailable || closed.signal.aborted)) onBug(error);
       const problem = error instanceof Unavailable ? error.message : "The runner failed. Its log says why.";

@@ -2,8 +2,11 @@
  * Connections to PostgreSQL. They need no state from one transaction to the next (no SET, LISTEN or session locks), so
  * a pooler in transaction mode can be in between.
  */
+
 import { readFileSync } from "node:fs";
 import pg from "pg";
+import { background, currentCaller } from "#engines/caller.ts";
+import { createLimiter } from "#engines/limiter.ts";
 import { valueTypes } from "./dialect.ts";
 import { failureToBegin, isConflict, isConnectionLoss } from "./failures.ts";
 
@@ -104,4 +107,21 @@ export async function queryEach(
 ): Promise<readonly pg.QueryResult[]> {
   const query = { text, query_timeout: answerMsMax };
   return [await client.query(query)].flat();
+}
+
+/**
+ * Like `withClient`, but callers take turns, and each gets half of the pool at most. Lyceum's own work doesn't wait for a turn,
+ * because leases depend on it.
+ */
+export function sharedByCallers(
+  pool: pg.Pool,
+  waiting: { readonly waitingMax: number; readonly waitMsMax: number },
+) {
+  const { max } = pool.options;
+  const busy = "Too many requests are waiting for the database.";
+  const turns = createLimiter({ ...waiting, atOnceMax: max, ownMax: Math.ceil(max / 2), busy });
+  return <T>(work: (client: pg.PoolClient) => Promise<T>): Promise<T> => {
+    const use = () => withClient(pool, work);
+    return currentCaller() === background ? use() : turns.take(currentCaller(), use);
+  };
 }

@@ -12,7 +12,7 @@ import type { Answer, Database, ReadOptions, Store, WriteTransaction } from "../
 import { type ChangeBus, createAnnouncements } from "./announcements.ts";
 import { ChangeLog } from "./change-log.ts";
 import { ChangeSet, type IdColumns, readIdColumns } from "./changed-rows.ts";
-import { openPool, withClient } from "./connections.ts";
+import { openPool, sharedByCallers, withClient } from "./connections.ts";
 import { createEventSequencer } from "./event-sequencer.ts";
 import { hasCode, notPrimary, outageFacts, toStoreError } from "./failures.ts";
 import { migrate } from "./migrate.ts";
@@ -66,6 +66,8 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
     throw cannotOpen(cause);
   });
   const writers = openPool({ url, max: options.writersMax ?? 8, connectMsMax, answerMsMax, onIdleError });
+  const waiting = { waitingMax: queueMax, waitMsMax: connectMsMax };
+  const [withReader, withWriter] = [sharedByCallers(readers, waiting), sharedByCallers(writers, waiting)];
   /** Apart from the others, so that events and the watch don't wait behind requests. */
   const upkeep = openPool({ url, max: 2, connectMsMax, answerMsMax: connectMsMax, onIdleError });
   const urls = options.replicaUrls ?? [];
@@ -144,7 +146,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
       });
     };
     const outcome = await retries
-      .run(() => withClient(writers, attempt))
+      .run(() => withWriter(attempt))
       .catch((error: unknown) => {
         if (error instanceof OutcomeUnknown) inDoubt.add(changed.changes);
         if (error instanceof Unavailable && hasCode(error, /^(53100|25006)$/))
@@ -219,7 +221,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
       changeLog.forget();
       throw notPrimary();
     };
-    const answer = await retries.run(() => withClient(readers, onPrimary));
+    const answer = await retries.run(() => withReader(onPrimary));
     position = Math.max(position, answer.position);
     replicas.notePrimary(answer.position, began);
     return answer;

@@ -5,12 +5,13 @@
 
 import { z } from "zod";
 import { hourMs, minuteMs } from "#base/time-units.ts";
+import { tagOf } from "#engines/caller.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { RunnerStatus } from "#engines/sandbox/port.ts";
 import { counter } from "#engines/telemetry/measurements.ts";
 import type { AnyNodeJobSpec } from "#kernel/declare/job.ts";
 import type { Services } from "#kernel/declare/services.ts";
-import { noteNewTestScore } from "#slices/assignments/api.ts";
+import { loadAttempt, noteNewTestScore } from "#slices/assignments/api.ts";
 import { toHundredths } from "#slices/grading/api.ts";
 import { testsFailed } from "../events.ts";
 import type { RunKey } from "../rows.ts";
@@ -51,11 +52,14 @@ async function joinLine({ tx, newId, enqueue }: Writing, run: Queued): Promise<v
   const ticket = newId();
   await setRun(tx, run, { state: "waiting", ticket });
   const batchId = `${run.is_rerun ? "reruns" : "tests"}:${run.assignment_id}`;
-  await enqueue(
-    isTrial(run) ? trialJob : runJob,
-    { submission_id, attempt, ticket },
-    { batchId, courseId: run.course_id },
-  );
+  const authorIds = isTrial(run) ? [] : (await loadAttempt(tx, submission_id, attempt))?.authorIds;
+  const input = {
+    submission_id,
+    attempt,
+    ticket,
+    personTag: tagOf(`person:${authorIds?.[0] ?? submission_id}`),
+  };
+  await enqueue(isTrial(run) ? trialJob : runJob, input, { batchId, courseId: run.course_id });
 }
 
 /** The latest attempt goes first, because its student is waiting for it. */

@@ -21,12 +21,10 @@ const memoryKibMax = 1_048_576;
 const passesMax = 64;
 const lanesMax = 16;
 
-/** Node uses the same few threads for hashing and reading files. This keeps some of them free. */
-const atOnceMax = 2;
+/** Node uses the same few threads for hashing and reading files. This keeps one of them free. */
 const hashing = createLimiter({
-  atOnceMax,
-  // A hash is quick, and a whole school can sign in from one address.
-  ownMax: atOnceMax,
+  // A whole school can sign in from one address, which gets two of these.
+  atOnceMax: 3,
   waitingMax: 512,
   busy: "Too many people are signing in right now. Try again in a moment.",
 });
