@@ -136,7 +136,9 @@ export function createDocumentReader(
     },
     async readWith(localPath, reader, signal) {
       const task: Task = { does: "read", type: "", durationMsMax: limits.readMsMax, reader, signal };
-      const limiter = reader.isForExams ? exams : lanes.own.limiter;
+      // Someone who is waiting for an answer doesn't queue behind jobs.
+      const usual = currentCaller().startsWith("person:") ? lanes.attachment : lanes.own;
+      const limiter = reader.isForExams ? exams : usual.limiter;
       const outcome = await limiter.take(currentCaller(), () => run(localPath, task));
       signal.throwIfAborted();
       if (outcome.kind !== "read") throw problemOf(outcome, task.type);

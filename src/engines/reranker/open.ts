@@ -1,6 +1,9 @@
 /** Runs a reranker in a process that starts when it's needed and ends when it's idle. Answers never depend on it. */
+
 import { systemClock } from "#base/clock.ts";
+import { currentCaller } from "../caller.ts";
 import { type EmbedderOptions, idleMs, restMs } from "../embedder/open.ts";
+import { mayTakePlace } from "../fair-queue.ts";
 import { type StartedModel, startModel } from "../llama/start-model.ts";
 import type { RankAnswer, RankCall } from "./model-process.ts";
 import type { Reranker } from "./port.ts";
@@ -20,7 +23,8 @@ export function openReranker(
   let running: (StartedModel<RankCall, RankAnswer> & { readonly path: string }) | null = null;
   let failure: { readonly path: string; readonly retryAt: number } | null = null;
   let queue: Promise<unknown> = Promise.resolve();
-  let waiting = 0;
+  /** The callers, in the order of the queue. */
+  const waiting: string[] = [];
   let isClosed = false;
   let cancelEnd = () => {};
 
@@ -55,12 +59,13 @@ export function openReranker(
   return {
     async score(question, texts) {
       const path = await chosenPath();
-      if (path === null || waiting >= waitingMax.questions) return null;
-      waiting++;
+      const held = waiting.filter((each) => each === currentCaller()).length;
+      if (path === null || !mayTakePlace({ free: waitingMax.questions - waiting.length, held })) return null;
+      waiting.push(currentCaller());
       const scores = queue
         .then(() => run(path, { question, texts }))
         .catch((error) => fail(path, `The model can't start (${error}).`))
-        .finally(() => waiting--);
+        .finally(() => waiting.shift());
       queue = scores;
       const late = Promise.withResolvers<null>();
       const cancel = clock.after(waitingMax.ms, () => late.resolve(null));

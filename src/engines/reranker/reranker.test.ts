@@ -95,6 +95,7 @@ test("a converted model scores texts, and a missing, busy, late or broken one gi
   await writeFile(path, await converted());
   const crowd = await Promise.all(Array.from({ length: waitingMax.questions + 1 }, score));
   assert.deepEqual([problems, new Set(crowd[0]).size, crowd.at(-1)], [[], 2, null]);
+  assert.equal(crowd.at(-2), null, "the last place is for someone else");
 
   const late = score();
   await Promise.resolve();

@@ -5,7 +5,6 @@
 import { hash } from "node:crypto";
 import type { Kysely } from "kysely";
 import type { Origin } from "#kernel/declare/operation.ts";
-import { hasMigration } from "#kernel/schema/has-migration.ts";
 import type { QuizAttemptsTable, QuizzesTables } from "../tables.ts";
 
 type Attempt = Pick<QuizAttemptsTable, "id" | "device">;
@@ -22,7 +21,7 @@ export const hasChangedDevice = ({ device }: Attempt) => device === several;
 /** Whether the request comes from a second device, and the proctor hasn't been told yet. */
 export function isNewDevice(attempt: Attempt, request: Request): boolean {
   return (
-    attempt.device != null &&
+    attempt.device !== null &&
     !hasChangedDevice(attempt) &&
     attempt.device !== deviceOf(attempt, request.origin)
   );
@@ -30,7 +29,7 @@ export function isNewDevice(attempt: Attempt, request: Request): boolean {
 
 /** For a sign-in that starts the attempt, or may take it over. What the proctor was told stays. */
 export async function bindDevice({ tx, origin }: Command, attempt: Attempt): Promise<void> {
-  if (hasChangedDevice(attempt) || !(await hasMigration(tx, "quizzes/0007-attempt-device"))) return;
+  if (hasChangedDevice(attempt)) return;
   await tx
     .updateTable("quiz_attempts")
     .set({ device: deviceOf(attempt, origin) })

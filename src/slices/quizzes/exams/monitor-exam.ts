@@ -70,7 +70,7 @@ export const monitorExam = operation({
     const page = await studentsByName(db, courseId, { among, limit: studentsMax });
     const attempts = await db
       .selectFrom("quiz_attempts")
-      .selectAll()
+      .select(["id", "student_id", "started_at", "submitted_by", "is_unlocked", "device"])
       .where("quiz_id", "=", quiz.id)
       .orderBy("id")
       .execute();
