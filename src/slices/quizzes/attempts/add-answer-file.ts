@@ -7,6 +7,7 @@ import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { missingUpload } from "#kernel/files/upload-facts.ts";
+import { admitDevice } from "../exams/device.ts";
 import { isInRoom } from "../exams/requirements.ts";
 import { operation } from "../tables.ts";
 import { answerFiles, requireRoomForFiles } from "./answer-files.ts";
@@ -33,7 +34,7 @@ export const addAnswerFile = operation({
     }),
   async handle(context) {
     const { input, found, tx, now, newId } = context;
-    await requireHeld(tx, context);
+    await requireHeld(tx, await admitDevice(context));
     // Students can open their answers' files, so an older upload would carry notes into the room.
     if (isInRoom(found.parent) && timeOfId(input.uploadId) < found.row.started_at)
       throw missingUpload("This upload began before your attempt. Upload the file again.");

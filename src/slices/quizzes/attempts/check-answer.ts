@@ -10,6 +10,7 @@ import {
   requireKeys,
   unclearRefusals,
 } from "#slices/question-bank/api.ts";
+import { admitDevice } from "../exams/device.ts";
 import { loadReview } from "../quiz/review.ts";
 import { operation } from "../tables.ts";
 import { answerAt, contentOf } from "./attempts.ts";
@@ -51,7 +52,7 @@ export const checkAnswer = operation({
   },
   async handle(context) {
     const { input, found, facts, tx, now } = context;
-    await requireHeld(tx, context);
+    await requireHeld(tx, await admitDevice(context));
     if (facts) await saveScores(tx, facts);
     const answer = await answerAt(tx, input);
     const content = await contentOf(tx, answer);

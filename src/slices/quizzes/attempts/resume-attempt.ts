@@ -45,7 +45,7 @@ export const resumeAttempt = operation({
       .where("id", "=", input.attemptId)
       .execute();
     if (isMoving && isInRoom(found.parent)) await bindDevice(context, found.row);
-    else await admitDevice(context, found.row);
+    else await admitDevice(context);
     // Saving only reads the holder. This write conflicts with a save that is under way, which this tab would otherwise miss.
     await tx
       .updateTable("quiz_answers")

@@ -92,9 +92,7 @@ export const saveAnswer = operation({
     )
       return { savedAt: answer.saved_at ?? now };
 
-    // A new address must not cost an answer.
-    const row = await admitDevice(context, attempt);
-    await requireHeld(tx, { ...context, found: { ...context.found, row } });
+    await requireHeld(tx, await admitDevice(context));
     if (next.sequence <= answer.sequence)
       throw new Refusal("answer_outdated", "A newer answer to this question is already saved.", {
         kind: "conflict",

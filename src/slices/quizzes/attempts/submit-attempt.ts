@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { admitDevice } from "../exams/device.ts";
 import { operation } from "../tables.ts";
 import { finishAttempt, gradesOfFinishing } from "./finish.ts";
 import { heldRefusals, loadAttemptState, refusalIn } from "./holder.ts";
@@ -24,7 +25,7 @@ export const submitAttempt = operation({
   announcesGrades: ({ found: { row, parent }, ...school }) =>
     gradesOfFinishing(school, parent, row.student_id),
   async handle(context) {
-    const { state, rules } = await loadAttemptState(context.tx, context);
+    const { state, rules } = await loadAttemptState(context.tx, await admitDevice(context));
     if (state === "elsewhere") throw refusalIn(state);
     const { tx, facts, found } = context;
     for (const scores of facts ?? []) await saveScores(tx, scores);

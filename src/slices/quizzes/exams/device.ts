@@ -37,13 +37,12 @@ export async function bindDevice({ tx, origin }: Command, attempt: Attempt): Pro
     .execute();
 }
 
-/** Lets a new device in, and tells the proctor. Returns the attempt as it is then. */
-export async function admitDevice(command: Command, attempt: QuizAttemptsTable): Promise<QuizAttemptsTable> {
-  if (!isNewDevice(attempt, command)) return attempt;
-  await command.tx
-    .updateTable("quiz_attempts")
-    .set({ device: several })
-    .where("id", "=", attempt.id)
-    .execute();
-  return { ...attempt, device: several };
+/** Lets a new device in, so that a new address costs no answer, and tells the proctor. Returns the context as it is then. */
+export async function admitDevice<Context extends Command & { readonly found: { readonly row: Attempt } }>(
+  context: Context,
+): Promise<Context> {
+  const { tx, found } = context;
+  if (!isNewDevice(found.row, context)) return context;
+  await tx.updateTable("quiz_attempts").set({ device: several }).where("id", "=", found.row.id).execute();
+  return { ...context, found: { ...found, row: { ...found.row, device: several } } };
 }
