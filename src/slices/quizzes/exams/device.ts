@@ -1,0 +1,48 @@
+/**
+ * A student can copy their sign-in to a friend before an exam in a room. That looks the same as a laptop that gets a new address,
+ * so we don't refuse it. But a second device only gets the attempt through a command, which tells the proctor.
+ */
+import { hash } from "node:crypto";
+import type { Kysely } from "kysely";
+import type { Origin } from "#kernel/declare/operation.ts";
+import type { QuizAttemptsTable, QuizzesTables } from "../tables.ts";
+
+type Attempt = Pick<QuizAttemptsTable, "id" | "device">;
+type Request = { readonly origin: Origin };
+type Command = Request & { readonly tx: Kysely<QuizzesTables> };
+
+const several = "several";
+
+const deviceOf = ({ id }: Attempt, { address, agent }: Origin) => hash("sha256", `${id} ${address} ${agent}`);
+
+/** Whether one sign-in has used the attempt from more than one browser or address. */
+export const hasChangedDevice = ({ device }: Attempt) => device === several;
+
+/** Whether the request comes from a second device, and the proctor hasn't been told yet. */
+export function isNewDevice(attempt: Attempt, request: Request): boolean {
+  return (
+    attempt.device !== null &&
+    !hasChangedDevice(attempt) &&
+    attempt.device !== deviceOf(attempt, request.origin)
+  );
+}
+
+/** For a sign-in that starts the attempt, or may take it over. What the proctor was told stays. */
+export async function bindDevice({ tx, origin }: Command, attempt: Attempt): Promise<void> {
+  if (hasChangedDevice(attempt)) return;
+  await tx
+    .updateTable("quiz_attempts")
+    .set({ device: deviceOf(attempt, origin) })
+    .where("id", "=", attempt.id)
+    .execute();
+}
+
+/** Lets a new device in, so that a new address costs no answer, and tells the proctor. Returns the context as it is then. */
+export async function admitDevice<Context extends Command & { readonly found: { readonly row: Attempt } }>(
+  context: Context,
+): Promise<Context> {
+  const { tx, found } = context;
+  if (!isNewDevice(found.row, context)) return context;
+  await tx.updateTable("quiz_attempts").set({ device: several }).where("id", "=", found.row.id).execute();
+  return { ...context, found: { ...found, row: { ...found.row, device: several } } };
+}
