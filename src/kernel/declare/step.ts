@@ -52,23 +52,24 @@ export interface StepDependencies {
 }
 
 /** When a transaction's work happens, and the person whose command it is. */
-type Cause = Pick<Step<never>, "now" | "newId"> & { readonly causedBy?: string | undefined };
+type Occasion = Pick<Step<never>, "now" | "newId"> & { readonly personId?: string | undefined };
 
-const causes = new WeakMap<Database, Cause>();
+const occasions = new WeakMap<Database, Occasion>();
 
 /** For histories that are written deep inside a step, where only its `tx` is at hand. Undefined for any other handle. */
-export const causeOf = (tx: Database): Cause | undefined => causes.get(tx);
+export const occasionOf = (tx: Database): Occasion | undefined => occasions.get(tx);
 
 /** What work in a transaction can use. Its events are collected in `events`. */
 export function stepIn<Tables>(
   database: Database,
-  source: Pick<Step<Tables>, "now" | "newId" | "random"> & {
-    readonly events: NewEvent[];
-    readonly causedBy?: string | null | undefined;
-  },
+  source: Occasion &
+    Pick<Step<Tables>, "random"> & {
+      readonly events: NewEvent[];
+      readonly causedBy?: string | null | undefined;
+    },
 ): Step<Tables> {
   const { now, newId, random, events, causedBy } = source;
-  causes.set(database, source);
+  occasions.set(database, source);
   return {
     tx: tablesOf<Tables>(database),
     now,

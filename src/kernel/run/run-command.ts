@@ -259,7 +259,7 @@ async function runHandler(
     newId: () => kernel.newId(now),
     random: (count: number) => dependencies.random.bytes(count),
     events,
-    causedBy: actor.kind === "person" ? actorKey(actor) : undefined,
+    ...(actor.kind === "person" && { causedBy: actorKey(actor), personId: actor.personId }),
   };
   const context: Omit<CommandContext<never, JsonObject, unknown>, "found"> = {
     input: ownInput(operation, input),

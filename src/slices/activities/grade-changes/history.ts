@@ -8,7 +8,7 @@ import { batchesOf } from "#base/batches.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { WatchedCommand } from "#kernel/contributions/grade-changes.ts";
 import { jobFor } from "#kernel/declare/job.ts";
-import { causeOf } from "#kernel/declare/step.ts";
+import { occasionOf } from "#kernel/declare/step.ts";
 import type { ActivitiesTables, Facts, FactsRow } from "../tables.ts";
 
 const entriesPerCommand = 50;
@@ -41,16 +41,16 @@ export async function recordScoreChanges(
   before: FactsRow | null,
   after: FactsRow | null,
 ): Promise<void> {
-  const [cause, facts] = [causeOf(tx), after ?? before];
-  if (cause === undefined || facts === null) return;
+  const [occasion, facts] = [occasionOf(tx), after ?? before];
+  if (occasion === undefined || facts === null) return;
   const { activity_id, course_id, owner_id: student_id } = facts;
-  const changed_by = cause.causedBy ?? null;
+  const changed_by = occasion.personId ?? null;
   // Erasing or merging a person removes their facts in the background, and must leave no row that names them.
   if (after === null && changed_by === null) return;
   for (const [hundredths_before, hundredths_after] of changedScores(before, after)) {
     if (hundredths_before === null && (changed_by ?? student_id) === student_id) continue;
     const entry = { activity_id, course_id, student_id, hundredths_before, hundredths_after, changed_by };
-    await addEntries(tx, "work", [{ ...entry, id: cause.newId(), changed_at: cause.now }]);
+    await addEntries(tx, "work", [{ ...entry, id: occasion.newId(), changed_at: occasion.now }]);
   }
 }
 
