@@ -212,8 +212,23 @@ eachCourse("paper scans", used, (built) => {
     await settle();
     assert.deepEqual(
       [(await own("student"))?.submittedAt, (await own("classmate"))?.submittedAt],
-      [submittedAt, null],
+      [submittedAt, submittedAt],
     );
+    const unreadable = async () =>
+      (await send("instructor", "getPaperExam", { examId })).progress?.unreadable ?? [];
+    const file = { examId, name: (await unreadable())[0]?.stackId ?? "" };
+    assert.partialDeepStrictEqual(await send("instructor", "downloadPaperExamFile", file), { bytes: 60 });
+    await assert.rejects(send("student", "downloadPaperExamFile", file), { code: "not_found" });
+    const notifications = await school.must(
+      built().people.classmate.token,
+      "notifications.listNotifications",
+      {},
+    );
+    assert.match(JSON.stringify(notifications), /handwritten_homework_unreadable/);
+    const uploadId = await school.upload(`person:${idOf("classmate")}`, "again.jpg", photo);
+    await send("classmate", "uploadHomeworkPages", { examId, uploadId });
+    await send("classmate", "submitHomework", { examId });
+    assert.deepEqual(await unreadable(), []);
     const [answerId = ""] = (await send("instructor", "claimPaperAnswers", { examId, questionId })).answerIds;
     assert.equal((await send("instructor", "getPaperAnswer", { answerId })).pictures.length, 1);
   });

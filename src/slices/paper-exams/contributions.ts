@@ -14,6 +14,7 @@ import { activitiesIn, activityKind } from "#slices/activities/api.ts";
 import { launchableWork } from "#slices/grading/api.ts";
 import {
   examQuestionsChanged,
+  homeworkUnreadable,
   paperChanged,
   paperNamesShown,
   paperRegradeAnswered,
@@ -161,6 +162,19 @@ export const paperExamsContributions = [
     openRegradeRequests,
     loadText: async (database, exam) =>
       (await questionsOf(tables(database), exam)).map(({ text }) => text).join("\n"),
+  }),
+  notification({
+    kind: "handwritten_homework_unreadable",
+    about: homeworkSubject,
+    when: on([homeworkUnreadable], ({ courseId, examId: id, studentId }, position) => ({
+      courseId,
+      id,
+      to: { personId: studentId },
+      oncePer: position,
+    })),
+    mail: "at_once",
+    line: (title) => `A file that you submitted couldn't be read: ${title}`,
+    because: "you submitted this work",
   }),
   taskFiles(async (database, { courseId, id }) => {
     const blank = await fileNamed(tables(database), { id, course_id: courseId }, "blank");

@@ -9,3 +9,5 @@ export const paperNamesShown = eventType<OfExam>("paper_exam.names-shown");
 /** A returned paper has other points, or is hidden again. */
 export const paperChanged = eventType<OfExam & { studentId: string }>("paper.changed");
 export const paperRegradeAnswered = eventType<OfExam & { studentId: string }>("paper.regrade-answered");
+/** A file that was submitted without waiting couldn't be read. */
+export const homeworkUnreadable = eventType<OfExam & { studentId: string }>("paper.unreadable");

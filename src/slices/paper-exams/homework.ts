@@ -18,6 +18,7 @@ import {
 import type { FoundRow } from "#slices/courses/api.ts";
 import { idField } from "#slices/courses/api.ts";
 import { questionsOf } from "./exam/exams.ts";
+import { ofOwner, paperFiles } from "./files.ts";
 import {
   homeworkTiming,
   isPlaced,
@@ -196,11 +197,15 @@ export const submitHomework = operation({
     const isLeftOut = (page: PageRow) => isPlaced(page) && !input.stackIds.includes(page.stack_id);
     await removePages(context, paper, [...left.values()].filter(isLeftOut));
     for (const stack of await stacksOfPaper(tx, paper))
-      if (stack.state !== "done") await setStack(tx, stack.id, { state: "submitted" });
+      if (stack.state === "submitted" && stack.failure !== "") {
+        // This submission replaces the one with the unreadable file.
+        await paperFiles.drop(context, ofOwner(stack));
+        await setStack(tx, stack.id, { state: "done" });
+      } else if (stack.state !== "done") await setStack(tx, stack.id, { state: "submitted" });
       else if (input.stackIds.includes(stack.id)) await placeRest(context, paper, stack);
     if (!(await hasWork(context, { ...paper, submitted_at: now }))) throw nothing();
 
-    await setPaper(tx, paper, { submitted_at: now });
+    await setPaper(tx, paper, { submitted_at: now, accepts_gaps: false });
     await prepareForGrading(context, paper);
     return { submittedAt: now };
   },

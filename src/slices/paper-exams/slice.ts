@@ -82,8 +82,11 @@ export const paperExamsSlice = {
     submitHomework,
   ],
   withinSections: [
-    { reason: "The exam itself.", only: [getLayout, downloadExamFile] },
-    { reason: "Filtered by `visibleStudents`.", only: [getExam, listPapers, listAnswers, claimAnswers] },
+    { reason: "The exam itself.", only: [getLayout] },
+    {
+      reason: "Filtered by `visibleStudents`.",
+      only: [getExam, downloadExamFile, listPapers, listAnswers, claimAnswers],
+    },
     {
       reason: "One student's paper.",
       only: [getPaper],

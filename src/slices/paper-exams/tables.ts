@@ -99,7 +99,7 @@ export const paperExamsTables = declareTables({
       title: text,
       /** The file's SHA-256, to notice when it's uploaded again. */
       digest: text,
-      /** Homework is `submitted` if its student didn't wait for the end of `reading`. */
+      /** Homework is `submitted` if its student didn't wait for the end of `reading`. If that fails, it stays so, with its file. */
       state: text.as<"reading" | "submitted" | "sorting" | "done">(),
       /** 0 until the file was opened. */
       page_count: integer,

@@ -255,6 +255,10 @@ test("a quiz's keys wait for a duplicate with its questions, unless they are rel
   const showsKeys = async () =>
     (await call("quizzes.reviewAttempt", { attemptId }, "student")).showsSolutions;
   await wait(2);
+  assert.partialDeepStrictEqual(await call("quizzes.getQuiz", { quizId }), {
+    keysWaitFor: { until: inHours(1) },
+  });
+  assert.partialDeepStrictEqual(await call("quizzes.getQuiz", { quizId }, "student"), { keysWaitFor: null });
   for (const released of [true, false]) {
     await call("quizzes.releaseResults", { quizId, released });
     assert.equal(await showsKeys(), released);

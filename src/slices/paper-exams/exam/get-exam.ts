@@ -20,11 +20,13 @@ import {
   visibleStudents,
 } from "#slices/courses/api.ts";
 import { fromHundredths, unansweredRequests } from "#slices/grading/api.ts";
+import { namesForStaff } from "#slices/identity/api.ts";
 import { fileNamed, ofOwner, paperFiles } from "../files.ts";
 import { namesRefusals, requireNamesShown } from "../papers/hidden-names.ts";
 import { pdfJob } from "../papers/paper-pdfs.ts";
 import { canBeReturned, homeworkTiming, isIncomplete, papersOf } from "../papers/papers.ts";
 import { isHomework, seesExam } from "../policy.ts";
+import { unreadableFiles } from "../scans/submitted-files.ts";
 import { examIdField } from "../schema.ts";
 import type { Db, ExamRow, PaperRow, QuestionRow } from "../tables.ts";
 import { operation } from "../tables.ts";
@@ -41,6 +43,21 @@ const Progress = z
     prints: z.array(z.object({ name: z.string(), fileName: z.string() }).meta({ id: "PrintedCopies" })),
     students: z.int(),
     hasScans: z.boolean(),
+    unreadable: z
+      .array(
+        z
+          .object({
+            stackId: z.string(),
+            paperId: z.string(),
+            title: z.string(),
+            studentName: z.string(),
+            holdsUpPages: z
+              .boolean()
+              .meta({ description: "Whether other pages wait for `acceptMissingPages`." }),
+          })
+          .meta({ id: "UnreadableHomeworkFile" }),
+      )
+      .meta({ description: "Submitted files of homework that couldn't be read." }),
     hidesNames: z.boolean().meta({ description: "Whether graders get numbers instead of names." }),
     papers: z.int(),
     unplacedPages: z.int(),
@@ -110,6 +127,7 @@ async function progressOf(
     students: onlyAmong(await assignedStudents(db, exam.course_id, exam.id), among).size,
     hasScans: among === undefined ? await hasScans(db, exam) : papers.length > 0,
     hidesNames: exam.hides_names,
+    unreadable: await shownUnreadable(db, exam, among),
     papers: papers.length,
     unplacedPages: among === undefined ? Number(unplaced) : 0,
     incompletePapers: count(isIncomplete),
@@ -190,11 +208,9 @@ export const downloadExamFile = operation({
   returns: "blob",
   input: z.strictObject({
     examId: examIdField,
-    name: z
-      .string()
-      .max(40)
-      .default("blank")
-      .meta({ description: "`blank`, or the name of one of the exam's `prints`." }),
+    name: z.string().max(40).default("blank").meta({
+      description: "`blank`, the name of one of the exam's `prints`, or the `stackId` of an unreadable file.",
+    }),
   }),
   output: FileReference,
   policy: seesExam,
@@ -205,7 +221,11 @@ export const downloadExamFile = operation({
       name === "blank"
         ? await seesQuestions(db, found, actor, now)
         : isPrint({ name }) && teaches(access) && !isLimited(access);
-    const file = may ? await fileNamed(db, exam, name) : undefined;
+    const unreadable = teaches(access)
+      ? await unreadableFiles(db, exam.id, await visibleStudents(db, found))
+      : [];
+    const stack = unreadable.find(({ id }) => id === name);
+    const file = may ? await fileNamed(db, exam, name) : stack && (await fileNamed(db, stack, "stack"));
     if (file === undefined) throw refusalOfDecision(denyNotFound("file"));
     const scanned = isPrint(file) ? await papersOf(db, exam) : [];
     if (scanned.some(({ printed_for, number }) => printed_for !== null && hasCopy(file, number)))
@@ -213,3 +233,18 @@ export const downloadExamFile = operation({
     return fileOf(file);
   },
 });
+
+async function shownUnreadable(db: Db, exam: ExamRow, among: ReadonlySet<string> | undefined) {
+  const rows = await unreadableFiles(db, exam.id, among);
+  const nameOf = await namesForStaff(
+    db,
+    rows.flatMap((row) => row.student_id ?? []),
+  );
+  return rows.map((row) => ({
+    stackId: row.id,
+    paperId: row.paper_id,
+    title: row.title,
+    studentName: nameOf(row.student_id ?? ""),
+    holdsUpPages: row.page_count > 0 && !row.accepts_gaps,
+  }));
+}

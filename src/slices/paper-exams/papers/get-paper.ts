@@ -213,7 +213,7 @@ export const getMyPaper = operation({
               stackId: id,
               isSubmitted: state === "submitted",
               title,
-              failure: state === "done" ? failure : null,
+              failure: failure || null,
             },
       ),
       submittedAt: paper?.submitted_at ?? null,

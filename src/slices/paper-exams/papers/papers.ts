@@ -135,8 +135,8 @@ export async function setPaper(
   await tx.updateTable("papers").set(columns).where("id", "=", id).execute();
 }
 
-/** The ids of the papers that were submitted with a file that is still being read. */
-export async function papersBeingRead(
+/** The ids of the papers that were submitted with a file that is still being read, or couldn't be. */
+export async function papersWithUnreadFiles(
   db: Db,
   examId: string,
   papers: readonly PaperRow[],
@@ -157,10 +157,10 @@ export async function papersBeingRead(
 export const paperFacts: FactSource = async (database, { id, kind }, studentIds) => {
   const db = tablesOf<PaperExamsTables>(database);
   const papers = await papersByStudent(db, id, studentIds);
-  const beingRead = await papersBeingRead(db, id, [...papers.values()]);
+  const unread = await papersWithUnreadFiles(db, id, [...papers.values()]);
   return [...papers].map(([studentId, paper]) => [
     studentId,
-    paper.page_count === 0 && !beingRead.has(paper.id)
+    paper.page_count === 0 && !unread.has(paper.id)
       ? { is_in_progress: kind === homeworkSubject.kind }
       : {
           is_started: true,

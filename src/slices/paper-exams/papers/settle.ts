@@ -16,7 +16,7 @@ import {
   pagesOfPaper,
   paperById,
   paperFacts,
-  papersBeingRead,
+  papersWithUnreadFiles,
   setPaper,
 } from "./papers.ts";
 import { scaledAnswer } from "./scaled-answer.ts";
@@ -140,7 +140,7 @@ export async function settlePaper(step: Writing, paperId: string): Promise<void>
     pages.length > 0 &&
     pages.every(({ cut_for }) => cut_for > 0) &&
     !hasUnplaced &&
-    (await papersBeingRead(tx, exam.id, [paper])).size === 0 &&
+    (paper.accepts_gaps || (await papersWithUnreadFiles(tx, exam.id, [paper])).size === 0) &&
     !isIncomplete({ ...paper, missing_pages });
   // A grader who opened an answer before its pages changed must look again.
   if (is_ready && !paper.is_ready)

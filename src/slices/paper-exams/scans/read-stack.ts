@@ -97,10 +97,17 @@ export function newPage({ newId }: Writing, stack: StackRow, { position, finding
   };
 }
 
-/** Deletes the file, because it has many students' pages. What was read of a damaged one is sorted all the same. */
+/**
+ * Deletes the file, because it has many students' pages. What was read of a damaged one is sorted all the same. Submitted homework
+ * that couldn't be read is kept, because the file is all there is of that work.
+ */
 async function endReading(step: Writing, input: Order, failure: string): Promise<void> {
   const stack = await stackById(step.tx, input.stackId);
   if (stack?.state !== "reading" && stack?.state !== "submitted") return;
+  if (stack.state === "submitted" && failure !== "") {
+    await setStack(step.tx, stack.id, { failure });
+    return completeSubmission(step, { ...stack, failure });
+  }
   await paperFiles.drop(step, ofOwner(stack));
   await setStack(step.tx, stack.id, { failure, state: stack.paper_id === null ? "sorting" : "done" });
   if (stack.paper_id === null) await step.enqueue(sortStackJob, input);

@@ -1,9 +1,11 @@
 /** Homework can be submitted before its files are read, so that a busy server makes no one late. Their pages follow. */
 
+import { isAmong } from "#slices/courses/api.ts";
+import { homeworkUnreadable } from "../events.ts";
 import { questionsOf } from "../exam/exams.ts";
-import { isPlaced, pagesOfPaper, paperById, papersBeingRead, setPaper } from "../papers/papers.ts";
+import { isPlaced, pagesOfPaper, paperById, papersWithUnreadFiles } from "../papers/papers.ts";
 import { settlePaper } from "../papers/settle.ts";
-import type { PaperRow, StackRow, Writing } from "../tables.ts";
+import type { Db, PaperRow, StackRow, Writing } from "../tables.ts";
 import { cutPagesJob } from "./cut-pages.ts";
 import { takeOut } from "./pages.ts";
 
@@ -21,7 +23,7 @@ export async function placeRest(step: Writing, paper: PaperRow, stack: StackRow)
 export async function hasWork({ tx }: Writing, paper: PaperRow): Promise<boolean> {
   return (
     (await pagesOfPaper(tx, paper)).some(isPlaced) ||
-    (await papersBeingRead(tx, paper.exam_id, [paper])).size > 0
+    (await papersWithUnreadFiles(tx, paper.exam_id, [paper])).size > 0
   );
 }
 
@@ -31,11 +33,38 @@ export async function prepareForGrading(step: Writing, { id, course_id, exam_id 
   await step.enqueue(cutPagesJob, { courseId: course_id, examId: exam_id, stackId: null, paperIds: [id] });
 }
 
-/** For a submitted file whose reading has ended. The time of submission stays, unless there turns out to be no page at all. */
+/** For a submitted file whose reading has ended. The time of submission stays, even if it has failed. */
 export async function completeSubmission(step: Writing, stack: StackRow): Promise<void> {
   const paper = await paperById(step.tx, stack.paper_id ?? "");
   if (paper === undefined) return;
   await placeRest(step, paper, stack);
-  if (!(await hasWork(step, paper))) await setPaper(step.tx, paper, { submitted_at: null });
+  if (stack.failure !== "" && paper.student_id !== null)
+    step.emit(homeworkUnreadable, {
+      courseId: paper.course_id,
+      examId: paper.exam_id,
+      studentId: paper.student_id,
+    });
   await prepareForGrading(step, paper);
+}
+
+/** The submitted files that couldn't be read, of all students or only of some. */
+export function unreadableFiles(db: Db, examId: string, among: ReadonlySet<string> | undefined) {
+  return db
+    .selectFrom("paper_stacks as stack")
+    .innerJoin("papers", "papers.id", "stack.paper_id")
+    .select([
+      "stack.id",
+      "stack.course_id",
+      "title",
+      "papers.id as paper_id",
+      "student_id",
+      "papers.page_count",
+      "accepts_gaps",
+    ])
+    .where("stack.exam_id", "=", examId)
+    .where("state", "=", "submitted")
+    .where("failure", "!=", "")
+    .where(isAmong("student_id", among))
+    .orderBy("stack.id")
+    .execute();
 }

@@ -67,7 +67,7 @@ export async function addStack(
   const file = columnsOfFile(uploadOf(context));
   const others = await stacksOfPaper(tx, { exam_id: exam.id, id: paper?.id ?? null });
   const same = others.find(({ digest }) => digest === file.sha256);
-  if (same !== undefined && (same.state !== "done" || same.failure === ""))
+  if (same !== undefined && (same.state === "sorting" || same.failure === ""))
     throw new Refusal("already_uploaded", `This file was already uploaded, as ${same.title}.`);
   const max = paper === null ? stacksMax.scans : stacksMax.homework;
   if (others.length >= max)
@@ -85,11 +85,11 @@ export async function addStack(
     page_count: 0,
     pages_read: 0,
     ...same,
-    state: "reading",
+    state: same?.state === "submitted" ? "submitted" : "reading",
     failure: "",
   };
   if (same === undefined) await tx.insertInto("paper_stacks").values(stack).execute();
-  else await setStack(tx, stack.id, { state: "reading", failure: "" });
+  else await setStack(tx, stack.id, { state: stack.state, failure: "" });
   await holdFiles(context, stack, [{ ...file, name: "stack" }], paper !== null);
   await enqueue(readStackJob, { courseId: exam.course_id, stackId: stack.id });
   return stack.id;

@@ -9,7 +9,7 @@ import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { QuizSummary, summariesOf } from "./quiz-view.ts";
 import { settingsOf } from "./quizzes.ts";
-import { loadReview } from "./review.ts";
+import { keysWaitFor, loadReview } from "./review.ts";
 import { QuizSettings } from "./settings-schema.ts";
 
 const Quiz = QuizSummary.extend({
@@ -17,6 +17,16 @@ const Quiz = QuizSummary.extend({
   review: z
     .object({ grade: z.boolean(), answers: z.boolean(), solutions: z.boolean() })
     .meta({ description: "What students can see of submitted attempts now." }),
+  keysWaitFor: z
+    .object({
+      title: z.string(),
+      until: z.int().nullable().meta({ description: "Milliseconds UTC. Null if no date is known." }),
+    })
+    .nullable()
+    .meta({
+      description:
+        "For staff: the quiz that must close for everyone before students see the correct answers.",
+    }),
   isReleased: z.boolean().meta({ description: "Whether an instructor has released the results." }),
   opensInMs: z.int().nullable().meta({ description: "Null once it has opened." }),
   isMonitored: z
@@ -47,6 +57,7 @@ export const getQuiz = operation({
       ...summary,
       settings: settingsOf(teaches(found.access) ? row : { ...asOwn(row), ...hidden }),
       review: await loadReview(db, row, now),
+      keysWaitFor: teaches(found.access) ? await keysWaitFor(db, row, now) : null,
       isReleased: row.released_at !== null,
       opensInMs: isUpcoming ? (summary.rules.opensAt ?? 0) - exactTime(now) : null,
       isMonitored: isMonitored(row),

@@ -37,7 +37,9 @@ export async function loadReview(db: Kysely<QuizzesTables>, quiz: ReviewedQuiz, 
   const grade = hasCome(gradeShownFrom(quiz, rules), now);
   const shows = async (time: ReviewTime, from: number) =>
     hasCome(from, now) &&
-    (time !== "after_close" || quiz.released_at !== null || (await isOverWithRepeats(db, quiz, now)));
+    (time !== "after_close" ||
+      quiz.released_at !== null ||
+      hasCome((await overWithRepeats(db, quiz, now)).at, now));
   const answers = await shows(quiz.review_answers, answersShownFrom(quiz, rules));
   const solutions =
     answers && (await shows(quiz.review_solutions, shownAt(quiz.review_solutions, quiz, rules)));
@@ -45,7 +47,7 @@ export async function loadReview(db: Kysely<QuizzesTables>, quiz: ReviewedQuiz, 
 }
 
 /** A make-up or duplicate only counts while it has one of the same questions or pools. */
-async function isOverWithRepeats(db: Kysely<QuizzesTables>, quiz: ReviewedQuiz, now: Time): Promise<boolean> {
+async function overWithRepeats(db: Kysely<QuizzesTables>, quiz: ReviewedQuiz, now: Time) {
   const overOf = await loadOver({ database: db, now }, [quiz.course_id], async (work, repeat) => {
     const rows = await db
       .selectFrom("quizzes")
@@ -58,7 +60,17 @@ async function isOverWithRepeats(db: Kysely<QuizzesTables>, quiz: ReviewedQuiz, 
     ]);
     return one.some((asked) => other.includes(asked));
   });
-  return hasCome((await overOf(quiz.id)).at, now);
+  return overOf(quiz.id);
+}
+
+/** For staff: the quiz whose end the correct answers are waiting for, if any. It can be a make-up or a duplicate. */
+export async function keysWaitFor(db: Kysely<QuizzesTables>, quiz: ReviewedQuiz, now: Time) {
+  const times = [quiz.grade_release, quiz.review_answers, quiz.review_solutions];
+  const waitsForEnd =
+    times.includes("after_close") && !times.includes("never") && !times.includes("on_release");
+  if (!waitsForEnd || (await loadReview(db, quiz, now)).solutions) return null;
+  const { at, last } = await overWithRepeats(db, quiz, now);
+  return { title: last?.title ?? "", until: at === Infinity ? null : at };
 }
 
 /** The same for one student. While they have an attempt open, earlier ones would give its answers away. */

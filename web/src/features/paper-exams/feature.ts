@@ -15,6 +15,7 @@ export const feature: Feature = {
     paper_exam_returned: forStudents,
     paper_exam_regraded: forStudents,
     handwritten_homework_returned: forStudents,
+    handwritten_homework_unreadable: forStudents,
     handwritten_homework_regraded: forStudents,
   },
 };

@@ -106,6 +106,7 @@ export function Homework({ exam, homework }: { readonly exam: Exam; readonly hom
           <Notice key={stackId} tone={failure === null ? "accent" : "danger"} title={title}>
             {failure ??
               `${text("paper.readingPhoto")} ${text(isSubmitted ? "paper.unreadSubmitted" : "paper.unreadHint")}`}
+            {failure !== null && isSubmitted && ` ${text("paper.unreadKept")}`}
           </Notice>
         ))}
       <ol className="paper-photos">

@@ -1,8 +1,10 @@
 /** Says what students can see now, and lets instructors release the rest. */
+
 import { useState } from "react";
 import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
+import { dateTimeText } from "../../../ui/elements.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { hasAttempts, useQuiz } from "../quiz/quiz-context.ts";
@@ -16,7 +18,7 @@ const parts = [
 
 export function Release() {
   const quiz = useQuiz();
-  const { quizId, review, counts, isReleased } = quiz;
+  const { quizId, review, counts, isReleased, keysWaitFor } = quiz;
   const release = useCommand("quizzes.releaseResults");
   // Fixed while the dialog is open, so that a colleague's release doesn't turn it into its opposite.
   const [asked, ask] = useState<"release" | "unrelease" | null>(null);
@@ -29,7 +31,14 @@ export function Release() {
   return (
     <div className="row row-apart">
       <p className="soft" role="status">
-        {text("results.seeNow", { what: text(`results.part.${shown}`) })}
+        {text("results.seeNow", { what: text(`results.part.${shown}`) })}{" "}
+        {keysWaitFor &&
+          (keysWaitFor.until === null
+            ? text("results.keysWait", { title: keysWaitFor.title })
+            : text("results.keysWaitUntil", {
+                title: keysWaitFor.title,
+                date: dateTimeText(keysWaitFor.until),
+              }))}
       </p>
       {quiz.mayManage && (isReleased || possible !== shown) && (
         <Button onPress={() => ask(action)}>{text(`results.${action}`)}</Button>
