@@ -25,6 +25,7 @@ const tables = declareTables({
     columns: { id: text, owner: text, title: text, file: text.orNull },
     key: ["id"],
     personal: ["owner"],
+    person: { inView: true },
   }),
 });
 type Tables = RowsOf<typeof tables>;

@@ -64,17 +64,18 @@ export async function loadSeen(
   return { byStudents, byStaff: hidesNames ? await seenBy("staff_as_student") : byStudents };
 }
 
-function scoresOf(standing: Standing | undefined): string {
-  if (standing?.isOverride) return `entered ${standing.hundredths}`;
-  const attempts = standing?.work?.attempts.flatMap(({ givenHundredths }) => givenHundredths ?? []);
-  return String(attempts ?? standing?.givenHundredths);
+function scoresOf(standing: Standing): string {
+  if (standing.isOverride) return `entered ${standing.hundredths}`;
+  const attempts = standing.work?.attempts.flatMap(({ givenHundredths }) => givenHundredths ?? []);
+  return String(attempts ?? standing.givenHundredths);
 }
 
 /** The grades that are different although their scores are the same, in hundredths. */
 export function recalculatedGrades(before: Seen, after: Seen) {
   return changedGrades(before, after).flatMap(({ studentId, activityId, pointsBefore, pointsAfter }) => {
+    if (pointsAfter === null || pointsAfter === pointsBefore) return [];
     const [old, current] = [before, after].map(({ lines }) => lines.get(studentId)?.scoresIn(activityId));
-    if (pointsAfter === null || pointsAfter === pointsBefore || old !== current) return [];
+    if (old !== current) return [];
     return {
       activity_id: activityId,
       student_id: studentId,
