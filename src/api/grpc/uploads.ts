@@ -2,9 +2,11 @@
  * Accepts files as a stream. The input is checked before the first byte, the file is written at the speed of the disk,
  * and the operation gets a finished upload. Interrupted streams leave nothing behind.
  */
+
 import type { Clock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { Upload, Uploads } from "#engines/blobs/port.ts";
+import { asCaller } from "#engines/caller.ts";
 import { actorKey } from "#kernel/declare/actor.ts";
 import { asRefusal, invalidField } from "#kernel/declare/errors.ts";
 import { missingUpload } from "#kernel/files/upload-facts.ts";
@@ -60,9 +62,10 @@ export async function callWithUpload(
   });
   if (actor === null) return kernel.call(announced);
   const { fileName, bytesExpected } = start;
-  const upload = await blobs.beginUpload({ owner: actorKey(actor), fileName, bytesExpected });
+  const owner = actorKey(actor);
+  const upload = await asCaller(owner, () => blobs.beginUpload({ owner, fileName, bytesExpected }));
   try {
-    await fill(blobs, upload, chunksOf(stream, clock), start);
+    await asCaller(owner, () => fill(blobs, upload, chunksOf(stream, clock), start));
     return await kernel.call({ ...request, input: { ...start.input, uploadId: upload.id } as JsonValue });
   } catch (error) {
     await blobs.abandonUpload(upload.id);

@@ -3,7 +3,9 @@
  * can be resumed, and becomes a blob when its last byte is durable. The blob store does not know who may read what. The
  * policy of the operation that refers to a blob decides that.
  */
+
 import type { Readable } from "node:stream";
+import { dayMs } from "#base/time-units.ts";
 import { Unavailable } from "#engines/errors.ts";
 
 /** The SHA-256 of a blob's bytes in lower-case hexadecimal, 64 characters. */
@@ -30,6 +32,9 @@ export interface Upload {
   /** Deleted after this time, in milliseconds UTC. */
   readonly expiresAt: number;
 }
+
+/** How long an upload is kept after its last byte. */
+export const uploadLifetimeMs = dayMs;
 
 export interface FinishedUpload extends BlobStat {
   /** The media type that the bytes show (`application/pdf`), whatever the sender claimed. */

@@ -5,6 +5,7 @@
 
 import type { JsonObject } from "#base/json.ts";
 import type { FinishedUpload, Upload } from "#engines/blobs/port.ts";
+import { uploadLifetimeMs } from "#engines/blobs/port.ts";
 import type { ReplicatedBlobs } from "#engines/blobs/replicated/port.ts";
 import { uploadMissing } from "#shared/final-refusal.ts";
 import { type Actor, actorKey } from "../declare/actor.ts";
@@ -30,7 +31,7 @@ export async function uploadedBlob(
   dependencies: UploadDependencies,
   actor: Actor,
   input: JsonObject,
-): Promise<UploadedBlob> {
+): Promise<{ readonly blob: UploadedBlob; readonly lastByteAt: number }> {
   const upload = await dependencies.services.blobs.upload(String(input.uploadId));
   if (upload === null || upload.owner !== actorKey(actor)) throw noSuchUpload();
   const finished = upload.finished ?? (await finishIfWhole(dependencies, upload));
@@ -38,7 +39,8 @@ export async function uploadedBlob(
     throw missingUpload(`This upload isn't finished. ${upload.bytesReceived} bytes have arrived so far.`);
   await dependencies.replicas?.ensure(finished);
   const { sha256, bytes, mediaType } = finished;
-  return { sha256, bytes, mediaType, fileName: upload.fileName, sentBy: upload.owner };
+  const blob = { sha256, bytes, mediaType, fileName: upload.fileName, sentBy: upload.owner };
+  return { blob, lastByteAt: upload.expiresAt - uploadLifetimeMs };
 }
 
 /** An upload as found by another node. The leader checks again that the actor sent it. */

@@ -396,7 +396,7 @@ async function lookUpUpload(
     );
     return {
       owner: actorKey(actor),
-      blob: await uploadedBlob(partsOfUpload(kernel, dependencies), actor, one.input),
+      blob: (await uploadedBlob(partsOfUpload(kernel, dependencies), actor, one.input)).blob,
     };
   } catch (error) {
     const refusal = asRefusal(error);

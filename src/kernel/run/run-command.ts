@@ -67,19 +67,22 @@ interface Preparing {
 async function runOnce(
   dependencies: CallDependencies,
   kernel: Kernel,
-  one: Call,
+  sent: Call,
   preparing: Preparing,
 ): Promise<CallAnswer> {
-  const { operation, request, now } = one;
+  const { operation, request } = sent;
   // An input that was never validated can't be compared with that of a retry.
-  const given = one.denial === undefined ? request.idempotencyKey : null;
+  const given = sent.denial === undefined ? request.idempotencyKey : null;
   if (given !== null && (given.length === 0 || given.length > idempotencyKeyLengthMax))
     throw invalidField(
       "idempotencyKey",
       `An idempotency key must have 1 to ${idempotencyKeyLengthMax} characters.`,
     );
-  const countPost = postCounter(kernel.services.limiter, now);
-  const prepared = { ...(await prepare(dependencies, kernel, one, preparing)), countPost };
+  const countPost = postCounter(kernel.services.limiter, sent.now);
+  const prepared = { ...(await prepare(dependencies, kernel, sent, preparing)), countPost };
+  // A call can wait for its caller's share while its file is still being sent. It then counts from the file's last byte.
+  const now = Math.max(sent.now, Math.min(prepared.lastByteAt ?? 0, dependencies.clock.now()));
+  const one = { ...sent, now };
   // Nor can one without its file. The key stays as it is, for when the file has been sent again.
   const key = prepared.refusal?.code === uploadMissing ? null : given;
   const inputHash =
@@ -165,6 +168,8 @@ function commit<T>(
 interface Prepared {
   readonly facts: unknown;
   readonly blob: UploadedBlob | null;
+  /** When the upload was complete, if this node has looked it up. */
+  readonly lastByteAt?: number;
   /** Thrown again inside the transaction, so that it gets an idempotency record and an audit row like other refusals. */
   readonly refusal: Refusal | null;
 }
@@ -190,11 +195,10 @@ async function prepare(
       { ...options, wantsStamp: true },
     );
     const { actor, found } = admitted;
-    if (operation.accepts !== null)
-      blob =
-        upload === null
-          ? await uploadedBlob(partsOfUpload(kernel, dependencies), actor, input)
-          : foundBlob(upload, actor);
+    let lastByteAt = 0;
+    if (upload !== null) blob = foundBlob(upload, actor);
+    else if (operation.accepts !== null)
+      ({ blob, lastByteAt } = await uploadedBlob(partsOfUpload(kernel, dependencies), actor, input));
     const context = {
       input,
       actor,
@@ -214,7 +218,7 @@ async function prepare(
     const facts = await dependencies.fairShare.prepare(operation.name, () =>
       operation.prepare?.(context as never),
     );
-    return { facts, blob, refusal: null };
+    return { facts, blob, lastByteAt, refusal: null };
   } catch (error) {
     const refusal = asRefusal(error);
     if (refusal === null || !isWritten(refusal)) throw error;

@@ -41,7 +41,7 @@ export const paperExamsTables = declareTables({
       /** Null if students can't request a regrade. */
       regrade_request_days: integer.orNull,
     },
-    assistantsMay: { change: ["name_box", "number_grid", "layout", "last_number", "failure"] },
+    assistantsMay: { change: ["last_number", "failure"] },
     key: ["id"],
     indexes: { paper_exams_by_course: ["course_id"] },
     personal: [],
@@ -67,7 +67,6 @@ export const paperExamsTables = declareTables({
       /** Its rubric, which is scaled to its points. Null if it has none. */
       criteria: json(z.array(Criterion)).orNull,
     },
-    assistantsMay: { change: ["areas"] },
     key: ["id"],
     indexes: { paper_questions_by_exam: ["exam_id"], paper_questions_by_course: ["course_id"] },
     personal: [],

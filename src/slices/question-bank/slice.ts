@@ -3,6 +3,7 @@
 import { copyChoice } from "#contributions/course-setup.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { addItemImage } from "./bank/add-item-image.ts";
+import { askedVersions } from "./bank/asked-versions.ts";
 import { copyItems } from "./bank/copy-items.ts";
 import { createItem } from "./bank/create-item.ts";
 import { getBank } from "./bank/get-bank.ts";
@@ -132,6 +133,7 @@ export const questionBankSlice = {
   schedules: [itemImporter.forget, dropUnusedImages, dropOldDrafts],
   course: questionBankLife,
   contributes: [
+    askedVersions,
     importsIntoPools("item_imports"),
     questionsOfWork,
     copyChoice({ name: "question_bank", isDefault: true }),

@@ -10,7 +10,11 @@ import { type BuiltCourse, buildCourse, type Persona } from "#slices/courses/fix
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 import { actions, recitalsSlice } from "./recitals-slice.ts";
 
-type Ids = Record<"id" | `${"assignment" | "submission" | "room" | "deck" | "import"}Id`, string>;
+type Ids = Record<
+  | "id"
+  | `${"assignment" | "submission" | "room" | "deck" | "import" | "attachment" | "feedbackFile" | "groupSet" | "group" | "class"}Id`,
+  string
+>;
 
 let built: BuiltCourse;
 let courseId: string, studentId: string;
@@ -143,10 +147,13 @@ test("the history doesn't tell whose anonymous work was graded", async () => {
   assert.deepEqual(await history(assignmentId), []);
 });
 
-test("a question of the bank is fixed while students are taking a graded quiz with it", async () => {
+test("a question of the bank and the number of attempts are fixed once students have taken a graded quiz", async () => {
   const content = { type: "short_text", text: "Which tissue?", answers: [{ text: "xylem" }] };
   const { itemId } = await buildItem(built, content);
-  const quizId = await buildQuiz(built, [{ itemId }], { closesAt: built.test.clock.now() + hourMs });
+  const quizId = await buildQuiz(built, [{ itemId }], {
+    attemptsMax: 2,
+    closesAt: built.test.clock.now() + hourMs,
+  });
   await buildAttempt(built, quizId, { responses: [{ text: "xylem" }] });
   const edit = () =>
     tries("question-bank.updateItem", {
@@ -156,7 +163,8 @@ test("a question of the bank is fixed while students are taking a graded quiz wi
     });
   assert.equal(await edit(), "forbidden");
   built.test.clock.advance(2 * hourMs);
-  assert.equal(await edit(), "done");
+  assert.equal(await edit(), "forbidden");
+  assert.equal(await tries("quizzes.updateQuiz", { quizId, version: 1, attemptsMax: 1 }), "forbidden");
 });
 
 test("an assistant can't import questions while a graded quiz is drawing from the bank", async () => {
@@ -187,4 +195,69 @@ test("an assistant can delete an empty chat room and their own deck, but not a c
     const { deckId } = await must(who, "slides.createDeck", { courseId, title: "Roots" });
     assert.equal(await tries("slides.removeDeck", { deckId }), expected);
   }
+});
+
+test("an assistant can't replace a started assignment's file, or delete a colleague's feedback", async () => {
+  const assignmentId = await lateEssay();
+  const { attachmentId } = await teach("assignments.addAssignmentAttachment", {
+    assignmentId,
+    uploadId: await upload("instructor"),
+  });
+  assert.equal(
+    await tries("assignments.replaceAssignmentAttachment", {
+      attachmentId,
+      version: 1,
+      uploadId: await upload("assistant"),
+    }),
+    "forbidden",
+  );
+  const { items } = await must<{ items: Ids[] }>("instructor", "assignments.listSubmissions", {
+    assignmentId,
+  });
+  const submissionId = items.find((each) => each.submissionId)?.submissionId ?? "";
+  for (const who of ["assistant", "instructor"] as const) {
+    const { feedbackFileId } = await must(who, "assignments.addFeedbackFile", {
+      submissionId,
+      uploadId: await upload(who),
+    });
+    assert.equal(
+      await tries("assignments.removeFeedbackFile", { feedbackFileId }),
+      who === "assistant" ? "done" : "forbidden",
+    );
+  }
+});
+
+test("an assistant can't remove a group that has a draft", async () => {
+  const { groupSetId } = await teach("courses.createGroupSet", { courseId, name: "Teams", groupCount: 2 });
+  const { items } = await must<{ items: Ids[] }>("instructor", "courses.listGroups", { groupSetId });
+  const [groupId = "", emptyId = ""] = items.map((each) => each.groupId);
+  await must("assistant", "courses.setGroupOfPerson", { groupSetId, groupId, personId: studentId });
+  const { assignmentId } = await teach("assignments.createAssignment", {
+    courseId,
+    title: "Project",
+    pointsMax: 10,
+    published: true,
+    groupSetId,
+  });
+  await must("student", "assignments.addDraftFile", { assignmentId, uploadId: await upload("student") });
+  assert.equal(await tries("courses.removeGroup", { groupId }), "forbidden");
+  assert.equal(await tries("courses.removeGroup", { groupId: emptyId }), "done");
+});
+
+test("an assistant can't drop an absence by assigning its class to others", async () => {
+  const startsAt = built.test.clock.now();
+  const { items } = await must<{ items: Ids[] }>("instructor", "live-classes.createClass", {
+    courseId,
+    title: "Lab",
+    startsAt,
+    endsAt: startsAt + hourMs,
+  });
+  const classId = items[0]?.classId ?? "";
+  await must("assistant", "live-classes.markAttendance", {
+    classId,
+    personIds: [studentId],
+    status: "absent",
+  });
+  const assignTo = { everyoneElse: false, assignees: [{ kind: "student", id: built.people.classmate.id }] };
+  assert.equal(await tries("live-classes.updateClass", { classId, version: 1, assignTo }), "forbidden");
 });

@@ -3,6 +3,7 @@
  * /api/v1/uploads. The tus library works on top of the blob store and never sees the contents: they go directly from
  * the connection to the store, at the speed of the disk.
  */
+
 import { AsyncLocalStorage } from "node:async_hooks";
 import type { IncomingMessage } from "node:http";
 import type { Readable } from "node:stream";
@@ -12,6 +13,7 @@ import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import { BlobError, type Upload, type Uploads } from "#engines/blobs/port.ts";
 import { noSuchUpload } from "#engines/blobs/refusals.ts";
+import { asCaller } from "#engines/caller.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { type Actor, actorKey } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -74,7 +76,9 @@ export async function addUploads(app: FastifyInstance, dependencies: UploadDepen
       upload: null,
       error: null,
     };
-    const response = await exchanges.run(exchange, () => server.handleWeb(bodilessRequest(request)));
+    const response = await asCaller(exchange.owner, () =>
+      exchanges.run(exchange, () => server.handleWeb(bodilessRequest(request))),
+    );
     return sendResponse(reply, exchange, response);
   };
 

@@ -2,8 +2,8 @@
 
 import type { Clock } from "#base/clock.ts";
 import type { Random } from "#base/random.ts";
-import { dayMs } from "#base/time-units.ts";
 import type { BlobEncryption } from "../encryption.ts";
+import { uploadLifetimeMs } from "../port.ts";
 import type { FilePort } from "./file-port.ts";
 import type { UsedBlobs } from "./owner-share.ts";
 
@@ -58,7 +58,7 @@ export const defaultBlobLimits: BlobLimits = {
   fileBytesMax: 5 * 1024 ** 3,
   unfinishedPerOwnerMax: 32,
   unusedBytesPerOwnerMax: 10 * 1024 ** 3,
-  uploadLifetimeMs: dayMs,
+  uploadLifetimeMs,
   silenceMsMax: 60_000,
   diskReserveBytes: 256 * 1024 ** 2,
 };

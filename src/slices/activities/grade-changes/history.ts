@@ -45,8 +45,6 @@ export async function recordScoreChanges(
   if (occasion === undefined || facts === null) return;
   const { activity_id, course_id, owner_id: student_id } = facts;
   const changed_by = occasion.personId ?? null;
-  // Erasing or merging a person removes their facts in the background, and must leave no row that names them.
-  if (after === null && changed_by === null) return;
   for (const [hundredths_before, hundredths_after] of changedScores(before, after)) {
     if (hundredths_before === null && (changed_by ?? student_id) === student_id) continue;
     const entry = { activity_id, course_id, student_id, hundredths_before, hundredths_after, changed_by };

@@ -58,8 +58,11 @@ export const assistantGuard = changeGuards(async (permission, question, { leaves
     const wasStarted = await loadWasStarted(question, before.work);
     // Without the slices, it only looks at dates.
     const overOf = await loadOver({ database: question.database, now: question.now }, [courseId]);
+    // Releasing results doesn't close work that has no closing date.
+    const canBeTaken = async (work: ActivityRow) =>
+      (work.ended_at ?? work.closes_at) === null || (await overOf(work.id)).at > question.now;
     const running = await gather([...before.work.values()], async (work) =>
-      work.graded && (await overOf(work.id)).at > question.now && (await wasStarted(work)) ? [work.id] : [],
+      work.graded && (await canBeTaken(work)) && (await wasStarted(work)) ? [work.id] : [],
     );
     const contents = await loadContents(question, courseId, running);
     async function check() {

@@ -11,8 +11,12 @@ import { allActivitiesIn, anyActivitiesById } from "../activity/rows.ts";
 import { changedScores } from "../grade-changes/history.ts";
 import { factsOfAll } from "../standing/facts.ts";
 import type { ActivityRow, FactsRow } from "../tables.ts";
+import { activitiesTables } from "../tables.ts";
 import { isGuarded, losesWork, redefinedWork } from "./protected-rows.ts";
 import { assistedCourses, loadWasStarted, startedWork } from "./started-work.ts";
+
+/** A group's draft is in another slice than the group, but it has facts. */
+const { activity_facts } = activitiesTables;
 
 export const recordsGuard = changeGuards(async (permission, question, { assistantsMay }, watchRows) => {
   const { actor, database, slices } = question;
@@ -36,7 +40,7 @@ export const recordsGuard = changeGuards(async (permission, question, { assistan
     for (const each of changes) {
       const table = tables.get(each.table);
       if (table === undefined || each.table === "activity_facts") continue;
-      const change = { ...each, ...table, assistantId };
+      const change = { ...each, ...table, siblings: { ...table.siblings, activity_facts }, assistantId };
       if (await losesWork(database, change))
         throw new Refusal("forbidden", "This can't be undone, so only an instructor can do it.");
       for (const activity of redefinedWork(change, isActivity).flatMap((id) => work.get(id) ?? []))

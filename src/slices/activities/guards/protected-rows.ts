@@ -10,7 +10,7 @@ import type { AnyRow, RowChange } from "#kernel/access/guards.ts";
 import { versioned } from "#kernel/declare/column.ts";
 import type { DeclaredTables, Table } from "#kernel/declare/table.ts";
 
-/** A changed row, with the tables of its slice and the assistant's id. */
+/** A changed row, with the tables that may refer to it and the assistant's id. */
 export interface JudgedChange extends RowChange {
   readonly declared: Table;
   readonly siblings: DeclaredTables;
@@ -35,9 +35,11 @@ const isRemoval = ({ before, after }: RowChange) =>
 function changedColumns({ declared: { assistantsMay, columns }, before, after }: JudgedChange): string[] {
   const allowed = typeof assistantsMay === "object" ? assistantsMay.change : [];
   if (allowed === "all") return [];
+  // Saving a form counts as an edit even if it changes nothing. A `version` on its own points to other contents.
+  const ignored = "updated_by" in columns ? Object.keys(versioned) : [];
   return Object.keys(columns).filter(
     (name) =>
-      !(name in versioned || allowed.includes(name) || isDeepStrictEqual(before?.[name], after?.[name])),
+      !(ignored.includes(name) || allowed.includes(name) || isDeepStrictEqual(before?.[name], after?.[name])),
   );
 }
 

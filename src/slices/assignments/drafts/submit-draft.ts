@@ -53,11 +53,13 @@ export const submitDraft = operation({
   announcesGrades: ({ found, actor, ...school }) =>
     gradesSharingLateDays(school, found.row, personOf(actor).personId),
   prepare: async ({ services }) => ({ sign: signerOf(services) }),
-  async handle({ input, found, actor, tx, now, newId, random, emit, blobs, facts, slices }) {
+  async handle({ input, found, actor, tx, now: sentAt, newId, random, emit, blobs, facts, slices }) {
     const { personId } = personOf(actor);
     const submitter = await loadSubmissionContext(tx, found.row, personId);
-    requireOpen(submitter, now);
     const row = await draftRow(tx, submitter);
+    // This call may have waited, and a later one may have changed the draft.
+    const now = Math.max(sentAt, row?.updated_at ?? 0);
+    requireOpen(submitter, now);
     requireDraftVersion(row, input.version);
     const files = await filesInDraft(tx, submitter);
     const text = row === undefined || row.text.trim() === "" ? null : row.text;

@@ -124,7 +124,7 @@ export const gradingTables = declareTables({
       added_by: text,
       added_at: integer,
     },
-    assistantsMay: "do anything",
+    assistantsMay: "only remove their own",
     key: ["id"],
     indexes: { feedback_files_by_submission: ["submission_id", "id"] },
     personal: ["file_name", "added_by"],

@@ -8,7 +8,9 @@ import { classesByIds } from "../class/classes.ts";
 import { marksMax } from "../schema.ts";
 import { job, type LiveClassesTables } from "../tables.ts";
 import { dropMarks, saveMarks } from "./marks.ts";
-import { hasAttended, loadRoll } from "./records.ts";
+import { hasAttended, loadRecords, loadRoll } from "./records.ts";
+
+const droppedAtOnce = 100;
 
 const Ending = z.object({
   classId: z.string(),
@@ -57,11 +59,16 @@ async function recordSome(
 
 /** Removes the absences of students that a class is no longer for. */
 export async function dropAbsences(
-  { enqueue }: Step<LiveClassesTables>,
+  { tx, enqueue }: Step<LiveClassesTables>,
   classId: string,
   studentIds: readonly string[],
 ): Promise<void> {
-  for (const batch of batchesOf(studentIds, marksMax))
+  const absentIds = (await loadRecords(tx, [classId], studentIds)).flatMap(({ status, person_id }) =>
+    status === "absent" ? person_id : [],
+  );
+  // The command removes the first ones itself, so that the guard for teaching assistants sees what it does.
+  await dropMarks(tx, classId, absentIds.splice(0, droppedAtOnce));
+  for (const batch of batchesOf(absentIds, marksMax))
     await enqueue(dropAbsencesJob, { classId, personIds: [...batch] });
 }
 

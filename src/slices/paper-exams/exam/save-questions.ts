@@ -9,9 +9,8 @@ import { watchGradesInStep } from "#kernel/contributions/grade-changes.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { denyForbidden, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { gradesIn } from "#slices/activities/api.ts";
-import { changedBy, manages, versionField } from "#slices/courses/api.ts";
+import { changedBy, versionField } from "#slices/courses/api.ts";
 import { hasTwoDecimals, regradeRequestDaysMax, toHundredths } from "#slices/grading/api.ts";
 import { examQuestionsChanged } from "../events.ts";
 import { gradedQuestionIds, gradeOfAnswer } from "../grading/scores.ts";
@@ -161,19 +160,10 @@ export const saveQuestions = operation({
       newId,
       emit,
       enqueue,
-      found: { row: exam, access },
+      found: { row: exam },
     } = context;
     await examRows.requireVersion(tx, exam, input.version);
     requireFitting(exam, input);
-    const returned = tx
-      .selectFrom("papers")
-      .select("id")
-      .where("exam_id", "=", exam.id)
-      .where("returned_at", "is not", null);
-    if (!manages(access) && (await returned.limit(1).execute()).length > 0)
-      throw refusalOfDecision(
-        denyForbidden("Papers were returned, so only an instructor can change the questions."),
-      );
     const earlier = await questionsOf(tx, exam);
     const ids = input.questions.flatMap(({ questionId }) => questionId ?? []);
     if (new Set(ids).size < ids.length || ids.some((id) => !earlier.some((row) => row.id === id)))
