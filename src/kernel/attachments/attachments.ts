@@ -2,8 +2,10 @@
  * Files that are attached to something. Each kind has a table in its own slice. Rows are added and deleted here, together
  * with the holds on their blobs, so that no file is lost or kept forever. Policies decide who sees them, as always.
  */
+
 import { type Expression, type ExpressionBuilder, isExpression, type Kysely } from "kysely";
 import { present } from "#base/assert.ts";
+import { minuteMs } from "#base/time-units.ts";
 import { Refusal } from "../declare/errors.ts";
 import type { PrepareContext } from "../declare/operation.ts";
 import type { Step } from "../declare/step.ts";
@@ -52,18 +54,24 @@ export interface FileRule {
   readonly bytesMax: number;
   /** The message for a larger file. */
   readonly tooLarge: string;
+  /** Takes a PDF without opening it. See `isNearDeadline`. */
+  readonly isUrgent?: boolean;
 }
+
+/** Opening a PDF can take many seconds on a busy server. Just before one of a student's deadlines, that could make them late. */
+export const isNearDeadline = (deadlines: readonly (number | null)[], now: number): boolean =>
+  deadlines.some((at) => at !== null && now <= at && at - now < 2 * minuteMs);
 
 /** For `prepare`: refuses an upload that breaks the rule, or that readers couldn't open later. */
 export async function requireAttachable(
   context: Pick<PrepareContext<unknown, unknown>, "blob" | "services">,
-  { kinds, bytesMax, tooLarge }: FileRule,
+  { kinds, bytesMax, tooLarge, isUrgent }: FileRule,
 ): Promise<void> {
   const file = uploadOf(context);
   if (kinds === undefined) requireFile(file);
   else requireKind(file, kinds);
   if (file.bytes > bytesMax) throw new Refusal("too_large", tooLarge);
-  await pagesOf(file, context.services);
+  if (!isUrgent) await pagesOf(file, context.services);
 }
 
 /** Deleting a file changes three rows. */

@@ -195,8 +195,11 @@ export const activitiesTables = declareTables({
       activity_id: text,
       student_id: text,
       course_id: text,
-      /** `work` has the points of one attempt as they were given. `calculation` has the grade, after dates, rules or a curve changed it. */
-      source: text.as<"work" | "calculation">(),
+      /**
+       * `work` has the points of one attempt as they were given. `calculation` has the grade, after dates, rules or a curve changed it.
+       * The others say that a grader has waived a late deduction, or taken that back.
+       */
+      source: text.as<"work" | "calculation" | "waived" | "unwaived">(),
       hundredths_before: integer.orNull,
       hundredths_after: integer.orNull,
       /** Null for what Lyceum or a tool did. */

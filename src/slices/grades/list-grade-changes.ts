@@ -16,10 +16,10 @@ const GradeCellChange = z
     reason: z.string(),
     changedBy: PersonName,
     changedAt: z.int().meta({ description: "Milliseconds UTC." }),
-    source: z.enum(["gradebook", "csv", "work", "calculation"]).meta({
+    source: z.enum(["gradebook", "csv", "work", "calculation", "waived", "unwaived"]).meta({
       id: "GradeCellSource",
       description:
-        "Entered by hand, imported, scored in the work itself, or recalculated after a date or rule changed.",
+        "Entered by hand, imported, scored in the work itself, or recalculated after a date or rule changed. `waived` and `unwaived` are about the late deduction.",
     }),
   })
   .meta({ id: "GradeCellChange" });

@@ -1,10 +1,12 @@
 /** Who may see and host classes. Observers of a course see none. */
+
 import { tablesOf } from "#engines/store/port.ts";
 import { allowIf, both, type Policy } from "#kernel/declare/policy.ts";
 import {
   courseRow,
   type FoundRow,
   only,
+  onlyManagers,
   onlyStaff,
   studies,
   takesPart,
@@ -48,6 +50,12 @@ export const followsClass: Policy<{ readonly classId: string }, FoundRow<ClassRo
 
 /** Instructors and teaching assistants. */
 export const hostsClass = classRows.policy("teaches the course of the class", onlyStaff);
+
+/** Hosts can clear its marks, so its rows don't always show that a class has taken place. */
+export const mayDeleteClass = classRows.policy(
+  "teaches the course of the class, and manages it once the class is over",
+  (found) => (found.row.ended_at === null ? onlyStaff : onlyManagers)(found),
+);
 
 /** The students that a class is for. */
 export const attendsClass: typeof seesClass = {

@@ -3,6 +3,7 @@
 import { z } from "zod";
 import type { Time } from "#base/time.ts";
 import { hasCome, hasPassed } from "#base/time.ts";
+import { isNearDeadline } from "#kernel/attachments/attachments.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import { personOf } from "#kernel/declare/policy.ts";
@@ -92,7 +93,13 @@ export const uploadHomework = operation({
   output: z.object({ stackId: z.string() }),
   policy: takesExam,
   refusals: { ...stackRefusals, ...closedRefusals },
-  prepare: (context) => requireScans(context, photoBytesMax),
+  async prepare(context) {
+    const { read, found, actor, now } = context;
+    const { dueAt, closesAt } = await read((db) =>
+      loadDates(db, homeworkTiming, found.row, personOf(actor).personId),
+    );
+    await requireScans(context, photoBytesMax, isNearDeadline([dueAt, closesAt], now));
+  },
   async handle(context) {
     const {
       tx,

@@ -35,6 +35,16 @@ eachCourse("paper exams", used, (built) => {
     await send("assistant", "gradePaperAnswer", { answerId, version: 1, points: 7 });
     await send("assistant", "unmatchPaper", { paperId });
     await isRefused(discard(pageId));
+    const { version, questions } = await send("assistant", "getPaperExamLayout", { examId });
+    const same = questions.map(({ questionId, label, text, points, areas }) => ({
+      questionId,
+      label,
+      text,
+      points,
+      areas,
+    }));
+    const nameBox = { left: 0, top: 0, right: 400, bottom: 400 };
+    await isRefused(send("assistant", "savePaperQuestions", { examId, version, questions: same, nameBox }));
     const spare = await buildPaper(built().test, examId, null);
     await discard(spare.pageId);
     await isRefused(discard(spare.pageId, true));

@@ -164,7 +164,11 @@ test("a question of the bank and the number of attempts are fixed once students 
   assert.equal(await edit(), "forbidden");
   built.test.clock.advance(2 * hourMs);
   assert.equal(await edit(), "forbidden");
-  assert.equal(await tries("quizzes.updateQuiz", { quizId, version: 1, attemptsMax: 1 }), "forbidden");
+  for (const change of [{ attemptsMax: 1 }, { password: "locked" }])
+    assert.equal(
+      await tries("quizzes.updateQuiz", { quizId, version: 1, ...change } as JsonObject),
+      "forbidden",
+    );
 });
 
 test("an assistant can't import questions while a graded quiz is drawing from the bank", async () => {
@@ -242,6 +246,8 @@ test("an assistant can't remove a group that has a draft", async () => {
   await must("student", "assignments.addDraftFile", { assignmentId, uploadId: await upload("student") });
   assert.equal(await tries("courses.removeGroup", { groupId }), "forbidden");
   assert.equal(await tries("courses.removeGroup", { groupId: emptyId }), "done");
+  await must("student", "assignments.submitAssignment", { assignmentId, uploadId: await upload("student") });
+  assert.equal(await tries("courses.removeGroupSet", { groupSetId }), "forbidden");
 });
 
 test("an assistant can't drop an absence by assigning its class to others", async () => {
@@ -260,4 +266,29 @@ test("an assistant can't drop an absence by assigning its class to others", asyn
   });
   const assignTo = { everyoneElse: false, assignees: [{ kind: "student", id: built.people.classmate.id }] };
   assert.equal(await tries("live-classes.updateClass", { classId, version: 1, assignTo }), "forbidden");
+  await teach("live-classes.startClass", { classId });
+  await teach("live-classes.endClass", { classId });
+  await must("assistant", "live-classes.markAttendance", { classId, personIds: [studentId], status: null });
+  assert.equal(await tries("live-classes.deleteClass", { classId }), "forbidden");
+});
+
+test("waiving a late deduction is in the history, and deleting the work changes nothing there", async () => {
+  const assignmentId = await lateEssay();
+  const { items } = await must<{ items: Ids[] }>("instructor", "assignments.listSubmissions", {
+    assignmentId,
+  });
+  const submissionId = items.find((each) => each.submissionId)?.submissionId ?? "";
+  const { work } = await must<{ work: { version: number } }>("instructor", "assignments.getSubmission", {
+    submissionId,
+  });
+  await must("assistant", "assignments.gradeSubmission", {
+    submissionId,
+    version: work.version,
+    points: 8,
+    waivesLateness: true,
+    reason: "Ill",
+  });
+  for (const name of ["deleteActivity", "restoreActivity"])
+    await teach(`activities.${name}`, { activityId: assignmentId });
+  assert.deepEqual(await history(assignmentId), ["work null to 8", "waived 8 to 8"]);
 });

@@ -1,50 +1,74 @@
-/** A student can make their own call wait. What they send in the meantime must not get that call's earlier time. */
+/** Calls can wait. That must neither make work earlier than it was, nor make anyone late or keep them out. */
 
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { after, before, test } from "node:test";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
-import { minuteMs } from "#base/time-units.ts";
+import { hourMs, minuteMs } from "#base/time-units.ts";
 import { codeOf, openTestKernel } from "#kernel/testing.ts";
-import { buildCourse } from "#slices/courses/fixtures.ts";
+import { type BuiltCourse, buildCourse } from "#slices/courses/fixtures.ts";
 
-test("work that arrives after closing isn't submitted by a call from before", async (t) => {
-  const { test: school, people, course } = await buildCourse(await openTestKernel({ slices }));
-  t.after(() => school.close());
-  const sentAt = school.clock.now();
+let built: BuiltCourse;
+
+before(async () => {
+  built = await buildCourse(await openTestKernel({ slices }));
+});
+after(() => built.test.close());
+
+const upload = (name: string, text: string) =>
+  built.test.upload(`person:${built.people.student.id}`, name, Buffer.from(text));
+
+async function dueIn(ms: number) {
+  const { test: school, people, course } = built;
+  const input = {
+    courseId: course.courseId,
+    title: "Essay",
+    pointsMax: 10,
+    published: true,
+    acceptsText: true,
+    dueAt: school.clock.now() + ms,
+  };
   const { assignmentId } = await school.must<{ assignmentId: string }>(
     people.instructor.token,
     "assignments.createAssignment",
-    {
-      courseId: course.courseId,
-      title: "Essay",
-      pointsMax: 10,
-      published: true,
-      acceptsText: true,
-      dueAt: sentAt + minuteMs,
-      untilAt: sentAt + minuteMs,
-    },
+    input,
   );
-  const { token, id } = people.student;
-  school.clock.advance(2 * minuteMs);
-  const uploadId = await school.upload(`person:${id}`, "essay.txt", Buffer.from("Copied"));
-  const { version } = await school.must<{ version: number }>(token, "assignments.saveDraft", {
-    assignmentId,
+  return { assignmentId };
+}
+
+test("work that arrives after the due date is late, even if the call that submits it came before", async (t) => {
+  const { clock, kernel, must } = built.test;
+  const { token } = built.people.student;
+  const [essay, sentAt] = [await dueIn(minuteMs), clock.now()];
+  clock.advance(2 * minuteMs);
+  const uploadId = await upload("essay.txt", "Copied");
+  const { version } = await must<{ version: number }>(token, "assignments.saveDraft", {
+    ...essay,
     version: 0,
     text: "Copied",
   });
 
   /** The clock is early until the call looks for its file. */
-  async function sentEarlier(name: string, input: JsonObject) {
-    const early = t.mock.method(school.clock, "now", () => sentAt);
-    const { blobs } = school.kernel.services;
+  function sentEarlier(name: string, input: JsonObject) {
+    const early = t.mock.method(clock, "now", () => sentAt);
+    const { blobs } = kernel.services;
     const lookUp = blobs.upload.bind(blobs);
-    t.mock.method(blobs, "upload", (each: string) => {
+    t.mock.method(blobs, "upload", (id: string) => {
       early.mock.restore();
-      return lookUp(each);
+      return lookUp(id);
     });
-    return codeOf(await school.call(token, name, { assignmentId, ...input }).finally(() => t.mock.reset()));
+    return must(token, name, { ...essay, ...input }).finally(() => t.mock.reset());
   }
-  assert.equal(await sentEarlier("assignments.submitAssignment", { uploadId }), "closed");
-  assert.equal(await sentEarlier("assignments.submitDraft", { version }), "closed");
+  assert.partialDeepStrictEqual(await sentEarlier("assignments.submitDraft", { version }), { late: true });
+  assert.partialDeepStrictEqual(await sentEarlier("assignments.submitAssignment", { uploadId }), {
+    late: true,
+  });
+});
+
+test("just before a deadline, a PDF is taken without waiting for its check", async () => {
+  for (const ms of [minuteMs, hourMs]) {
+    const input = { ...(await dueIn(ms)), uploadId: await upload("essay.pdf", "%PDF-1.4 and no more") };
+    const result = await built.test.call(built.people.student.token, "assignments.addDraftFile", input);
+    assert.equal(codeOf(result) === "done", ms === minuteMs);
+  }
 });

@@ -1,4 +1,5 @@
 /** Uploads with tus-js-client, interrupted connections, and requests written by hand. */
+
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { once } from "node:events";
@@ -8,6 +9,7 @@ import { type TestContext, test } from "node:test";
 import { Upload } from "tus-js-client";
 import { seededRandom } from "#base/random.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
+import { currentCaller } from "#engines/caller.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { openTestFilesTransport, type TestFilesTransport } from "./test-files-transport.ts";
 import { uploadsPath } from "./uploads.ts";
@@ -66,6 +68,18 @@ test("tus-js-client sends a file, and its name and type arrive", async (t) => {
   assert.equal(upload?.finished?.sha256, sha256);
   assert.equal(upload?.owner, "person:ada");
   assert.equal(upload?.fileName, "Übung ١ 😀.pdf");
+});
+
+test("an upload uses its sender's share", async (t) => {
+  const { blobs, begin } = await setUp(t);
+  const beginUpload = blobs.beginUpload.bind(blobs);
+  const callers: string[] = [];
+  t.mock.method(blobs, "beginUpload", (options: Parameters<typeof beginUpload>[0]) => {
+    callers.push(currentCaller());
+    return beginUpload(options);
+  });
+  await begin(1);
+  assert.deepEqual(callers, ["person:ada"]);
 });
 
 test("a line that breaks in the middle is taken up again where it broke", async (t) => {

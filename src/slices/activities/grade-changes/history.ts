@@ -45,10 +45,17 @@ export async function recordScoreChanges(
   if (occasion === undefined || facts === null) return;
   const { activity_id, course_id, owner_id: student_id } = facts;
   const changed_by = occasion.personId ?? null;
+  const common = { activity_id, course_id, student_id, changed_by, changed_at: occasion.now };
+  const waivers = (each: Scores) => each?.attempts?.filter(({ isWaived }) => isWaived).length ?? 0;
+  if (after !== null && waivers(before) !== waivers(after)) {
+    const points = { hundredths_before: after.hundredths, hundredths_after: after.hundredths };
+    await addEntries(tx, waivers(after) > waivers(before) ? "waived" : "unwaived", [
+      { ...common, ...points, id: occasion.newId() },
+    ]);
+  }
   for (const [hundredths_before, hundredths_after] of changedScores(before, after)) {
     if (hundredths_before === null && (changed_by ?? student_id) === student_id) continue;
-    const entry = { activity_id, course_id, student_id, hundredths_before, hundredths_after, changed_by };
-    await addEntries(tx, "work", [{ ...entry, id: occasion.newId(), changed_at: occasion.now }]);
+    await addEntries(tx, "work", [{ ...common, hundredths_before, hundredths_after, id: occasion.newId() }]);
   }
 }
 
@@ -66,7 +73,7 @@ type Entry = z.output<typeof Entry>;
 
 async function addEntries(
   tx: Database,
-  source: "work" | "calculation",
+  source: ActivitiesTables["grade_history"]["source"],
   entries: readonly Entry[],
 ): Promise<void> {
   if (entries.length === 0) return;

@@ -12,7 +12,7 @@ import { changedScores } from "../grade-changes/history.ts";
 import { factsOfAll } from "../standing/facts.ts";
 import type { ActivityRow, FactsRow } from "../tables.ts";
 import { activitiesTables } from "../tables.ts";
-import { isGuarded, losesWork, redefinedWork } from "./protected-rows.ts";
+import { isGuarded, isRemoval, losesWork, redefinedWork } from "./protected-rows.ts";
 import { assistedCourses, loadWasStarted, startedWork } from "./started-work.ts";
 
 /** A group's draft is in another slice than the group, but it has facts. */
@@ -43,7 +43,11 @@ export const recordsGuard = changeGuards(async (permission, question, { assistan
       const change = { ...each, ...table, siblings: { ...table.siblings, activity_facts }, assistantId };
       if (await losesWork(database, change))
         throw new Refusal("forbidden", "This can't be undone, so only an instructor can do it.");
-      for (const activity of redefinedWork(change, isActivity).flatMap((id) => work.get(id) ?? []))
+      const redefined = redefinedWork(change, isActivity).flatMap((id) => work.get(id) ?? []);
+      const withoutGroups = [...work.values()].filter(
+        (row) => isRemoval(each) && row.group_set_id === each.before?.id,
+      );
+      for (const activity of [...redefined, ...withoutGroups])
         if (await wasStarted(activity)) throw startedWork(activity.title);
     }
     for (const [before, after] of await changedFacts(question, changes, { pending, derived })) {

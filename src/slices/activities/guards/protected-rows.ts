@@ -28,7 +28,7 @@ const hasStudentRows = (table: Table) =>
   ownerColumns(table).length > 0 || (table.personal.length > 0 && authorColumns(table).length === 0);
 
 /** Large things are only marked as removed, and a job deletes them. */
-const isRemoval = ({ before, after }: RowChange) =>
+export const isRemoval = ({ before, after }: RowChange) =>
   after === null || (before?.removed_at === null && after.removed_at !== null);
 
 /** The changed columns that the table doesn't leave to assistants. */

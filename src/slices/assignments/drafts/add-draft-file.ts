@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { isNearDeadline } from "#kernel/attachments/attachments.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { fileRefusals, pagesOf } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
@@ -26,11 +27,13 @@ export const addDraftFile = operation({
     too_many_files: "failed_precondition",
     ...openRefusals,
   },
-  async prepare({ found, blob, services }) {
+  async prepare({ found, blob, services, read, actor, now }) {
     const file = uploadOf({ blob });
     requireAccepted(file, found.row);
+    if (file.mediaType !== "application/pdf") return;
+    const { dates } = await read((db) => loadSubmissionContext(db, found.row, personOf(actor).personId));
     // Opened only to refuse a file now that graders couldn't open later.
-    await pagesOf(file, services);
+    if (!isNearDeadline([dates.dueAt, dates.closesAt], now)) await pagesOf(file, services);
   },
   async handle(context) {
     const { found, actor, tx, now, newId } = context;

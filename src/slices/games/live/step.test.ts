@@ -84,3 +84,15 @@ test("the leaderboard shows the first 10, and everyone else sees their own place
   assert.doesNotMatch(JSON.stringify(stage()), /Last/);
   assert.partialDeepStrictEqual(seenBy(last).player, { place: 11, playerCount: 11, behind: 500 });
 });
+
+test("once a graded game has begun, only an instructor can remove a student", () => {
+  const { game, room, host, join, next } = gameInMemory();
+  game.row = { ...game.row, graded: true };
+  join("Ada");
+  next();
+  assert.throws(() => room.send(host, "kick", { name: "Ada" }), { code: "forbidden" });
+  room.send({ ...host, profile: host.profile && { ...host.profile, isInstructor: true } }, "kick", {
+    name: "Ada",
+  });
+  assert.deepEqual(game.players, []);
+});

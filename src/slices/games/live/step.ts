@@ -184,7 +184,7 @@ function control(
   if (phase === "podium") return;
   if (input.type === "end") finish(game, room);
   else if (input.type === "lock") updateStage(game, { locked: input.data.isLocked }, room);
-  else if (input.type === "kick") kick(game, input.data.name, room);
+  else if (input.type === "kick") kick(game, input.data.name, room, profile.isInstructor === true);
   else if (game.players.length === 0) throw new Refusal("no_players", "Wait until someone has joined.");
   else if (input.data.phase === phase && input.data.number === number) {
     // Only at the start. Otherwise one student could halt the class by opening the quiz.
@@ -198,9 +198,14 @@ function control(
 }
 
 /** Takes the player off the projector immediately, with what they typed. */
-function kick(game: LiveGame, name: string, room: Room): void {
+function kick(game: LiveGame, name: string, room: Room, isInstructor: boolean): void {
   const player = game.names.get(nameKey(name));
   if (player?.row.removed !== false) throw new Refusal("not_found", "No player has this name.");
+  if (!isInstructor && game.row.graded && game.row.phase !== "lobby" && player.row.person_id !== null)
+    throw new Refusal(
+      "forbidden",
+      "This student would lose their grade, so only an instructor can remove them.",
+    );
   updatePlayer(player, { removed: true }, room);
   game.players = game.players.filter((other) => other !== player);
   game.simulated = game.simulated.filter((planned) => planned.player !== player);

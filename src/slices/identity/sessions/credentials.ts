@@ -1,6 +1,7 @@
 /** Checks an email address and password: the slow part before the transaction, and a quick check inside it. */
 
 import type { Kysely } from "kysely";
+import { asCaller, currentCaller } from "#engines/caller.ts";
 import { Refusal, Unavailable } from "#kernel/declare/errors.ts";
 import type { PrepareContext } from "#kernel/declare/operation.ts";
 import { requiredProviderRefusals } from "../external/required-provider.ts";
@@ -58,7 +59,9 @@ export async function checkCredentials(
 
   const isMerged = account !== null && account.mergedIntoEmail !== null;
   const stored = account?.active || isMerged ? account.passwordHash : null;
-  const right = await verifyPassword(input.password, stored);
+  // A known device has its own turn, so that a flood from the school's network doesn't keep its owner waiting.
+  const caller = deviceId === null ? currentCaller() : `person:${account?.id}`;
+  const right = await asCaller(caller, () => verifyPassword(input.password, stored));
   if (account === null || stored === null || !right) throw wrongCredentials();
   succeeded();
   // Only someone who knows the old password learns where the account has moved.

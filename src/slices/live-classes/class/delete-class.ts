@@ -7,7 +7,7 @@ import { removeRoom } from "#slices/chat/api.ts";
 import { dropAssignTo } from "#slices/courses/api.ts";
 import { classDeleted } from "../events.ts";
 import { classRoom } from "../live/room.ts";
-import { hostsClass } from "../policy.ts";
+import { mayDeleteClass } from "../policy.ts";
 import { attendanceIn, gradesOfAttendance } from "../roll-call/column.ts";
 import { classIdField } from "../schema.ts";
 import { job, type LiveClassesTables, operation } from "../tables.ts";
@@ -23,7 +23,7 @@ export const deleteClass = operation({
   kind: "command",
   input: z.strictObject({ classId: classIdField }),
   output: z.object({}),
-  policy: hostsClass,
+  policy: mayDeleteClass,
   refusals: { class_is_live: "failed_precondition" },
   changesGrades: gradesOfAttendance,
   async handle(context) {

@@ -30,6 +30,7 @@ export const stackRefusals = {
 export async function requireScans(
   context: Parameters<typeof requireAttachable>[0],
   bytesMax: number,
+  isUrgent = false,
 ): Promise<void> {
   const { fileName, mediaType } = uploadOf(context);
   if (!scanMediaTypes.includes(mediaType))
@@ -40,6 +41,7 @@ export async function requireScans(
   const megabytes = bytesMax / 1e6;
   await requireAttachable(context, {
     bytesMax,
+    isUrgent,
     tooLarge: `A file can have at most ${megabytes} MB. Split it, or scan at 200 dpi.`,
   });
 }

@@ -1,12 +1,13 @@
 import { z } from "zod";
 import { timeOfId } from "#base/ids.ts";
-import { requireAttachable } from "#kernel/attachments/attachments.ts";
+import { isNearDeadline, requireAttachable } from "#kernel/attachments/attachments.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { ownStorageRefusals } from "#kernel/attachments/own-storage.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { fileRefusals } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { missingUpload } from "#kernel/files/upload-facts.ts";
+import { deadlineOf, loadRules } from "../accommodations/rules.ts";
 import { admitDevice } from "../exams/device.ts";
 import { isInRoom } from "../exams/requirements.ts";
 import { operation } from "../tables.ts";
@@ -27,11 +28,15 @@ export const addAnswerFile = operation({
   output: AnswerFile,
   policy: ownsAttempt,
   refusals: { ...fileRefusals, ...ownStorageRefusals, ...heldRefusals },
-  prepare: (context) =>
-    requireAttachable(context, {
+  async prepare(context) {
+    const { row, parent } = context.found;
+    const rules = await context.read((db) => loadRules(db, parent, row.student_id));
+    await requireAttachable(context, {
+      isUrgent: isNearDeadline([deadlineOf(rules, row.started_at)], context.now),
       bytesMax: answerFileBytesMax,
       tooLarge: `A file in a quiz can have at most ${answerFileBytesMax / 1024 ** 2} MiB.`,
-    }),
+    });
+  },
   async handle(context) {
     const { input, found, tx, now, newId } = context;
     await requireHeld(tx, await admitDevice(context));

@@ -99,6 +99,7 @@ export function GradeColumnDialog({ courseId, column = null, onClose }: GradeCol
             <Checkbox {...form.field("posted")} defaultSelected={column?.posted ?? true}>
               {text("column.posted")}
             </Checkbox>
+            {column?.work && <p className="faint">{text("column.postedHint")}</p>}
             {column !== null && (
               <>
                 <Checkbox {...form.field("counts")} defaultSelected={column.counts}>
