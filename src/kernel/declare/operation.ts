@@ -229,8 +229,8 @@ export interface CommandSpec<
   /** For a frequent command that changes no setting of graded work. For assistants, only its own activity's grades are then compared. */
   readonly leavesWorkAlone?: true;
   /**
-   * Without this, a teaching assistant is refused if the command changes a score or students' records. `grade` and `extend` are
-   * trusted with both. `match` is for sorting papers, and only lets scores move that aren't released.
+   * Without this, a teaching assistant is refused if the command changes a score or students' records. Grades and extensions are
+   * trusted with both. Sorting papers only lets scores move that aren't released.
    */
   readonly assistantsMay?: AssistantTask;
   /**
@@ -443,4 +443,4 @@ export function operationFor<Tables>() {
   return operation;
 }
 
-type AssistantTask = "grade" | "extend" | "match";
+type AssistantTask = "give grades" | "give extensions" | "sort papers";

@@ -125,7 +125,7 @@ export const applyScores = operation({
   summary:
     "Turns test scores into grades. Points given by hand, deductions and feedback stay. It releases nothing, and students can still submit.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   leavesWorkAlone: true,
   input: z.strictObject({
     assignmentId: assignmentIdField,

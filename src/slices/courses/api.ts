@@ -17,6 +17,7 @@ export {
   decideInCourse,
   type InCourse,
   only,
+  onlyManagers,
   onlyMembers,
   onlyStaff,
   optionalCoursePolicy,

@@ -39,7 +39,7 @@ export const setGradeCells = operation({
   name: "grades.setGradeCells",
   summary: "Sets grades in the gradebook, or excuses students from a column.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   leavesWorkAlone: true,
   input: z.strictObject({
     courseId: courseIdField,

@@ -13,7 +13,7 @@ export const decideCase = operation({
   name: "moderation.decideCase",
   summary: "Hides a reported or flagged post, marks it as dealt with, dismisses the concern, or undoes this.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   input: z.strictObject({ caseId: idField("the case"), version: versionField("the case"), state: CaseState }),
   output: z.object({ version: z.int() }),
   whileLocked: "open",

@@ -14,7 +14,7 @@ export const hideContent = operation({
   name: "moderation.hideContent",
   summary: "Hides a post or message from students, or shows it again.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   input: z.strictObject({ ...contentFields, hidden: z.boolean().default(true) }),
   output: z.object({}),
   whileLocked: "open",

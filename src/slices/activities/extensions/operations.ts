@@ -170,7 +170,7 @@ export const setExtension = operation({
   summary:
     "Gives a student or group more time or attempts, in one activity or in all timed work of a course, or more late days.",
   kind: "command",
-  assistantsMay: "extend",
+  assistantsMay: "give extensions",
   input: z.strictObject({
     courseId: courseIdField,
     activityId: scopeField,
@@ -222,7 +222,7 @@ export const removeExtension = operation({
   name: "activities.removeExtension",
   summary: "Removes an extension. The usual dates and limits apply again.",
   kind: "command",
-  assistantsMay: "extend",
+  assistantsMay: "give extensions",
   input: z.strictObject({ extensionId: idField("the extension") }),
   output: z.object({}),
   policy: extensionRowsFor("extension", "extensionId").teaches(),

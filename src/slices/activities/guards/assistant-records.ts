@@ -20,7 +20,8 @@ const { activity_facts } = activitiesTables;
 
 export const recordsGuard = changeGuards(async (permission, question, { assistantsMay }, watchRows) => {
   const { actor, database, slices } = question;
-  if (actor.kind !== "person" || assistantsMay === "grade" || assistantsMay === "extend") return [];
+  if (actor.kind !== "person" || assistantsMay === "give grades" || assistantsMay === "give extensions")
+    return [];
   const courseIds = await assistedCourses(permission, question);
   if (courseIds.length === 0) return [];
   const work = new Map((await allActivitiesIn(database, courseIds)).map((row) => [row.id, row]));
@@ -51,7 +52,7 @@ export const recordsGuard = changeGuards(async (permission, question, { assistan
         if (await wasStarted(activity)) throw startedWork(activity.title);
     }
     for (const [before, after] of await changedFacts(question, changes, { pending, derived })) {
-      if (assistantsMay === "match" && !isReleased(before) && !isReleased(after)) continue;
+      if (assistantsMay === "sort papers" && !isReleased(before) && !isReleased(after)) continue;
       if (changesGrade(before, after))
         throw new Refusal(
           "forbidden",

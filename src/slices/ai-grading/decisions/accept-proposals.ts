@@ -9,7 +9,7 @@ export const acceptProposals = operation({
   name: "ai-grading.acceptProposals",
   summary: "Accepts proposed grades as your own. Skips answers that are flagged, changed or already graded.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   input: z.strictObject({
     taskId: taskIdField,
     answers: z

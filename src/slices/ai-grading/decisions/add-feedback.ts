@@ -10,7 +10,7 @@ export const addFeedback = operation({
   name: "ai-grading.addFeedback",
   summary: "Adds a paragraph to the feedback of graded answers. Their points stay the same.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   input: z.strictObject({
     taskId: taskIdField,
     answers: z.array(SeenAnswer).min(1).max(answersPerCallMax).meta({ description: "Graded answers." }),

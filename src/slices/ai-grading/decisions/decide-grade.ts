@@ -13,7 +13,7 @@ export const decideGrade = operation({
   name: "ai-grading.decideGrade",
   summary: "Grades one answer: as proposed, with changes, or without a proposal.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   input: z.strictObject({
     taskId: taskIdField,
     ...SeenAnswer.shape,

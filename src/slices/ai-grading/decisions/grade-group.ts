@@ -11,7 +11,7 @@ export const gradeGroup = operation({
   name: "ai-grading.gradeGroup",
   summary: "Gives the grade and feedback of one answer to ungraded answers that say the same.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   input: z.strictObject({
     taskId: taskIdField,
     ...SeenAnswer.shape,

@@ -25,7 +25,7 @@ export const grantExtension = operation({
   name: "assignments.grantExtension",
   summary: "Gives a student or group a later date or more attempts.",
   kind: "command",
-  assistantsMay: "extend",
+  assistantsMay: "give extensions",
   input: z.strictObject({
     assignmentId: assignmentIdField,
     studentId: personField("the student, unless groups submit together").optional(),

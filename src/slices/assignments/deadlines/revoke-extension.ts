@@ -12,7 +12,7 @@ export const revokeExtension = operation({
   name: "assignments.revokeExtension",
   summary: "Removes an extension. The assignment's own dates apply again.",
   kind: "command",
-  assistantsMay: "extend",
+  assistantsMay: "give extensions",
   input: z.strictObject({ extensionId: extensionIdField, version: versionField("the extension") }),
   output: z.object({ extensionId: z.string() }).meta({ id: "RevokedExtension" }),
   policy: isStaffOfExtension,

@@ -33,7 +33,7 @@ export const addDraftFile = operation({
     if (file.mediaType !== "application/pdf") return;
     const { dates } = await read((db) => loadSubmissionContext(db, found.row, personOf(actor).personId));
     // Opened only to refuse a file now that graders couldn't open later.
-    if (!isNearDeadline([dates.dueAt, dates.closesAt], now)) await pagesOf(file, services);
+    if (!isNearDeadline([dates.dueAt, dates.untilAt], now)) await pagesOf(file, services);
   },
   async handle(context) {
     const { found, actor, tx, now, newId } = context;

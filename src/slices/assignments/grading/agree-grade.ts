@@ -21,7 +21,7 @@ export const agreeGrade = operation({
   name: "assignments.agreeGrade",
   summary: "Sets the grade that two graders agreed on.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   input: GradeInput,
   output: SubmittedWork,
   policy: gradesSubmission,

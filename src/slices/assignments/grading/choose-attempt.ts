@@ -17,7 +17,7 @@ export const chooseAttempt = operation({
   name: "assignments.chooseAttempt",
   summary: "Chooses which attempt of a submission counts, or lets the assignment's rule decide again.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   leavesWorkAlone: true,
   input: z.strictObject({
     submissionId: submissionIdField,

@@ -30,7 +30,7 @@ export const gradeSubmission = operation({
   summary:
     "Grades a submission with points or rubric levels, and feedback. Students see the grade once it's released.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   leavesWorkAlone: true,
   input: GradeInput,
   output: SubmittedWork,

@@ -30,7 +30,7 @@ export const answerRegradeRequest = operation({
   name: "assignments.answerRegradeRequest",
   summary: "Answers a regrade request: the grade was changed, or it stays, and why.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   input: z.strictObject({
     ...seenRequestFields,
     outcome: RegradeRequestOutcome,

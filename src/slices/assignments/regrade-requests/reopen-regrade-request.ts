@@ -12,7 +12,7 @@ export const reopenRegradeRequest = operation({
   name: "assignments.reopenRegradeRequest",
   summary: "Lets a student request another regrade after an answer.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   input: z.strictObject(seenRequestFields),
   output: RegradeRequest,
   policy: gradesRegradeRequest,

@@ -16,7 +16,7 @@ export const applyGradeImport = operation({
   name: "grades.applyGradeImport",
   summary: "Applies an import of grades as previewed. All conflicts must be resolved first.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   input: z.strictObject({ importId: idField("the import") }),
   output: GradeImport,
   policy: keepsGradebookOfImport,

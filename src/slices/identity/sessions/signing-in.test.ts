@@ -230,6 +230,19 @@ eachEngine("signing in", (engine) => {
     assert.equal(codeOf(await from("192.0.2.203", home.deviceToken)), "done", "the same device elsewhere");
     clock.advance(15 * 60_000);
     assert.equal(codeOf(await from("192.0.2.204")), "done");
+
+    let answered = 0;
+    const flood = Array.from({ length: 12 }, (_, at) =>
+      call(
+        null,
+        "identity.signIn",
+        { ...wrong, email: `nobody${at}@example.org` },
+        { address: "192.0.2.9" },
+      ).then(() => answered++),
+    );
+    await from("192.0.2.9", home.deviceToken);
+    assert(answered < 10, "a known device doesn't wait behind a flood from its network");
+    await Promise.all(flood);
   });
 
   onSqlite().test("unknown accounts are limited like known ones, so the limit tells nothing", async (t) => {

@@ -22,7 +22,7 @@ export const endClass = operation({
   summary:
     "Ends a live class for everyone, with its audio and video. Its chat becomes read-only. In a room, it ends the check-in.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   input: z.strictObject({ classId: classIdField }),
   output: LiveClass,
   policy: hostsClass,

@@ -17,7 +17,7 @@ export const startClass = operation({
   name: "live-classes.startClass",
   summary: "Starts a live class, so that students can join. One that has ended continues where it stopped.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   priority: "high",
   input: z.strictObject({ classId: classIdField }),
   output: LiveClass,

@@ -13,7 +13,7 @@ export const markAttendance = operation({
   name: "live-classes.markAttendance",
   summary: "Marks students as present, late, absent or excused at a class.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   input: z.strictObject({
     classId: classIdField,
     personIds: z.array(personField("a student")).min(1).max(marksMax),

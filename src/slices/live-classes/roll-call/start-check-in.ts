@@ -11,7 +11,7 @@ export const startCheckIn = operation({
   name: "live-classes.startCheckIn",
   summary: "Lets the students in a room check in with a changing code, until you end the class.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   priority: "high",
   input: z.strictObject({
     classId: classIdField,

@@ -33,7 +33,7 @@ export const gradeAnswer = operation({
   summary:
     "Grades one answer on a paper. If the paper was returned, its student sees the change immediately.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   leavesWorkAlone: true,
   input: z.strictObject({
     answerId: answerIdField,

@@ -80,7 +80,7 @@ export const declineRegrade = operation({
   name: "paper-exams.declinePaperRegrade",
   summary: "Answers a regrade request about a paper, and leaves the grade as it is.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   leavesWorkAlone: true,
   input: z.strictObject({
     ...seenRequestFields,
@@ -100,7 +100,7 @@ export const reopenRegrade = operation({
   name: "paper-exams.reopenPaperRegrade",
   summary: "Lets a student request another regrade of the same question.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   leavesWorkAlone: true,
   input: z.strictObject(seenRequestFields),
   output: z.object({}),

@@ -172,7 +172,7 @@ export const matchPapers = operation({
   name: "paper-exams.matchPapers",
   summary: "Says whose papers these are. Changes all of them or none.",
   kind: "command",
-  assistantsMay: "match",
+  assistantsMay: "sort papers",
   input: z.strictObject({
     examId: examIdField,
     matches: z
@@ -224,7 +224,7 @@ export const unmatchPaper = operation({
   name: "paper-exams.unmatchPaper",
   summary: "Takes a paper from the student it was matched with by mistake.",
   kind: "command",
-  assistantsMay: "match",
+  assistantsMay: "sort papers",
   input: z.strictObject({ paperId: paperIdField }),
   output: z.object({}),
   policy: isStaffOfMatchedPaper,

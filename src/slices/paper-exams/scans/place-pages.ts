@@ -49,7 +49,7 @@ export const placeScans = operation({
   name: "paper-exams.placeScannedPages",
   summary: "Puts scanned pages into a paper, or moves them there from another one.",
   kind: "command",
-  assistantsMay: "match",
+  assistantsMay: "sort papers",
   input: z.strictObject({
     examId: examIdField,
     pageIds: pagesField,
@@ -116,7 +116,7 @@ export const discardPages = operation({
   summary:
     "Sets scanned pages aside, where they can be placed again. Pages that are already there can be deleted for good.",
   kind: "command",
-  assistantsMay: "match",
+  assistantsMay: "sort papers",
   input: z.strictObject({
     examId: examIdField,
     pageIds: pagesField,
@@ -147,7 +147,7 @@ export const acceptGaps = operation({
   name: "paper-exams.acceptMissingPages",
   summary: "Lets a paper be graded although some of its pages are missing.",
   kind: "command",
-  assistantsMay: "match",
+  assistantsMay: "sort papers",
   input: z.strictObject({ paperId: paperIdField }),
   output: z.object({}),
   policy: isStaffOfPaper,

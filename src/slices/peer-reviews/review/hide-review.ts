@@ -9,7 +9,7 @@ export const hideReview = operation({
   name: "reviews.hideReview",
   summary: "Hides a review from the authors of the work, or shows it again. A hidden review earns no points.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   input: z.strictObject({ reviewId: reviewIdField, hidden: z.boolean().default(true) }),
   output: z.object({}),
   policy: moderatesReview,

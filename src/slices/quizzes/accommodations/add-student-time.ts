@@ -26,7 +26,7 @@ export const addStudentTime = operation({
   name: "quizzes.addStudentTime",
   summary: "Gives one student more minutes for a quiz, and reopens their attempt if its time had run out.",
   kind: "command",
-  assistantsMay: "extend",
+  assistantsMay: "give extensions",
   priority: "high",
   input: z.strictObject({
     quizId: quizIdField,

@@ -24,7 +24,7 @@ export const addTime = operation({
   name: "quizzes.addTime",
   summary: "Extends a quiz's time limit and closing date, and reopens the attempts that now have time left.",
   kind: "command",
-  assistantsMay: "extend",
+  assistantsMay: "give extensions",
   input: z.strictObject({
     quizId: quizIdField,
     minutes: z

@@ -12,7 +12,7 @@ export const removeAccommodation = operation({
   name: "quizzes.removeAccommodation",
   summary: "Removes a student's accommodation.",
   kind: "command",
-  assistantsMay: "extend",
+  assistantsMay: "give extensions",
   input: z.strictObject({ accommodationId: idField("the accommodation") }),
   output: z.object({}),
   policy: extensionRowsFor("accommodation", "accommodationId").teaches(

@@ -29,7 +29,7 @@ export const setAccommodation = operation({
   name: "quizzes.setAccommodation",
   summary: "Gives a student more time or attempts, for one quiz or all quizzes of a course.",
   kind: "command",
-  assistantsMay: "extend",
+  assistantsMay: "give extensions",
   input: Input,
   output: z.object({
     accommodationId: z.string(),

@@ -55,7 +55,7 @@ export const declineAnswerRegrade = operation({
   name: "quizzes.declineAnswerRegrade",
   summary: "Declines a regrade request for an answer in a quiz, and says why.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   leavesWorkAlone: true,
   input: z.strictObject({
     ...seenRequestFields,
@@ -76,7 +76,7 @@ export const reopenAnswerRegrade = operation({
   name: "quizzes.reopenAnswerRegrade",
   summary: "Lets a student request another regrade of an answer in a quiz.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   leavesWorkAlone: true,
   input: z.strictObject(seenRequestFields),
   output: z.object({ version: z.int() }),

@@ -11,7 +11,7 @@ export const gradeAnswer = operation({
   name: "quizzes.gradeAnswer",
   summary: "Grades an answer in a quiz, with points or the question's rubric.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   leavesWorkAlone: true,
   input: z.strictObject({
     answerId: idField("the answer"),

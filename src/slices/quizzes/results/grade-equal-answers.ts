@@ -65,7 +65,7 @@ export const gradeEqualAnswers = operation({
   name: "quizzes.gradeEqualAnswers",
   summary: "Gives the grade of one answer to equal answers that no one has graded.",
   kind: "command",
-  assistantsMay: "grade",
+  assistantsMay: "give grades",
   leavesWorkAlone: true,
   input: z.strictObject({
     answerId: idField("the graded answer"),
