@@ -208,14 +208,16 @@ eachCourse("paper scans", used, (built) => {
       await send(as, "submitHomework", { examId });
       assert.equal((await own(as))?.uploads[0]?.isSubmitted, true);
     }
+    const progress = async () => (await send("instructor", "getPaperExam", { examId })).progress;
+    assert.equal((await progress())?.filesBeingRead, 2);
     school.clock.advance(1_000);
     await settle();
+    assert.equal((await progress())?.filesBeingRead, 0);
     assert.deepEqual(
       [(await own("student"))?.submittedAt, (await own("classmate"))?.submittedAt],
       [submittedAt, submittedAt],
     );
-    const unreadable = async () =>
-      (await send("instructor", "getPaperExam", { examId })).progress?.unreadable ?? [];
+    const unreadable = async () => (await progress())?.unreadable ?? [];
     const file = { examId, name: (await unreadable())[0]?.stackId ?? "" };
     assert.partialDeepStrictEqual(await send("instructor", "downloadPaperExamFile", file), { bytes: 60 });
     await assert.rejects(send("student", "downloadPaperExamFile", file), { code: "not_found" });

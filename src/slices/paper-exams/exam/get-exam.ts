@@ -26,7 +26,7 @@ import { namesRefusals, requireNamesShown } from "../papers/hidden-names.ts";
 import { pdfJob } from "../papers/paper-pdfs.ts";
 import { canBeReturned, homeworkTiming, isIncomplete, papersOf } from "../papers/papers.ts";
 import { isHomework, seesExam } from "../policy.ts";
-import { unreadableFiles } from "../scans/submitted-files.ts";
+import { filesBeingRead, unreadableFiles } from "../scans/submitted-files.ts";
 import { examIdField } from "../schema.ts";
 import type { Db, ExamRow, PaperRow, QuestionRow } from "../tables.ts";
 import { operation } from "../tables.ts";
@@ -58,6 +58,7 @@ const Progress = z
           .meta({ id: "UnreadableHomeworkFile" }),
       )
       .meta({ description: "Submitted files of homework that couldn't be read." }),
+    filesBeingRead: z.int().meta({ description: "Submitted files of homework that are still being read." }),
     hidesNames: z.boolean().meta({ description: "Whether graders get numbers instead of names." }),
     papers: z.int(),
     unplacedPages: z.int(),
@@ -128,6 +129,7 @@ async function progressOf(
     hasScans: among === undefined ? await hasScans(db, exam) : papers.length > 0,
     hidesNames: exam.hides_names,
     unreadable: await shownUnreadable(db, exam, among),
+    filesBeingRead: (await filesBeingRead(db, exam.id, among)).length,
     papers: papers.length,
     unplacedPages: among === undefined ? Number(unplaced) : 0,
     incompletePapers: count(isIncomplete),

@@ -47,8 +47,7 @@ export async function completeSubmission(step: Writing, stack: StackRow): Promis
   await prepareForGrading(step, paper);
 }
 
-/** The submitted files that couldn't be read, of all students or only of some. */
-export function unreadableFiles(db: Db, examId: string, among: ReadonlySet<string> | undefined) {
+function selectSubmitted(db: Db, examId: string, among: ReadonlySet<string> | undefined) {
   return db
     .selectFrom("paper_stacks as stack")
     .innerJoin("papers", "papers.id", "stack.paper_id")
@@ -63,8 +62,16 @@ export function unreadableFiles(db: Db, examId: string, among: ReadonlySet<strin
     ])
     .where("stack.exam_id", "=", examId)
     .where("state", "=", "submitted")
-    .where("failure", "!=", "")
     .where(isAmong("student_id", among))
-    .orderBy("stack.id")
-    .execute();
+    .orderBy("stack.id");
+}
+
+/** The submitted files that couldn't be read, of all students or only of some. */
+export function unreadableFiles(db: Db, examId: string, among: ReadonlySet<string> | undefined) {
+  return selectSubmitted(db, examId, among).where("failure", "!=", "").execute();
+}
+
+/** The submitted files whose pages are still to come. */
+export function filesBeingRead(db: Db, examId: string, among: ReadonlySet<string> | undefined) {
+  return selectSubmitted(db, examId, among).where("failure", "=", "").execute();
 }

@@ -67,7 +67,7 @@ function keyListsOf({ type, text, answers, gaps }: ItemContent): KeyList[] {
 }
 
 const unnamedWarning = (names: string) =>
-  `Your text doesn't mention ${names}, but students can see that the answer uses it. Name it in the text, with any letters that should distract them.`;
+  `Your text doesn't mention ${names}, but your answer does. Tell students in the text which letters to use.`;
 
 const markerOf = (name: string) => `{{${name}}}`;
 

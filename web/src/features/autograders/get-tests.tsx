@@ -100,7 +100,7 @@ function Setup(props: TestsProps) {
       <p className="soft">
         {text(program === null ? "tests.runLimits" : "tests.testLimits", { seconds, mebibytes })}{" "}
         {runsPerDay === null
-          ? text("tests.everyAttempt")
+          ? text("tests.visibleEveryAttempt")
           : text("tests.studentsPerDay", { count: runsPerDay })}
       </p>
       <ErrorNotice error={error} />

@@ -23,6 +23,11 @@ const form = formFor("grades.setGradeCells", ["cells.points", "cells.excused", "
 
 type Change = ReadOutput<"grades.listGradeChanges">["items"][number];
 
+const gradeText = (points: number | null) =>
+  points === null ? text("gradebook.noGrade") : pointsText(points);
+const overrideText = (points: number | null) =>
+  points === null ? text("cell.noOverride") : text("cell.overriddenWith", { points: pointsText(points) });
+
 export interface OpenCell {
   readonly cell: Row["cells"][number];
   readonly column: Column;
@@ -64,7 +69,7 @@ export function SetGradeCellDialog({
       {column.work != null && (
         <p className="row row-apart">
           <span>
-            {cell.points === null ? text("gradebook.noGrade") : pointsText(cell.points)}
+            {gradeText(cell.points)}
             {wordsOf(cell).notes.map((note) => `, ${note}`)}
           </span>
           <PlaceLink href={column.work.gradingPath}>{text("cell.open")}</PlaceLink>
@@ -94,6 +99,7 @@ export function SetGradeCellDialog({
                 {text("cell.excused")}
               </Checkbox>
               <TextField {...form.field("reason")} label={text("reason")} hint={text("onlyStaff")} />
+              {column.posted && <p className="soft">{text("cell.seenRightAway")}</p>}
               <DialogActions isPending={isPending} onCancel={onClose}>
                 {text("cell.save")}
               </DialogActions>
@@ -101,16 +107,24 @@ export function SetGradeCellDialog({
           )}
         </Form>
       </IfOpen>
-      <History courseId={courseId} columnId={column.columnId} studentId={student.personId} />
+      <History
+        courseId={courseId}
+        columnId={column.columnId}
+        studentId={student.personId}
+        hasWork={isAssignment}
+      />
     </Dialog>
   );
 }
 
-function History(of: { readonly courseId: string; readonly columnId: string; readonly studentId: string }) {
+function History({
+  hasWork,
+  ...of
+}: Readonly<Record<"courseId" | "columnId" | "studentId", string>> & { readonly hasWork: boolean }) {
   const changes = usePages("grades.listGradeChanges", of);
-  const words = (points: number | null, excused: boolean) =>
+  const words = ({ source }: Change, points: number | null, excused: boolean) =>
     [
-      points === null ? text("gradebook.noGrade") : pointsText(points),
+      hasWork && (source === "gradebook" || source === "csv") ? overrideText(points) : gradeText(points),
       ...(excused ? [text("gradebook.state.excused")] : []),
     ].join(", ");
   return (
@@ -126,8 +140,8 @@ function History(of: { readonly courseId: string; readonly columnId: string; rea
                 <li key={[change.changedAt, change.source, change.pointsBefore].join()}>
                   <p>
                     {text("cell.change", {
-                      before: words(change.pointsBefore, change.excusedBefore),
-                      after: words(change.pointsAfter, change.excusedAfter),
+                      before: words(change, change.pointsBefore, change.excusedBefore),
+                      after: words(change, change.pointsAfter, change.excusedAfter),
                     })}
                   </p>
                   {change.reason !== "" && <p>{change.reason}</p>}

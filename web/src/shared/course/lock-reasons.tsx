@@ -1,9 +1,9 @@
 /** Explains why a material is locked and how to unlock it. */
 import type { Material } from "../../client/contract.ts";
+import { useRead } from "../../client/data.ts";
 import { dateTimeText } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { PlaceLink, places } from "../links/place-link.tsx";
-import { useActivity } from "./use-activity.ts";
 import "../messages.ts";
 import "./lock-reasons.css";
 
@@ -36,7 +36,11 @@ function LockReason({ lock, courseId }: { readonly lock: Lock; readonly courseId
         </>
       );
     case "after_assignment":
-      return <AfterAssignment courseId={courseId} assignmentId={lock.assignmentId ?? ""} />;
+      return lock.assignmentId === null ? (
+        lock.reason
+      ) : (
+        <AfterAssignment courseId={courseId} assignmentId={lock.assignmentId} />
+      );
     case "group":
       return lock.reason;
   }
@@ -49,8 +53,10 @@ function AfterAssignment({
   readonly courseId: string;
   readonly assignmentId: string;
 }) {
-  const activity = useActivity(courseId, assignmentId);
-  if (activity === undefined) return text("lock.afterSomeAssignment");
+  const work = useRead("materials.listActivities", { courseId }).data?.items;
+  if (work === undefined) return text("lock.afterSomeAssignment");
+  const activity = work.find(({ id }) => id === assignmentId);
+  if (activity === undefined) return text("lock.afterUnavailable");
   return (
     <>
       {text("lock.afterAssignment")} <PlaceLink href={activity.path}>{activity.title}</PlaceLink>

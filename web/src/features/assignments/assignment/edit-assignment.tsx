@@ -8,6 +8,7 @@ import type { Assignment, Course } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { forgetDraft } from "../../../client/drafts.ts";
 import { AssignToField } from "../../../shared/assign/assign-to.tsx";
+import { AssistantLimits, forgetIfForbidden } from "../../../shared/assign/assistant-limits.tsx";
 import { isOpen } from "../../../shared/course/course-context.ts";
 import { CourseDateField } from "../../../shared/dates/course-date-field.tsx";
 import { courseImages } from "../../../shared/editor/course-images.ts";
@@ -150,7 +151,7 @@ function AssignmentForm({
           moduleId: moduleId ?? undefined,
         },
         key,
-      ),
+      ).catch(forgetIfForbidden(draft)),
     );
     if (saved === null) return notSent;
     const { assignmentId, needsReview } = saved;
@@ -198,6 +199,7 @@ function AssignmentForm({
     <Form form={form} draft={draft} version={assignment?.version} onSubmit={submit}>
       {({ isPending }) => (
         <>
+          {wasPublished && <AssistantLimits courseId={courseId} kind="assignment" />}
           {assignment && rubric?.proposal?.state === "proposed" && (
             <Notice tone="warm" title={text("assignments.rubricPending")}>
               <PlaceLink href={places.rubric(courseId, assignment.assignmentId)}>

@@ -3,6 +3,7 @@
 import { Fragment } from "react";
 import { plainText } from "../../../../../src/shared/text/plain-text.ts";
 import type { Material } from "../../../client/contract.ts";
+import { useRead } from "../../../client/data.ts";
 import { UnsavedBadge } from "../../../client/offline/unsaved-badge.tsx";
 import { LockReasons } from "../../../shared/course/lock-reasons.tsx";
 import { iconOf } from "../../../shared/features.ts";
@@ -74,6 +75,9 @@ export function ItemSummary(props: ItemSummaryProps) {
             <UnsavedBadge id={props.id} kind={kind} material={material} />
           </p>
         )}
+        {material?.release?.after.some(({ kind }) => kind === "assignment") && (
+          <DeletedWork material={material} />
+        )}
         {indexingProblem !== undefined && <IndexingProblem problem={indexingProblem} />}
       </div>
       {isStudying && isRead(props) && (
@@ -124,6 +128,21 @@ function stoppedAt({ myReading, pages }: Material): string | false {
   return pages === null
     ? text("materials.atTime", { time: placeLabel(`time=${myReading.place}`) ?? "" })
     : text("materials.atPage", { page: myReading.place });
+}
+
+/** Warns staff if the material waits for work that no one can submit anymore. */
+function DeletedWork({ material: { courseId, release } }: { readonly material: Material }) {
+  const work = useRead("materials.listActivities", { courseId }).data?.items;
+  const isLocked = release?.after.some(
+    ({ kind, id }) => kind === "assignment" && work?.every((each) => each.id !== id),
+  );
+  return (
+    isLocked && (
+      <p>
+        <Badge tone="warm">{text("release.lockedByDeleted")}</Badge>
+      </p>
+    )
+  );
 }
 
 /** Tells instructors when and for whom the material opens. */

@@ -7,7 +7,7 @@ import { Skeleton } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { ActivityHead } from "../../activities/activity/activity-head.tsx";
 import { downloadFile, useExam } from "../exam-page.tsx";
-import { UnreadableFiles } from "../papers/unreadable-files.tsx";
+import { FilesBeingRead, UnreadableFiles } from "../papers/unreadable-files.tsx";
 
 const Steps = lazyPart(async () => (await import("./exam-steps.tsx")).ExamSteps, <Skeleton />);
 const MyPaper = lazyPart(async () => (await import("../papers/get-my-paper.tsx")).MyPaper, <Skeleton />);
@@ -31,6 +31,7 @@ export function ExamPage() {
               </Button>
             )}
           </ActivityHead>
+          <FilesBeingRead />
           <UnreadableFiles />
           {exam.progress === null ? <MyPaper exam={exam} /> : <Steps exam={exam} progress={exam.progress} />}
         </>

@@ -20,6 +20,7 @@ type Item = Listed["papers"][number];
 type Student = Listed["withoutPaper"][number];
 type Shown = keyof Listed["counts"];
 
+const tabs = ["proposed", "unknown", "matched"] as const;
 const resultsMax = 8;
 
 export function NamesPage() {
@@ -27,7 +28,7 @@ export function NamesPage() {
   const counts = useRead("paper-exams.listPapersToMatch", { examId }).data?.counts;
   const [chosen, setChosen] = useState<Shown | null>(null);
   const [after, setAfter] = useState(0);
-  const show = chosen ?? (counts?.proposed === 0 ? "unknown" : "proposed");
+  const show = chosen ?? tabs.find((tab) => counts?.[tab] !== 0) ?? "unknown";
   const found = useRead("paper-exams.listPapersToMatch", { examId, show, after });
   return (
     <>
@@ -36,7 +37,7 @@ export function NamesPage() {
         {counts && (
           <Segments
             label={text("paper.step.match")}
-            options={(["proposed", "unknown", "matched"] as const).map((value) => ({
+            options={tabs.map((value) => ({
               value,
               label: text(`paper.show.${value}`, { count: counts[value] }),
             }))}

@@ -1,10 +1,15 @@
-/** Homework that was submitted, but that graders can't get as pages. */
+/** Homework that was submitted, but that graders can't get as pages, or not yet. */
 
 import { runCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { downloadFile, orToast, useExam } from "../exam-page.tsx";
+
+export function FilesBeingRead() {
+  const count = useExam().found.data?.progress?.filesBeingRead ?? 0;
+  return count > 0 && <Notice>{text("paper.filesBeingRead", { count })}</Notice>;
+}
 
 export function UnreadableFiles() {
   const { examId, found } = useExam();

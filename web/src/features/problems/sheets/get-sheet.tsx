@@ -19,6 +19,7 @@ import { toast } from "../../../ui/toast.tsx";
 import { AddFile } from "./add-file.tsx";
 import { MarkedFile } from "./marked-file.tsx";
 import { inOrder, type Sheet, targetsOf } from "./marks.ts";
+import { waitingText } from "./waiting-text.ts";
 import "../messages.ts";
 import "../problems.css";
 
@@ -77,6 +78,9 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
   const isChanged = history.length > 1;
   const strips = useRead("problems.getSheetStrips", { sheetId });
   const imageUrl = useMemo(() => imageUrlOf(strips.data?.images ?? []), [strips.data]);
+  const listed = useRead("problems.listSheets", { courseId }).data?.sheets.find(
+    (each) => each.sheetId === sheetId,
+  );
   const saving = useCommand("problems.saveSheet");
 
   function show(next: readonly Edited[]) {
@@ -94,7 +98,7 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
 
   async function confirm() {
     await save(true);
-    toast(text("sheet.confirmed"));
+    toast(text("sheet.confirmedNow"));
     await navigate({ to: "/courses/$courseId/problems", params: { courseId } });
   }
 
@@ -127,8 +131,9 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
           <h2>
             <bdi>{sheet.title}</bdi>
           </h2>
-          <p className="soft">{text(edited.marks.length === 0 ? "sheet.noneFound" : "sheet.lead")}</p>
+          <p className="soft">{text(edited.marks.length === 0 ? "sheet.noneFound" : "sheet.intro")}</p>
         </div>
+        {listed !== undefined && listed.withheld > 0 && <Notice>{waitingText(listed)}</Notice>}
         <div className="sheet-fields">
           <TextField
             label={text("title")}

@@ -2,18 +2,18 @@
 
 import { Link, useNavigate } from "@tanstack/react-router";
 import { Loaded } from "../../../app/frame/loaded.tsx";
-import type { ReadOutput } from "../../../client/contract.ts";
 import { runCommand, useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { imageUrlOf } from "../../../shared/markdown/markdown-image.tsx";
 import { IconButton } from "../../../ui/button.tsx";
-import { Badge, dateTimeText } from "../../../ui/elements.tsx";
+import { Badge } from "../../../ui/elements.tsx";
 import { ProgressBar } from "../../../ui/progress.tsx";
 import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import { AddFile } from "./add-file.tsx";
+import { type ListedSheet, waitingText } from "./waiting-text.ts";
 import "../messages.ts";
 import "../problems.css";
 
@@ -49,20 +49,9 @@ export function SheetsPage() {
   );
 }
 
-type ListedSheet = ReadOutput<"problems.listSheets">["sheets"][number];
-
-function waitText({ reason, title, until }: ListedSheet["waits"][number]): string {
-  if (title === "") return text("sheets.wait.missing");
-  if (until === null) return text(`sheets.wait.${reason}`, { title });
-  return text(reason === "material" ? "sheets.wait.opens" : "sheets.wait.closes", {
-    title,
-    date: dateTimeText(until),
-  });
-}
-
 function SheetLine({ sheet }: { readonly sheet: ListedSheet }) {
   const { courseId } = useCourse();
-  const { sheetId, title, state, failure, problems, withheld, waits } = sheet;
+  const { sheetId, title, state, failure, problems, withheld } = sheet;
   const setRemoved = (isRemoved: boolean) => runCommand("problems.setSheetRemoved", { sheetId, isRemoved });
   const fail = (error: unknown) => toast(reasonOf(error));
   const remove = () =>
@@ -76,14 +65,11 @@ function SheetLine({ sheet }: { readonly sheet: ListedSheet }) {
         <Link className="item-title" to="/courses/$courseId/problems/$sheetId" params={{ courseId, sheetId }}>
           <bdi>{title}</bdi>
         </Link>
-        <p className="faint">
-          {failure || (problems > 0 ? text("sheets.problems", { count: problems }) : text("sheets.hidden"))}
-        </p>
-        {withheld > 0 && (
-          <p className="faint">
-            {text("sheets.waiting", { count: withheld })} {waits.map(waitText).join(" ")}
-          </p>
+        {(failure !== "" || problems === 0) && <p className="faint">{failure || text("sheets.hidden")}</p>}
+        {problems > withheld && (
+          <p className="faint">{text("sheets.problems", { count: problems - withheld })}</p>
         )}
+        {withheld > 0 && <p className="faint">{waitingText(sheet)}</p>}
       </div>
       <Badge tone={state === "confirmed" ? "good" : "warm"}>{text(`sheets.state.${state}`)}</Badge>
       <IfOpen>

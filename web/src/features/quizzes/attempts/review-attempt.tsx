@@ -195,6 +195,9 @@ function ReviewedQuestion({
           hidesVerdict={hidesVerdict}
         />
       )}
+      {result?.points === null && result.triesUsed > 0 && score?.fraction != null && (
+        <Notice>{text("take.earlierTryWaits")}</Notice>
+      )}
       {isMissed && (
         <MistakeHelp
           courseId={courseId}

@@ -8,7 +8,7 @@ import { useCommand } from "../../../client/data.ts";
 import { pointsText } from "../../../shared/numbers.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
-import { ErrorNotice } from "../../../ui/notice.tsx";
+import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { ItemInput } from "../../question-bank/inputs/item-input.tsx";
 import type { ItemType } from "../../question-bank/item-types.ts";
@@ -139,6 +139,7 @@ function Check({
     // The button is gone after the last try.
     feedback.current?.focus();
   }
+  const isUndecided = isChecked && result?.score?.fraction === null;
   const tries = [
     text("take.triesLeft", { count: result?.triesLeft ?? scoring.triesMax }),
     scoring.tryPenaltyPercent > 0 ? text("take.penalty", { percent: scoring.tryPenaltyPercent }) : "",
@@ -146,9 +147,14 @@ function Check({
   return (
     <div className="stack-tight">
       <div ref={feedback} role="status" tabIndex={-1}>
-        {isChecked && result?.score?.fraction === null && <p>{text("take.undecided")}</p>}
+        {isUndecided && <Notice>{text("take.undecided")}</Notice>}
         {result && (
-          <Feedback question={question} result={isChecked ? result : { hint: result.hint }} images={images} />
+          <Feedback
+            question={question}
+            result={isChecked ? result : { hint: result.hint }}
+            images={images}
+            hidesVerdict={isUndecided}
+          />
         )}
       </div>
       <ErrorNotice error={error} />

@@ -12,8 +12,8 @@ import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
-import { text } from "../../../ui/text.ts";
-import { useQuiz } from "../quiz/quiz-context.ts";
+import { locale, text } from "../../../ui/text.ts";
+import { isInRoom, useQuiz } from "../quiz/quiz-context.ts";
 import { AddStudentTime } from "./add-student-time.tsx";
 import { MessageList } from "./during-exam.tsx";
 import { DeviceDialog, MessageEveryone } from "./proctor.tsx";
@@ -37,7 +37,7 @@ const tones = {
 const tickMs = 10_000;
 
 export function MonitorPage() {
-  const { quizId, courseId, isMonitored } = useQuiz();
+  const { quizId, courseId, isMonitored, settings } = useQuiz();
   const isOpenCourse = useIsOpen();
   const [search, setSearch] = useState("");
   const exam = useRead("quizzes.monitorExam", { quizId, ...useSectionFilter(courseId) });
@@ -70,14 +70,26 @@ export function MonitorPage() {
               </details>
             )}
             {hasMore && <Notice tone="warm">{text("monitor.hasMore")}</Notice>}
-            {students.some((each) => each.hasChangedDevice) && (
-              <Notice tone="warm">{text("monitor.changedDeviceHint")}</Notice>
-            )}
+            <ChangedDevices students={students} />
             <Students rows={students.map(rowOf)} search={search} serverAheadMs={now - exam.dataUpdatedAt} />
+            {!isInRoom(settings) && <p className="faint">{text("monitor.devicesInRoomOnly")}</p>}
           </>
         )}
       </Loaded>
     </div>
+  );
+}
+
+function ChangedDevices({ students }: { readonly students: readonly Student[] }) {
+  const names = students.filter((each) => each.hasChangedDevice).map(({ name }) => name);
+  if (names.length === 0) return null;
+  return (
+    <Notice
+      tone="warm"
+      title={text("monitor.changedDevices", { names: new Intl.ListFormat(locale).format(names) })}
+    >
+      <p>{text("monitor.checkDevices")}</p>
+    </Notice>
   );
 }
 

@@ -18,6 +18,10 @@ export function settingsDraftOf({ quizId }: Pick<Quiz, "quizId">): string {
   return `quiz:${quizId}`;
 }
 
+export function isInRoom(settings: Quiz["settings"]): boolean {
+  return settings.requiresExamBrowser || settings.requiresSchoolNetwork;
+}
+
 export function hasAttempts({ counts }: QuizSummary): boolean {
   return (counts?.attempts ?? 0) > 0;
 }

@@ -1,8 +1,10 @@
 /** The settings of a quiz. Only changes are sent, so that two instructors can edit different ones. */
+
 import { useState } from "react";
 import { read } from "../../../client/client.ts";
 import { useCommand } from "../../../client/data.ts";
 import { forgetDraft } from "../../../client/drafts.ts";
+import { AssistantLimits, forgetIfForbidden } from "../../../shared/assign/assistant-limits.tsx";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { changedFields, contestedFields } from "../../../ui/forms/changed-fields.ts";
@@ -13,7 +15,7 @@ import { locale, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { WhatStaysOpen } from "../../materials/contents/what-stays-open.tsx";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
-import { settingsDraftOf, useQuiz } from "./quiz-context.ts";
+import { isInRoom, settingsDraftOf, useQuiz } from "./quiz-context.ts";
 import { form, type Settings, SettingsFields } from "./settings-fields.tsx";
 
 export function SettingsPage() {
@@ -37,7 +39,7 @@ export function SettingsPage() {
       setConflict({ theirs, names });
       return notSent;
     }
-    await update.run({ quizId, version, ...changes, assignTo, categoryId });
+    await update.run({ quizId, version, ...changes, assignTo, categoryId }).catch(forgetIfForbidden(draft));
     setBegun(typed);
     setKnown({ ...known, ...changes });
     return toast(text("quiz.saved"));
@@ -57,6 +59,7 @@ export function SettingsPage() {
 
   return (
     <div className="stack-wide quiz-settings">
+      <AssistantLimits courseId={courseId} kind="quiz" />
       {conflict !== null && (
         <ConflictNotice
           title={text("quiz.conflict")}
@@ -81,11 +84,7 @@ export function SettingsPage() {
         )}
       </Form>
       <WorkMode courseId={courseId} workId={quizId} />
-      <WhatStaysOpen
-        courseId={courseId}
-        activityId={quizId}
-        isInRoom={quiz.settings.requiresExamBrowser || quiz.settings.requiresSchoolNetwork}
-      />
+      <WhatStaysOpen courseId={courseId} activityId={quizId} isInRoom={isInRoom(quiz.settings)} />
     </div>
   );
 }

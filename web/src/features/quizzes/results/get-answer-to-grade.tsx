@@ -175,6 +175,7 @@ function Work({ answer, hidesNames }: { readonly answer: Answer; readonly hidesN
             {points === null ? text("results.notGraded") : gradeText(points, answer.pointsMax)}
           </Badge>
         </div>
+        {answer.tries.length > 1 && <Tries answer={answer} />}
         <ItemInput
           item={item}
           response={response}
@@ -182,21 +183,6 @@ function Work({ answer, hidesNames }: { readonly answer: Answer; readonly hidesN
           score={points === null ? answer.score : null}
           readings={answer.score}
         />
-        {answer.tries.length > 1 && (
-          <div className="stack-tight">
-            <p>{text("grader.tries")}</p>
-            <ol>
-              {[...answer.tries.entries()].map(([number, each]) => (
-                <li key={number}>
-                  <code dir="ltr">{each.text}</code>{" "}
-                  {text(each.needsGrade ? "grader.tryIfCorrect" : "grader.tryEarned", {
-                    grade: gradeText(each.points, answer.pointsMax),
-                  })}
-                </li>
-              ))}
-            </ol>
-          </div>
-        )}
         {response === null && <p className="faint">{text("grader.blank")}</p>}
         {answer.files
           .filter(({ file }) => /\.(?:png|jpe?g|webp|gif)$/i.test(file.fileName))
@@ -219,6 +205,24 @@ function Work({ answer, hidesNames }: { readonly answer: Answer; readonly hidesN
           ),
       )}
     </div>
+  );
+}
+
+function Tries({ answer: { tries, points, pointsMax } }: { readonly answer: Answer }) {
+  return (
+    <Notice tone={points === null ? "warm" : "accent"} title={text("grader.tries")}>
+      <ol>
+        {[...tries.entries()].map(([number, each]) => (
+          <li key={number}>
+            <code dir="ltr">{each.text}</code>{" "}
+            {text(each.needsGrade ? "grader.tryIfCorrect" : "grader.tryEarned", {
+              grade: gradeText(each.points, pointsMax),
+            })}{" "}
+            {each.needsGrade && points === null && <strong>{text("grader.tryNeedsGrade")}</strong>}
+          </li>
+        ))}
+      </ol>
+    </Notice>
   );
 }
 

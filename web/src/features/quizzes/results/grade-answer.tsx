@@ -92,7 +92,10 @@ function Fields({ answer, part, section, onSaved, onReset }: Props & { readonly 
   const isDisabled = !isOpenCourse || isContested;
   const byPoints = typed.trim() === "" && deductionIds.length > 0 ? pointsMax : pointsOf(typed, pointsMax);
   const hasKey =
-    answer.item.type !== "essay" && answer.item.type !== "file_upload" && answer.score?.fraction !== null;
+    answer.item.type !== "essay" &&
+    answer.item.type !== "file_upload" &&
+    answer.score?.fraction !== null &&
+    !answer.tries.some((each) => each.needsGrade);
   const place = useRef<HTMLFieldSetElement>(null);
   useEffect(() => {
     const first = place.current?.querySelector<HTMLInputElement>("[type=radio], [name=points]");
