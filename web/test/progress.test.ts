@@ -195,6 +195,12 @@ test("a grade changed in the gradebook is the same on the assignment's page", as
   const page = await demo.openAs("mira", `${at}/assignments/${columnId}`);
   await page.locator(".grade-points").getByText("3.25", { exact: true }).waitFor();
   await page.getByText(say("grade.changedInGradebook")).waitFor();
+
+  const book = await demo.openAs("ines", `${at}/grades`);
+  await cell(book, /^Mira.*: 3\.25/).click();
+  await book.keyboard.press("Space");
+  await book.getByText(say("cell.overriddenWith", { points: "3.25" })).waitFor();
+  await book.getByText(say("cell.seenRightAway")).waitFor();
 });
 
 test("on a phone the gradebook shows one student at a time", async () => {

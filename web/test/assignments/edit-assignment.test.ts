@@ -77,3 +77,29 @@ test("an assignment is published with a file and a 3 × 4 rubric in one step, an
   await page.getByText(say("tests.withRubric")).waitFor({ state: "detached" });
   assert.equal((await saved()).pointsMax, 190);
 });
+
+test("what an assistant may not change doesn't come back as a draft", async () => {
+  const { courseId } = demo;
+  const { assignmentId } = await demo.call<{ assignmentId: string }>("ines", "assignments.createAssignment", {
+    courseId,
+    title: "Tides",
+    pointsMax: 10,
+    acceptsText: true,
+    published: true,
+  });
+  const { version } = await demo.call<{ version: number }>("lena", "assignments.saveDraft", {
+    assignmentId,
+    text: "The moon",
+    version: 0,
+  });
+  await demo.call("lena", "assignments.submitDraft", { assignmentId, version });
+  const page = await demo.openAs("tomas", `/courses/${courseId}/assignments/${assignmentId}/edit`);
+  await page.getByText(say("assistantLimits.assignment")).waitFor();
+  const points = page.getByLabel(say("assignments.points"));
+  await points.fill("20");
+  await points.press("Enter");
+  await page.getByText(say("error.forbidden")).waitFor();
+  await page.reload();
+  await points.waitFor();
+  assert.equal(await page.getByText(say("draft.restored")).count(), 0);
+});

@@ -31,9 +31,15 @@ export function ExamPage() {
               </Button>
             )}
           </ActivityHead>
-          <FilesBeingRead />
-          <UnreadableFiles />
-          {exam.progress === null ? <MyPaper exam={exam} /> : <Steps exam={exam} progress={exam.progress} />}
+          {exam.progress === null ? (
+            <MyPaper exam={exam} />
+          ) : (
+            <div className="stack">
+              <FilesBeingRead />
+              <UnreadableFiles />
+              <Steps exam={exam} progress={exam.progress} />
+            </div>
+          )}
         </>
       )}
     </Loaded>
