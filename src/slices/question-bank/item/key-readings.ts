@@ -67,7 +67,7 @@ function keyListsOf({ type, text, answers, gaps }: ItemContent): KeyList[] {
 }
 
 const unnamedWarning = (names: string) =>
-  `Your text doesn't mention ${names}, but your answer does. Tell students in the text which letters to use.`;
+  `Your text doesn't mention ${names}, but the answer field gives that away. Name all the letters that students could use in your text.`;
 
 const markerOf = (name: string) => `{{${name}}}`;
 

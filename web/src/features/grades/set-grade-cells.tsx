@@ -139,10 +139,12 @@ function History({
               {items.map((change) => (
                 <li key={[change.changedAt, change.source, change.pointsBefore].join()}>
                   <p>
-                    {text("cell.change", {
-                      before: words(change, change.pointsBefore, change.excusedBefore),
-                      after: words(change, change.pointsAfter, change.excusedAfter),
-                    })}
+                    {change.source === "waived" || change.source === "unwaived"
+                      ? text(`cell.${change.source}`)
+                      : text("cell.change", {
+                          before: words(change, change.pointsBefore, change.excusedBefore),
+                          after: words(change, change.pointsAfter, change.excusedAfter),
+                        })}
                   </p>
                   {change.reason !== "" && <p>{change.reason}</p>}
                   <p className="faint">
