@@ -33,6 +33,8 @@ export function gradeKey(workId: string, studentId: string): string {
   return `${workId} ${studentId}`;
 }
 
-/** The files that belong to the task of some work, so that the tutor recognizes what they ask. */
+/** The files that belong to the task of some work, so that the tutor recognizes what they ask. With `since`, also former ones added after then. */
 export const taskFiles =
-  contributionPoint<(database: Database, work: SubjectAddress) => Promise<readonly FileReference[]>>();
+  contributionPoint<
+    (database: Database, work: SubjectAddress, since?: number) => Promise<readonly FileReference[]>
+  >();

@@ -52,6 +52,8 @@ export interface CopyStep<Tables> extends Step<Tables> {
 export interface CopySource<Db> {
   readonly db: Db;
   readonly courseId: string;
+  /** Set if a whole course is copied or exported. */
+  readonly slices?: Contributors;
   /** Set if only one activity is copied. */
   readonly only?:
     | {

@@ -1,6 +1,6 @@
 /** What other slices may use from materials. Everything else in this folder is private. */
 
-export { loadClosedSources } from "./contents/closed-sources.ts";
+export { loadClosedSources, materialsWithFiles } from "./contents/closed-sources.ts";
 export { listMaterialOutline, type OutlinedMaterial } from "./contents/material-outline.ts";
 export { openMaterials, openToAllStudents } from "./contents/open-materials.ts";
 export { idsInModule, placeInModule } from "./contents/portable.ts";

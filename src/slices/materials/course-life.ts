@@ -12,7 +12,7 @@ import type { PortablePart } from "#kernel/imports/portable-part.ts";
 import { rowSchema } from "#kernel/schema/row-schema.ts";
 import { outlineOf } from "#slices/courses/api.ts";
 import { portableGroups, portablePrerequisites, portableRelease } from "./contents/portable-release.ts";
-import { draftColumns, releaseDueAt } from "./contents/release.ts";
+import { draftColumns, hasOldDate, releaseDueAt } from "./contents/release.ts";
 import { captionFiles, currentFiles, pageImages, releaseFiles } from "./material/material-files.ts";
 import { bytesByCourse } from "./material/storage.ts";
 import { captionBytesMax, captionsMax } from "./schema.ts";
@@ -44,10 +44,13 @@ const materialRows = part({
     return rows.map((row) => ({ ...row, isHidden: row.module_id !== "" && !seen.has(row.module_id) }));
   },
   idOf: (row) => row.id,
-  notes: (row, isCopied) =>
-    row.isHidden && !isCopied(row.module_id) && (row.published || row.publish_at !== null)
-      ? [{ kind: "unpublished", title: row.title }]
-      : [],
+  notes(row, isCopied) {
+    if (!row.published && row.publish_at === null) return [];
+    if (row.isHidden && !isCopied(row.module_id)) return [{ kind: "unpublished", title: row.title }];
+    return (row.publish_at ?? row.available_from) === null
+      ? []
+      : [{ kind: "opens_on_date", title: row.title }];
+  },
   dates: (row) =>
     (["publish_at", "available_from", "available_until"] as const).flatMap((field) => {
       const at = row[field];
@@ -60,7 +63,8 @@ const materialRows = part({
       const id = newIdOf(row.id);
       const moduleId = newIdIfCopied(row.module_id);
       // It was hidden with its module, so it must not appear without it.
-      const becomesDraft = isHidden && moduleId === null;
+      const becomesDraft =
+        (isHidden && moduleId === null) || hasOldDate(shift(row.publish_at), shift(row.available_from), now);
       const published = !becomesDraft && row.published;
       const dates = {
         published,

@@ -26,6 +26,7 @@ const reader: ReaderFacts = {
   now: 100,
   boundBy: "all rules",
   othersIds: new Set(),
+  overIds: new Set(),
   readIds: new Set(["read"]),
   submittedIds: new Set(["done"]),
   groupIds: new Set(["blue"]),
@@ -66,12 +67,7 @@ const cases: readonly [string, Partial<ReleaseRules>, Partial<ReaderFacts>, read
     {},
     ["from", "after_material", "after_material", "group"],
   ],
-  [
-    "observers need no reading or group",
-    { after: [required("a")], groupIds: ["red"] },
-    { boundBy: "dates" },
-    [],
-  ],
+  ["observers need no group", { after: [required("read")], groupIds: ["red"] }, { boundBy: "dates" }, []],
   ["but dates apply to them", { availableFrom: 200 }, { boundBy: "dates" }, ["from"]],
 ];
 

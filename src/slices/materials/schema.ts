@@ -79,9 +79,11 @@ export const pageTextField = z
 const MaterialState = z.enum(["draft", "scheduled", "published"]).meta({ id: "MaterialState" });
 export type MaterialState = z.output<typeof MaterialState>;
 const MaterialKind = z.enum(["file", "link", "page"]).meta({ id: "MaterialKind" });
-const PrerequisiteKind = z.enum(["material", "assignment"]).meta({ id: "PrerequisiteKind" });
+export const PrerequisiteKind = z
+  .enum(["material", "assignment", "work_over"])
+  .meta({ id: "PrerequisiteKind" });
 
-/** A prerequisite: a material to read, or an assignment to submit. */
+/** A prerequisite: a material to read, an assignment to submit, or work that must be over for everyone. */
 export const Prerequisite = z
   .object({
     kind: PrerequisiteKind,

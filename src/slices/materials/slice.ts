@@ -239,7 +239,7 @@ export const materialsSlice = {
       name: "materials",
       isDefault: true,
       needs: ["groups", "images"],
-      notes: ["prerequisite_dropped", "unpublished"],
+      notes: ["prerequisite_dropped", "unpublished", "opens_on_date"],
     }),
   ],
 } as const satisfies Slice;

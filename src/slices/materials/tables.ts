@@ -11,7 +11,7 @@ import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { TranscriptProblem, TranscriptState } from "./transcripts/schema.ts";
 
 export type MaterialKindName = "file" | "link" | "page";
-export type PrerequisiteKindName = "material" | "assignment";
+export type PrerequisiteKindName = "material" | "assignment" | "work_over";
 
 /**
  * Whether students could open a revision while it was current. It's "maybe" if that can't be told, and then it stays
@@ -211,7 +211,6 @@ export const materialsTables = declareTables({
 
   material_prerequisites: table({
     columns: { material_id: text, kind: text.as<PrerequisiteKindName>(), required_id: text, course_id: text },
-    assistantsMay: "do anything",
     key: ["material_id", "kind", "required_id"],
     indexes: { material_prerequisites_by_course: ["course_id", "material_id"] },
     personal: [],

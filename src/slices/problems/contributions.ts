@@ -19,8 +19,9 @@ import {
   portableSheetFiles,
   portableSheets,
 } from "./sheets/portable-sheets.ts";
-import type { ProblemsTables } from "./tables.ts";
+import type { ProblemSheetsTable, ProblemsTables } from "./tables.ts";
 import { confirmedProblems, openProblems } from "./work/open-problems.ts";
+import { withNoticed } from "./work/withheld.ts";
 
 /** Each finished part is one answer. Problems are matched to skills like the criteria of a rubric. */
 export const problemEvidence = learningEvidence({
@@ -120,24 +121,30 @@ const part = coursePartFor<ProblemsTables>();
 const sheets = part({
   choice: "practice",
   rowsEach: 1,
-  read: ({ db, courseId }) =>
-    db
+  async read({ db, courseId, slices }): Promise<(ProblemSheetsTable & { askedIn?: string[] })[]> {
+    const rows = await db
       .selectFrom("problem_sheets")
       .selectAll()
       .where("course_id", "=", courseId)
       .where("removed_at", "is", null)
       .orderBy("id")
-      .execute(),
+      .execute();
+    if (slices === undefined || rows.length === 0) return rows;
+    return withNoticed({ database: db, slices }, courseId, rows, await confirmedProblems(db, courseId));
+  },
   idOf: (row) => row.id,
   portable: portableSheets,
   async write({ tx, courseId, by, now, newIdOf, newIdIfCopied }, rows) {
-    for (const row of rows) {
+    for (const { askedIn = [], ...row } of rows) {
+      const isLeftOut = askedIn.some((id) => newIdIfCopied(id) === null);
+      // It waits for work that was left out as for a missing material: until an instructor opens it.
+      const sourceIds = isLeftOut ? [...(row.material_ids ?? []), ""] : row.material_ids;
       const own = {
         id: newIdOf(row.id),
         course_id: courseId,
         module_id: newIdIfCopied(row.module_id) ?? "",
         activity_id: newIdIfCopied(row.activity_id),
-        material_ids: row.material_ids?.map((id) => newIdIfCopied(id) ?? "") ?? null,
+        material_ids: sourceIds?.map((id) => newIdIfCopied(id) ?? "") ?? null,
         is_released: false,
       };
       const state = row.job_token === null && !losesCover(row, newIdIfCopied) ? row.state : "draft";

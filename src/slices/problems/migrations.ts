@@ -76,4 +76,7 @@ export const migrations = [
     { addColumn: "material_ids", to: "problem_sheets", as: "json" },
     { addColumn: "is_released", to: "problem_sheets", as: "flag not null default 0" },
   ]),
+  migration("problems/0003-earlier-files", [
+    { addColumn: "earlier_hashes", to: "problem_sheets", as: "json" },
+  ]),
 ];

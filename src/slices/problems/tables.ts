@@ -22,6 +22,8 @@ export const problemsTables = declareTables({
       activity_id: text.orNull,
       /** The materials that its files were taken from. An empty id stands for one that wasn't copied along. */
       material_ids: json(z.array(z.string().max(64))).orNull,
+      /** The hashes of files that it had before. It keeps waiting for what has one of them. */
+      earlier_hashes: json(z.array(z.string().max(64))).orNull,
       /** Whether an instructor has chosen to show its problems without waiting for work or materials. */
       is_released: flag.withDefault(false),
       state: text.as<SheetState>(),

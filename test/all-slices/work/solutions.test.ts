@@ -1,109 +1,33 @@
 /** Solutions stay closed until their work is over for everyone, even for a kind of work that has never heard of them. */
 
 import assert from "node:assert/strict";
-import { after, before, beforeEach, test } from "node:test";
-import type { OperationName, OutputOf } from "#app/client-types.ts";
-import { slices } from "#app/slices.ts";
-import type { JsonObject } from "#base/json.ts";
-import { hourMs } from "#base/time-units.ts";
-import { openTestKernel } from "#kernel/testing.ts";
+import { test } from "node:test";
 import { exportedFile, importsInto } from "#slices/course-import/testing/imports.ts";
-import { type BuiltCourse, buildCourse, type Persona } from "#slices/courses/fixtures.ts";
 import { buildGame, numberQuestion } from "#slices/games/fixtures.ts";
 import { buildPaperExam } from "#slices/paper-exams/fixtures.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
-import { postersSlice } from "../posters-slice.ts";
+import {
+  addMaterial,
+  addSheet,
+  addWork,
+  built,
+  call,
+  confirm,
+  copyCourse,
+  courseId,
+  file,
+  inHours,
+  isLocked,
+  isOpen,
+  newCourse,
+  onlyFor,
+  question,
+  useNewCourses,
+  wait,
+  waitsIn,
+} from "./solutions-course.ts";
 
-const question = "A telescope gathers light with a round mirror that is two meters wide. What is its area?";
-const file = `The exam: Optics\n\n## Problem 1\n\n${question}\n\n## Solution\n\nIt's pi.`;
-
-let built: BuiltCourse;
-let courseId: string;
-let courseCount = 0;
-before(async () => {
-  built = await buildCourse(await openTestKernel({ slices: [...slices, postersSlice] }));
-});
-after(() => built.test.close());
-beforeEach(newCourse);
-
-const call = <Name extends OperationName>(name: Name, input: JsonObject, as: Persona = "instructor") =>
-  built.test.must<OutputOf<Name>>(built.people[as].token, name, input);
-const inHours = (hours: number) => built.test.clock.now() + hours * hourMs;
-const wait = (hours: number) => built.test.clock.advance(hours * hourMs);
-const upload = (text = file) =>
-  built.test.upload(`person:${built.people.instructor.id}`, "Sheet.md", Buffer.from(text));
-const onlyFor = (who: Persona) => ({
-  everyoneElse: false,
-  assignees: [{ kind: "student", id: built.people[who].id }],
-});
-const waitsIn = async (id = courseId) =>
-  (await call("problems.listSheets", { courseId: id })).sheets[0]?.waits;
-
-async function newCourse() {
-  ({ courseId } = await call("courses.createCourse", {
-    code: `S-${++courseCount}`,
-    term: "Fall",
-    title: "Optics",
-    published: true,
-  }));
-  built = { ...built, course: { ...built.course, courseId } };
-  for (const [who, role] of [
-    ["student", "student"],
-    ["classmate", "student"],
-    ["assistant", "teaching_assistant"],
-    ["observer", "observer"],
-  ] as const)
-    await call("courses.enrollPerson", { courseId, email: built.people[who].email, role });
-}
-
-async function confirm(sheetId: string, settings: JsonObject = {}, as: Persona = "instructor") {
-  await built.test.kernel.settle();
-  const { version, title, marks } = await call("problems.getSheet", { sheetId });
-  await call("problems.saveSheet", { sheetId, version, title, marks, isConfirmed: true, ...settings }, as);
-  await built.test.kernel.settle();
-  return sheetId;
-}
-
-const addSheet = async (settings: JsonObject = {}) =>
-  confirm((await call("problems.uploadSheet", { courseId, uploadId: await upload() })).sheetId, settings);
-
-async function addWork(settings: JsonObject = {}) {
-  const work = {
-    courseId,
-    title: "Homework",
-    pointsMax: 10,
-    published: true,
-    dueAt: inHours(1),
-    untilAt: inHours(1),
-  };
-  return (await call("assignments.createAssignment", { ...work, ...settings })).assignmentId;
-}
-
-async function addMaterial(rules: JsonObject, text = file) {
-  const { materialId, version } = await call("materials.courseMaterialUpload", {
-    courseId,
-    title: "Key",
-    published: true,
-    uploadId: await upload(text),
-  });
-  await call("materials.setMaterialRelease", { materialId, version, ...rules });
-  return materialId;
-}
-
-async function copyCourse(choices: string[]) {
-  const { course } = await call("courses.copyCourse", {
-    courseId,
-    code: `S-${++courseCount}`,
-    term: "Spring",
-    choices,
-  });
-  await built.test.kernel.settle();
-  return course?.courseId ?? "";
-}
-
-const isOpen = async () => (await call("practice.getStudy", { courseId }, "student")).sheets.length > 0;
-const isLocked = async (materialId: string, as: Persona = "student") =>
-  (await call("materials.getMaterial", { materialId }, as)).locks.length > 0;
+useNewCourses();
 
 test("a trial kind of work keeps a sheet closed until the last student has a grade", async () => {
   const id = "01900000-0000-7000-8000-000000000001";

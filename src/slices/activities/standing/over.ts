@@ -8,7 +8,7 @@ import type { Dates } from "#contributions/assigned.ts";
 import { taskFiles } from "#contributions/grades.ts";
 import type { Looking, School, Viewing } from "#contributions/subject.ts";
 import { gather } from "#kernel/contributions/point.ts";
-import { loadAssigned } from "#slices/courses/api.ts";
+import { everyoneElse, loadAssigned } from "#slices/courses/api.ts";
 import { originalIdOf } from "../activity/replacements.ts";
 import { allActivitiesIn } from "../activity/rows.ts";
 import { isVisibleToStudents } from "../activity/visibility.ts";
@@ -43,7 +43,8 @@ const anyTiming: Timing = { dates: ["closesAt"], isTimed: true };
 
 /**
  * Returns a function that finds when work of these courses is over, along with its make-ups and duplicates. `last` is the one
- * that ends last. `asksSame` is for a kind that can tell which of those have the same answers.
+ * that ends last. `asksSame` is for a kind that can tell which work has the same answers. Other graded work then counts too,
+ * once it has opened.
  */
 export async function loadOver(
   { database, slices, now }: Omit<Viewing, "actor">,
@@ -54,21 +55,42 @@ export async function loadOver(
   const assigned = await loadAssigned(database, courseIds);
   const extensions = Map.groupBy(await extensionsIn(database, courseIds), (row) => row.course_id);
 
+  function allDates(work: ActivityRow, kind = anyTiming): Dates[] {
+    const byOwner = Map.groupBy(extensions.get(work.course_id) ?? [], (row) => row.owner_id);
+    return datesOfAll(kind, work, assigned, byOwner);
+  }
+  const opensAt = (work: ActivityRow) => Math.min(...allDates(work).map((dates) => dates.opensAt ?? 0));
+
   async function endOf(work: ActivityRow): Promise<number> {
     if (!(await isVisibleToStudents(database, work))) return Infinity;
     const kind = slices === undefined ? anyTiming : kindOf(slices, work);
     if (slices !== undefined && !kind.dates.includes("closesAt"))
       return (await isReturnedToAll({ database, slices, now }, work)) ? 0 : Infinity;
-    const byOwner = Map.groupBy(extensions.get(work.course_id) ?? [], (row) => row.owner_id);
-    return overAt(kind, work, datesOfAll(kind, work, assigned, byOwner));
+    return overAt(kind, work, allDates(work, kind));
   }
 
-  async function isRepeat(work: ActivityRow, other: ActivityRow): Promise<boolean> {
-    if (other.id === work.id || other.deleted_at !== null || !other.graded) return false;
-    const isMakeUp = madeUpIdOf(work) === madeUpIdOf(other);
-    if (!isMakeUp && (work.first_id ?? work.id) !== (other.first_id ?? other.id)) return false;
+  /** Until when `other` would hold the solutions of `work`, if it asked the same. The trash can be restored, but holds nothing for good. */
+  async function heldUntil(work: ActivityRow, other: ActivityRow): Promise<number> {
+    const isRepeat = isMakeUp(work, other) || (work.first_id ?? work.id) === (other.first_id ?? other.id);
+    if (isRepeat && other.deleted_at === null) return endOf(other);
+    if (!isRepeat && (asksSame === undefined || !other.published)) return 0;
+    const end = overAt(anyTiming, { ...other, deleted_at: null }, allDates(other));
+    if (isRepeat) return end === Infinity ? 0 : end;
+    if ((end === Infinity && !other.is_exam) || hasCome(end, now) || !hasCome(opensAt(other), now)) return 0;
+    return (await isVisibleToStudents(database, other)) ? end : 0;
+  }
+
+  async function isSame(work: ActivityRow, other: ActivityRow): Promise<boolean> {
     if (asksSame !== undefined) return asksSame(work, other);
-    return isMakeUp || slices === undefined || hasSameTask({ database, slices }, work, other);
+    if (isMakeUp(work, other) || slices === undefined) return true;
+    // Another section's version that runs alongside may only differ in a date or a corrected file.
+    const isForOthers =
+      [work, other].every(({ id }) => assigned.ids.has(id)) &&
+      [everyoneElse, ...assigned.ownerIds()].some(
+        (id) => assigned.isFor(other.id, id) && !assigned.isFor(work.id, id),
+      );
+    if (isForOthers && Math.max(opensAt(other), other.copied_at ?? 0) < (await endOf(work))) return true;
+    return hasSameTask({ database, slices }, work, other);
   }
 
   return async (id: string): Promise<{ readonly at: number; readonly last: ActivityRow | undefined }> => {
@@ -76,19 +98,22 @@ export async function loadOver(
     if (work === undefined) return { at: Infinity, last: undefined };
     let over = { at: await endOf(work), last: work };
     for (const other of activities) {
-      const at = (await isRepeat(work, other)) ? await endOf(other) : 0;
-      if (at > over.at) over = { at, last: other };
+      const at = other.id !== id && other.graded ? await heldUntil(work, other) : 0;
+      if (at > over.at && (await isSame(work, other))) over = { at, last: other };
     }
     return over;
   };
 }
 
 const madeUpIdOf = ({ id, replaces }: ActivityRow) => originalIdOf(replaces ?? undefined) ?? id;
+const isMakeUp = (work: ActivityRow, other: ActivityRow) => madeUpIdOf(work) === madeUpIdOf(other);
 
-/** What an activity asks, as far as its kind can say: the text, and the hashes of its files. */
+/** What an activity asks, as far as its kind can say: the text, and the hashes of its files, also of replaced ones. */
 export async function loadTask({ database, slices }: School, work: ActivityRow) {
   const address = { courseId: work.course_id, id: work.id };
-  const files = await gather(taskFiles.of(slices), (list) => list(database, address));
+  // What a duplicate began with and no longer has was never its own task.
+  const since = work.first_id === null ? 0 : (work.copied_at ?? 0);
+  const files = await gather(taskFiles.of(slices), (list) => list(database, address, since));
   return {
     text: (await kindOf(slices, work).loadText?.(database, work)) ?? "",
     hashes: files.map(({ sha256 }) => sha256),

@@ -71,9 +71,14 @@ export async function attachmentsOf(db: Db, assignmentId: string): Promise<Attac
   return rows.map(attachmentOf);
 }
 
-export const assignmentFiles = taskFiles(async (database, { id }) =>
-  (await attachmentsOf(tablesOf(database), id)).map(({ file }) => file),
-);
+export const assignmentFiles = taskFiles(async (database, { id }, since) => {
+  const db = tablesOf<AssignmentsTables>(database);
+  const current = (await attachmentsOf(db, id)).map(({ file }) => file);
+  if (since === undefined) return current;
+  const ids = db.selectFrom("assignment_attachments").select("id").where("assignment_id", "=", id);
+  const versions = await attachmentVersions.list(db, { attachment_id: ids });
+  return [...current, ...versions.filter((row) => row.added_at > since).map((row) => fileOf(row))];
+});
 
 /** This version of the attachment for the API. */
 export function attachmentOf(row: AssignmentAttachmentVersionsTable): Attachment {

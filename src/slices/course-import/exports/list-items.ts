@@ -48,7 +48,7 @@ export async function listItems(
     const { portable } = part;
     const isGiven = isInstructor || "isForAssistants" in portable;
     if (!isGiven && !("isForNamedStudents" in portable)) continue;
-    for (const stored of await part.read({ db: db as never, courseId })) {
+    for (const stored of await part.read({ db: db as never, courseId, slices })) {
       if (portable.isExported?.(stored as never) === false) continue;
       const row: JsonObject = carriedOf(part, stored);
       const id = part.idOf(row as never);

@@ -27,7 +27,10 @@ export async function planCopy(
   for (const { course } of source.slices)
     for (const part of course?.parts ?? [])
       if (part.choice !== null && wanted.includes(part.choice))
-        planned.push({ part, rows: await part.read({ db: db as never, courseId: source.courseId }) });
+        planned.push({
+          part,
+          rows: await part.read({ db: db as never, courseId: source.courseId, slices: source.slices }),
+        });
   return planned;
 }
 

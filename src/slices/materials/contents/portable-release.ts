@@ -5,9 +5,9 @@ import { dependentItems } from "#contributions/portable.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { PortablePart } from "#kernel/imports/portable-part.ts";
 import { rowSchema, storedInstant } from "#kernel/schema/row-schema.ts";
-import { prerequisitesMax, releaseGroupsMax } from "../schema.ts";
+import { PrerequisiteKind, prerequisitesMax, releaseGroupsMax } from "../schema.ts";
 import { type MaterialsTables, materialsTables } from "../tables.ts";
-import { releaseDueAt } from "./release.ts";
+import { hasOldDate, releaseDueAt } from "./release.ts";
 
 /** The kinds of portable content that are materials. */
 const materialKinds = ["page", "file", "link"];
@@ -29,8 +29,8 @@ export const portableRelease: PortablePart<MaterialsTables, unknown, z.output<ty
   max: 1,
   owners: materialKinds,
   ownerOf: (row) => row.id,
-  adapt({ keepsDates, note }, row) {
-    if (keepsDates) return row;
+  adapt({ keepsDates, note, now }, row) {
+    if (keepsDates && !hasOldDate(row.publish_at, row.available_from, now)) return row;
     // Its dates may have kept solutions closed during an exam, which is now open again.
     const published = row.published && row.available_from === null && row.available_until === null;
     if (published !== row.published || row.publish_at !== null)
@@ -61,7 +61,7 @@ type Prerequisite = MaterialsTables["material_prerequisites"];
 
 export const portablePrerequisites: PortablePart<MaterialsTables, Prerequisite, Prerequisite> = {
   name: "material_prerequisites",
-  schema: rowSchema(materialsTables.material_prerequisites, { kind: z.enum(["material", "assignment"]) }),
+  schema: rowSchema(materialsTables.material_prerequisites, { kind: PrerequisiteKind }),
   max: prerequisitesMax,
   owners: materialKinds,
   ownerOf: (row) => row.material_id,

@@ -26,9 +26,11 @@ export interface ReaderFacts {
   readonly now: Time;
   /** Observers don't read or submit, and aren't in groups. They wait for dates, and until required work is over. */
   readonly boundBy: "all rules" | "dates";
+  /** For observers, the materials that have opened for them. */
   readonly readIds: ReadonlySet<string>;
-  /** Also work that they can't submit, once it's over for everyone. */
   readonly submittedIds: ReadonlySet<string>;
+  /** Work that is over for everyone. */
+  readonly overIds: ReadonlySet<string>;
   /** Work that is only assigned to other students. */
   readonly othersIds: ReadonlySet<string>;
   readonly groupIds: ReadonlySet<string>;
@@ -36,7 +38,7 @@ export interface ReaderFacts {
 
 export type Lock =
   | { readonly kind: "from" | "until"; readonly at: number }
-  | { readonly kind: "after_material" | "after_assignment"; readonly id: string }
+  | { readonly kind: "after_material" | "after_assignment" | "work_over"; readonly id: string }
   | { readonly kind: "group"; readonly groupIds: readonly string[] };
 
 /** Makes a material a draft that no date publishes. */
@@ -61,15 +63,41 @@ export function locksOf(rules: ReleaseRules, reader: ReaderFacts): Lock[] {
   const work = after.filter(({ kind }) => kind === "assignment");
   // If each section has its own version of some work, a student only needs theirs.
   const hasOwnWork = work.some(({ id }) => !reader.othersIds.has(id));
-  for (const { kind, id } of reader.boundBy === "dates" ? work : after) {
-    const done = kind === "material" ? reader.readIds : reader.submittedIds;
-    if (!done.has(id) && !(hasOwnWork && reader.othersIds.has(id)))
-      locks.push({ kind: kind === "material" ? "after_material" : "after_assignment", id });
+  for (const { kind, id } of after) {
+    const isForOthers = reader.othersIds.has(id);
+    if (kind === "material" && !reader.readIds.has(id)) locks.push({ kind: "after_material", id });
+    if (kind === "work_over" && !reader.overIds.has(id)) locks.push({ kind, id });
+    if (
+      kind === "assignment" &&
+      !reader.submittedIds.has(id) &&
+      !(isForOthers && (hasOwnWork || reader.overIds.has(id)))
+    )
+      locks.push({ kind: "after_assignment", id });
   }
   if (reader.boundBy === "dates") return locks;
   if (groupIds.length > 0 && !groupIds.some((id) => reader.groupIds.has(id)))
     locks.push({ kind: "group", groupIds });
   return locks;
+}
+
+/** What stands for an observer's reading: the materials that have opened for them, along with all that those require. */
+export function reachedIds(all: ReadonlyMap<string, ReleaseRules>, reader: ReaderFacts): Set<string> {
+  const readIds = new Set<string>();
+  for (let count = -1; count < readIds.size; ) {
+    count = readIds.size;
+    for (const [id, rules] of all)
+      if (
+        stateAt(rules, reader.now) === "published" &&
+        locksOf({ ...rules, availableUntil: null }, { ...reader, readIds }).length === 0
+      )
+        readIds.add(id);
+  }
+  return readIds;
+}
+
+/** A copy that would have opened already has last term's date, and may be the solution of work that is still to come. */
+export function hasOldDate(publishAt: number | null, availableFrom: number | null, now: number): boolean {
+  return (publishAt ?? availableFrom) !== null && Math.max(publishAt ?? 0, availableFrom ?? 0) <= now;
 }
 
 /** The rules that open a material only to some students. */

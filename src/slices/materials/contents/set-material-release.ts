@@ -10,7 +10,12 @@ import { changesMaterial, materialRows } from "../policy.ts";
 import { shownToStaff } from "../reading/viewing.ts";
 import { audienceOf, shownToAudience } from "../revisions/shown-revisions.ts";
 import { Material, materialIdField, Prerequisite, prerequisitesMax, releaseGroupsMax } from "../schema.ts";
-import { type MaterialsTable, type MaterialsTables, operation } from "../tables.ts";
+import {
+  type MaterialsTable,
+  type MaterialsTables,
+  operation,
+  type PrerequisiteKindName,
+} from "../tables.ts";
 import { publicationOf, sayPublication } from "./publication.ts";
 import { closesCircle, contradictionIn } from "./release.ts";
 
@@ -26,11 +31,10 @@ const input = z.strictObject({
     .nullable()
     .default(null),
   availableUntil: instantField("end", "After this time, it's locked again.").nullable().default(null),
-  after: z
-    .array(Prerequisite)
-    .max(prerequisitesMax)
-    .default([])
-    .meta({ description: "What students must read or submit first. All of it is required." }),
+  after: z.array(Prerequisite).max(prerequisitesMax).default([]).meta({
+    description:
+      "What students must read or submit first. All of it is required. For solutions, use `work_over`, which waits until no one can submit.",
+  }),
   groupIds: z
     .array(z.string().min(1).max(64))
     .max(releaseGroupsMax)
@@ -83,18 +87,30 @@ async function setPrerequisites(
   const { requiredIds } = await audienceOf(tx, row.id);
   for (const [index, { kind, id }] of after.entries()) {
     const field = `after.${index}`;
+    const named = kind === "material" ? kind : "assignment";
     if (!requiredIds.includes(id) && !(await isOfCourse(tx, row.course_id, kind, id)))
-      throw invalidField(field, `This course no longer has this ${kind}.`);
+      throw invalidField(field, `This course no longer has this ${named}.`);
     if (kind === "material" && closesCircle(row.id, [id], known))
       throw invalidField(field, "These materials would wait for each other, so neither would ever open.");
   }
-  await tx.deleteFrom("material_prerequisites").where("material_id", "=", row.id).execute();
   const rows = new Map(
     after.map(({ kind, id }) => [
       `${kind} ${id}`,
       { material_id: row.id, kind, required_id: id, course_id: row.course_id },
     ]),
   );
+  // Rules that stay aren't written again, because a teaching assistant can't touch those that name started work.
+  const stored = await tx
+    .selectFrom("material_prerequisites")
+    .selectAll()
+    .where("material_id", "=", row.id)
+    .execute();
+  for (const rule of stored)
+    if (!rows.delete(`${rule.kind} ${rule.required_id}`))
+      await tx
+        .deleteFrom("material_prerequisites")
+        .where((where) => where.and(rule))
+        .execute();
   if (rows.size > 0)
     await tx
       .insertInto("material_prerequisites")
@@ -139,7 +155,7 @@ async function requiredIn(
 async function isOfCourse(
   tx: Kysely<MaterialsTables>,
   courseId: string,
-  kind: "material" | "assignment",
+  kind: PrerequisiteKindName,
   id: string,
 ): Promise<boolean> {
   const found =

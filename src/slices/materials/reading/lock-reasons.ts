@@ -39,11 +39,12 @@ export function sayLock(lock: Lock, { titles, groupNames, reader }: LockNames): 
       const materialId = title === null ? null : lock.id;
       return { ...nothing, kind: lock.kind, materialId, materialTitle: title, reason };
     }
+    case "work_over":
     case "after_assignment": {
-      if (reader.othersIds.has(lock.id))
+      if (lock.kind === "work_over" || reader.othersIds.has(lock.id))
         return {
           ...nothing,
-          kind: lock.kind,
+          kind: "after_assignment",
           reason: "Opens when an assignment or quiz is over for everyone.",
         };
       const reason = "Opens when you've submitted an earlier assignment or quiz.";

@@ -21,7 +21,7 @@ import {
   teaches,
 } from "#slices/courses/api.ts";
 import { captionsOf } from "../captions/captions.ts";
-import { locksOf, type ReaderFacts, type ReleaseRules, stateAt } from "../contents/release.ts";
+import { locksOf, type ReaderFacts, type ReleaseRules, reachedIds, stateAt } from "../contents/release.ts";
 import { datesOf, materialOf } from "../material/materials.ts";
 import type { Material } from "../schema.ts";
 import type { MaterialReadingsTable, MaterialsTable, MaterialsTables } from "../tables.ts";
@@ -133,9 +133,11 @@ export async function shownToStaff(database: Database, row: MaterialsTable, now:
 async function loadFacts(
   db: Db,
   viewer: Viewer,
-  rows: readonly RuledRow[],
+  asked: readonly RuledRow[],
   now: Time,
 ): Promise<(row: RuledRow) => Facts> {
+  const isObserver = viewer.boundBy === "dates" && !viewer.seesAll;
+  const rows = isObserver ? [...(await requiredMaterials(db, courseIdsOf(asked))), ...asked] : asked;
   const ids = rows.map((row) => row.id);
   const after = await db
     .selectFrom("material_prerequisites as rule")
@@ -179,12 +181,10 @@ async function loadFacts(
   const bound = viewer.personId === null || viewer.seesAll ? [] : rows;
   const withGroups = courseIdsOf(bound.filter(({ id }) => groupsOf.has(id)));
   const ownGroups = await groupsOfPersonByCourse(db, withGroups, viewer.personId ?? "");
-  const afterWork = bound.filter((row) => prerequisites(row).some(({ kind }) => kind === "assignment"));
-  const work = await workOf(db, viewer, {
-    courseIds: courseIdsOf(afterWork),
-    ids: after.flatMap(({ kind, id }) => (kind === "assignment" ? id : [])),
-    now,
-  });
+  const afterWork = rows.filter(
+    (row) => !viewer.seesAll && prerequisites(row).some(({ kind }) => kind !== "material"),
+  );
+  const work = await loadRequiredWork(db, viewer, { courseIds: courseIdsOf(afterWork), after, now });
   const readIds = new Set([...readings].flatMap(([id, { read_at }]) => (read_at === null ? [] : id)));
   const facts = new Map<string, Facts>();
   for (const [courseId, ofCourse] of Map.groupBy(rows, (row) => row.course_id)) {
@@ -198,18 +198,14 @@ async function loadFacts(
         (published === true || (publishAt !== null && hasCome(publishAt, now))),
     );
     const groupIds = withGroups.includes(courseId) ? [...new Set(ofCourse.flatMap(groupIdsOf))].sort() : [];
+    const ownGroupIds = new Set((ownGroups.get(courseId) ?? []).map(({ groupId }) => groupId));
+    const reader = { now, boundBy: viewer.boundBy, readIds, ...work, groupIds: ownGroupIds };
     facts.set(courseId, {
       rules,
       readings,
       titles: new Map(mayBeNamed.map(({ id, title }) => [id, title ?? ""])),
       groupNames: await groupNamesOf(db, courseId, groupIds),
-      reader: {
-        now,
-        boundBy: viewer.boundBy,
-        readIds,
-        ...work,
-        groupIds: new Set((ownGroups.get(courseId) ?? []).map(({ groupId }) => groupId)),
-      },
+      reader: isObserver ? { ...reader, readIds: reachedIds(rules, reader) } : reader,
     });
   }
   return (row) => present(facts.get(row.course_id), "each course has its facts");
@@ -228,28 +224,44 @@ async function readingsOf(db: Db, viewer: Viewer, ids: readonly string[]) {
   return new Map(rows.map((row) => [row.material_id, row]));
 }
 
+function requiredMaterials(db: Db, courseIds: readonly string[]) {
+  const ids = db
+    .selectFrom("material_prerequisites")
+    .select("required_id")
+    .where("course_id", "in", courseIds);
+  return db
+    .selectFrom("materials")
+    .selectAll()
+    .where("id", "in", ids)
+    .where("removed_at", "is", null)
+    .execute();
+}
+
 /** A material that waits for work may be its solution. So a reader who can't submit that work waits until it's over. */
-async function workOf(
+async function loadRequiredWork(
   db: Db,
-  viewer: Viewer,
-  { courseIds, ids, now }: Readonly<Record<"courseIds" | "ids", readonly string[]>> & { readonly now: Time },
-): Promise<Pick<ReaderFacts, "submittedIds" | "othersIds">> {
-  if (courseIds.length === 0 || viewer.personId === null)
-    return { submittedIds: new Set(), othersIds: new Set() };
-  const submittedIds = new Set(await submittedActivityIds(db, courseIds, viewer.personId));
-  if (viewer.isForGraders)
+  { personId, isForGraders, boundBy }: Viewer,
+  {
+    courseIds,
+    after,
+    now,
+  }: Pick<ReleaseRules, "after"> & { readonly courseIds: string[]; readonly now: Time },
+): Promise<Pick<ReaderFacts, "submittedIds" | "othersIds" | "overIds">> {
+  const overIds = new Set<string>();
+  if (courseIds.length === 0) return { submittedIds: new Set(), othersIds: new Set(), overIds };
+  const submittedIds = new Set(await submittedActivityIds(db, courseIds, personId ?? ""));
+  if (isForGraders)
     for (const row of await allActivitiesIn(db, courseIds)) if (row.hides_names) submittedIds.delete(row.id);
-  const othersIds = new Set(
-    viewer.boundBy === "dates"
-      ? ids
-      : (await loadAssigned(db, courseIds, [viewer.personId])).hiddenFrom(viewer.personId),
-  );
-  const waiting = othersIds.intersection(new Set(ids));
-  if (waiting.size > 0) {
+  const work = after.filter(({ kind }) => kind !== "material");
+  const hiddenIds =
+    personId === null ? [] : (await loadAssigned(db, courseIds, [personId])).hiddenFrom(personId);
+  const othersIds = new Set(boundBy === "dates" ? work.map(({ id }) => id) : hiddenIds);
+  const waiting = work.filter(({ kind, id }) => kind === "work_over" || othersIds.has(id));
+  if (waiting.length > 0) {
     const overOf = await loadOver({ database: db, now }, courseIds);
-    for (const id of waiting) if (hasCome((await overOf(id)).at, now)) submittedIds.add(id);
+    for (const { id } of waiting) if (hasCome((await overOf(id)).at, now)) overIds.add(id);
   }
-  return { submittedIds, othersIds };
+  return { submittedIds, othersIds, overIds };
 }
 
 function saidLocks(materialId: string, facts: Facts): MaterialLock[] {

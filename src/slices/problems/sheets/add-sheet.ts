@@ -159,6 +159,7 @@ async function newSheet(
     module_id: about.moduleId ?? "",
     activity_id: null,
     material_ids: null,
+    earlier_hashes: null,
     is_released: false,
     state: "draft",
     failure: "",

@@ -156,10 +156,12 @@ export const readSheet = job<z.output<typeof ReadOrder>, Read | Failed, { files:
     const sheet = await waitingSheet(tx, input);
     if (sheet === undefined) return;
     if ("failure" in result) return release(tx, sheet, result);
+    const [replaced] = await sheetFiles.list(tx, { ...ofSheet(sheet), role: input.role, name: "source" });
+    const earlier = replaced && { earlier_hashes: [...new Set(sheet.earlier_hashes).add(replaced.sha256)] };
     await keepFiles(step, sheet, [result.strips, { ...input.source, role: input.role, name: "source" }]);
     const count =
       input.role === "problems" ? { problem_strips: result.count } : { solution_strips: result.count };
-    await release(tx, sheet, { marks: result.marks, ...count });
+    await release(tx, sheet, { marks: result.marks, ...count, ...earlier });
   },
 });
 

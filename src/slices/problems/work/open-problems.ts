@@ -27,6 +27,7 @@ export function sheetsIn(
       "failure",
       "problem_strips",
       "solution_strips",
+      "earlier_hashes",
     ])
     .select(["material_ids", "is_released", "job_token", "removed_at", "version", "updated_by", "updated_at"])
     .where("course_id", "=", courseId)

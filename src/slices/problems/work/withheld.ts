@@ -2,12 +2,12 @@
 
 import { LRUCache } from "lru-cache";
 import { hasCome } from "#base/time.ts";
-import type { Asking } from "#contributions/subject.ts";
-import { tablesOf } from "#engines/store/port.ts";
+import type { Asking, School } from "#contributions/subject.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import { sharedCount, shinglesOf } from "#engines/text-analysis/wording.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { allActivitiesIn, kindOf, loadOver, loadTask, workOpenTo } from "#slices/activities/api.ts";
-import { loadClosedSources } from "#slices/materials/api.ts";
+import { loadClosedSources, materialsWithFiles } from "#slices/materials/api.ts";
 import type { SheetWait } from "../schema.ts";
 import { sheetFiles } from "../sheets/files.ts";
 import type { ProblemSheetsTable, ProblemsTables } from "../tables.ts";
@@ -28,6 +28,56 @@ function hasWordsOf(task: ReadonlySet<string>, problem: string): boolean {
 
 type Listed = { readonly text: string; readonly sheet: Omit<ProblemSheetsTable, "marks"> };
 
+/** Returns a function that lists the hashes of all files that a sheet has or had. */
+async function loadHashes(database: Database, courseId: string) {
+  const files = await sheetFiles.list(tablesOf<ProblemsTables>(database), {
+    course_id: courseId,
+    name: "source",
+  });
+  const bySheet = Map.groupBy(files, (row) => row.sheet_id);
+  return ({ sheet }: Pick<Listed, "sheet">) => [
+    ...(bySheet.get(sheet.id) ?? []).map((row) => row.sha256),
+    ...(sheet.earlier_hashes ?? []),
+  ];
+}
+
+/**
+ * For copies, which have no earlier files and may leave things out: names in each sheet what is otherwise only noticed.
+ * `askedIn` is all graded work with one of its files or problems.
+ */
+export async function withNoticed(
+  school: School,
+  courseId: string,
+  sheets: readonly ProblemSheetsTable[],
+  problems: readonly Listed[],
+) {
+  const { database } = school;
+  const hashesOf = await loadHashes(database, courseId);
+  const tasks = await gather(await allActivitiesIn(database, [courseId]), async (work) =>
+    work.graded && work.deleted_at === null ? [{ id: work.id, ...(await loadTask(school, work)) }] : [],
+  );
+  return gather(sheets, async (sheet) => {
+    const hashes = hashesOf({ sheet });
+    const own = problems.filter((each) => each.sheet.id === sheet.id);
+    const byFile = tasks.filter((task) => task.hashes.some((hash) => hashes.includes(hash)));
+    const byWords = tasks.filter((task) =>
+      own.some(({ text }) => hasWordsOf(knownRuns.memo(task.text), text)),
+    );
+    const ruled = (await materialsWithFiles(database, courseId, { ids: [], hashes })).filter(
+      (row) => row.hasRules,
+    );
+    const ids = new Set([...(sheet.material_ids ?? []), ...ruled.map(({ id }) => id)]);
+    return [
+      {
+        ...sheet,
+        activity_id: sheet.activity_id ?? byFile[0]?.id ?? null,
+        material_ids: ids.size === 0 ? null : [...ids],
+        askedIn: [...byFile, ...byWords].map(({ id }) => id),
+      },
+    ];
+  });
+}
+
 /**
  * Adds to each problem what it waits for. Work asks a problem if an instructor has said so, or if it's graded and has one of the
  * sheet's files or the problem's words. Drafts and the trash count too.
@@ -38,15 +88,10 @@ export async function withWaits<Problem extends Listed>(
   problems: readonly Problem[],
 ): Promise<(Problem & { readonly waits: SheetWait[] })[]> {
   const { database, slices, now } = asking;
-  const files = await sheetFiles.list(tablesOf<ProblemsTables>(database), {
-    course_id: courseId,
-    name: "source",
-  });
-  const bySheet = Map.groupBy(files, (row) => row.sheet_id);
-  const hashesOf = ({ sheet }: Listed) => (bySheet.get(sheet.id) ?? []).map((row) => row.sha256);
+  const hashesOf = await loadHashes(database, courseId);
   const closedAmong = await loadClosedSources(asking, courseId, {
     ids: problems.flatMap(({ sheet }) => sheet.material_ids ?? []),
-    hashes: files.map((row) => row.sha256),
+    hashes: problems.flatMap(hashesOf),
   });
   const overOf = await loadOver(asking, [courseId]);
   const own = new Map(

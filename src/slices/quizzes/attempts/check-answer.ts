@@ -82,7 +82,7 @@ export const checkAnswer = operation({
         .where("attempt_id", "=", answer.attempt_id)
         .where("id", "=", answer.id)
         .execute();
-    const { solutions } = await loadReview(tx, found.parent, now);
+    const { solutions } = await loadReview({ database: tx, slices: context.slices, now }, found.parent);
     return present(
       checkedResult({ ...answer, ...columns }, content, { scoring, keys, showsSolution: solutions }),
       "it has a try",

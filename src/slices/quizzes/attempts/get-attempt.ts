@@ -28,7 +28,7 @@ export const getAttempt = operation({
     const { found, db, now } = context;
     await requireHeld(db, { ...context, now: exactTime(now) });
     const { scoring } = found.row;
-    const { solutions } = await loadReview(db, found.parent, now);
+    const { solutions } = await loadReview({ database: db, slices: context.slices, now }, found.parent);
     const keys =
       scoring.feedback === "deferred"
         ? null

@@ -5,7 +5,7 @@ import { msUntilNext } from "#kernel/declare/recheck.ts";
 import { loadRules, QuizRules } from "../accommodations/rules.ts";
 import { ExamRequirement, unmetRequirement } from "../exams/requirements.ts";
 import { takesQuiz } from "../policy.ts";
-import { loadReview } from "../quiz/review.ts";
+import { showsGrade } from "../quiz/review.ts";
 import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { attemptsOf } from "./attempts.ts";
@@ -37,7 +37,7 @@ export const getMyAttempts = operation({
     const { personId } = personOf(actor);
     const rules = await loadRules(db, quiz, personId);
     const rows = await attemptsOf(db, quiz.id, personId);
-    const { grade } = await loadReview(db, quiz, now);
+    const grade = await showsGrade(db, quiz, now);
     return {
       attempts: rows.map((row) => summaryOf(quiz, row, grade)),
       obstacle: obstacleOf(rules, rows.length, now),

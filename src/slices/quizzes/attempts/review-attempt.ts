@@ -1,6 +1,4 @@
-import type { Kysely } from "kysely";
 import { z } from "zod";
-import type { Time } from "#base/time.ts";
 import { hasCome } from "#base/time.ts";
 import { teaches } from "#slices/courses/api.ts";
 import {
@@ -17,15 +15,15 @@ import { namesForStaff, namesOf } from "#slices/identity/api.ts";
 import { type ItemContent, ItemImage, type Keys, loadKeys, variantOf } from "#slices/question-bank/api.ts";
 import { loadClassRules } from "../accommodations/rules.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
-import { loadOwnReview, loadReview, type Review, reviewWaitsFor } from "../quiz/review.ts";
+import { loadOwnReview, loadReview, reviewWaitsFor } from "../quiz/review.ts";
 import { mayRequestFor } from "../regrade-requests/requests.ts";
 import { pointsOf } from "../results/grade.ts";
 import { Correction } from "../schema.ts";
-import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
+import { operation, type QuizAnswersTable } from "../tables.ts";
 import { placeOf } from "./attempts.ts";
 import { isRunning } from "./holder.ts";
 import { keyScoresOf } from "./key-scores.ts";
-import { type FoundAttempt, seesAttempt } from "./policy.ts";
+import { seesAttempt } from "./policy.ts";
 import { answeredQuestions, imagesOf, keysWanted, summaryOf, withoutFeedback } from "./questions.ts";
 import { AnsweredQuestion, type AnswerResult, AttemptSummary, attemptIdField, Scoring } from "./schema.ts";
 
@@ -85,10 +83,11 @@ export const reviewAttempt = operation({
   policy: seesAttempt,
   async handle({ found, actor, db, now, slices }) {
     const { row: attempt, parent: quiz } = found;
-    const allowed = await reviewOf(db, found, now);
-    const keys = allowed.answers
-      ? await loadKeys({ database: db, actor, now, slices }, await keysWanted(db, found))
-      : null;
+    const asking = { database: db, actor, now, slices };
+    const allowed = teaches(found.access)
+      ? { grade: true, answers: true, solutions: true }
+      : await loadOwnReview(asking, quiz, attempt.student_id);
+    const keys = allowed.answers ? await loadKeys(asking, await keysWanted(db, found)) : null;
     // An answer with its points tells the key too.
     const review = keys === null ? { ...allowed, answers: false, solutions: false } : allowed;
     const corrections = correctionsOf(quiz);
@@ -134,7 +133,7 @@ export const reviewAttempt = operation({
       canContinue: !teaches(found.access) && hasTime,
       isTimeUp: attempt.submitted_at === null && !hasTime,
       showsSolutions: review.solutions,
-      hiddenUntil: reviewWaitsFor(quiz, review, { forAll: await loadReview(db, quiz, now), rules, now }),
+      hiddenUntil: reviewWaitsFor(quiz, review, { forAll: await loadReview(asking, quiz), rules, now }),
       // The answers wait for the last student, whose date isn't this student's to know.
       closesAt:
         rules.assigned.ids.has(quiz.id) || (!review.solutions && hasCome(quiz.closes_at ?? Infinity, now))
@@ -148,15 +147,6 @@ export const reviewAttempt = operation({
     };
   },
 });
-
-async function reviewOf(
-  db: Kysely<QuizzesTables>,
-  { row, parent, access }: FoundAttempt,
-  now: Time,
-): Promise<Review> {
-  if (teaches(access)) return { grade: true, answers: true, solutions: true };
-  return loadOwnReview(db, parent, { studentId: row.student_id, now });
-}
 
 function resultOf(answer: QuizAnswersTable, content: ItemContent, keys: Keys): AnswerResult {
   const { saved, tries } = keyScoresOf(answer);

@@ -18,7 +18,7 @@ import {
 import { answerFiles } from "../attempts/answer-files.ts";
 import { placeOf } from "../attempts/attempts.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
-import { loadOwnReview, loadReview } from "../quiz/review.ts";
+import { showsGrade } from "../quiz/review.ts";
 import { submittedAnswers } from "../results/answers.ts";
 import { givenIn, inputOf, writeAnswerComment, writeAnswerGrade } from "../results/write-answer-grade.ts";
 import { quizSubject } from "../subjects.ts";
@@ -58,7 +58,7 @@ export async function gradableQuestion(
     criteria: scaledCriteria(item.content, hundredthsMax),
     pointsMax: fromHundredths(hundredthsMax),
     byHandBecause: item.content.parameters.length > 0 || worths.length > 1 ? "variants" : null,
-    showsGrades: async (now) => (await loadReview(db, quiz, now)).grade,
+    showsGrades: (now) => showsGrade(db, quiz, now),
 
     async answers(ids) {
       const rows = await submitted
@@ -131,10 +131,7 @@ export async function gradableQuestion(
       if (answer === undefined || !isPerson(actor, answer.student_id)) return null;
       const seen = await quizSubject.seenBy({ actor, now, database }, [workId]);
       const score = await scoreOfAnswer(db, placeOf(answer));
-      const grade =
-        seen.has(workId) && (await loadOwnReview(db, quiz, { studentId: answer.student_id, now })).grade
-          ? givenIn(score)
-          : null;
+      const grade = seen.has(workId) && (await showsGrade(db, quiz, now)) ? givenIn(score) : null;
       return grade && { ...grade, edition: editionOf(answer), by: score?.graded_by ?? "" };
     },
   };

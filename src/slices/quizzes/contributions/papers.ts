@@ -12,7 +12,7 @@ import {
 import { namesForStaff } from "#slices/identity/api.ts";
 import { placeOf } from "../attempts/attempts.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
-import { loadReview } from "../quiz/review.ts";
+import { showsGrade } from "../quiz/review.ts";
 import { forecastGrades } from "../results/forecast.ts";
 import { rescore } from "../results/rescore.ts";
 import { putScore } from "../results/write-answer-grade.ts";
@@ -50,7 +50,7 @@ export const answerPapers = gradedPapers({
     const db = tablesOf<QuizzesTables>(database);
     const rows = await gradedAnswers(db, part);
     const [quiz] = await quizzesByIds(db, [part.activity.id]);
-    const isReleased = quiz !== undefined && (await loadReview(db, quiz, now)).grade;
+    const isReleased = quiz !== undefined && (await showsGrade(db, quiz, now));
     const nameOf = await namesForStaff(
       db,
       rows.map((row) => row.student_id),

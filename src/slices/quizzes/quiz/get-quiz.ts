@@ -47,7 +47,7 @@ export const getQuiz = operation({
   policy: seesQuiz,
   clockFields: ["opensInMs"],
   async handle(context) {
-    const { db, actor, now, found } = context;
+    const { db, actor, now, found, slices } = context;
     const { row } = found;
     const summary = present((await summariesOf(context, [row]))[0], "each quiz has a summary");
     const isUpcoming = windowAt(summary.rules, now) === "upcoming";
@@ -56,8 +56,8 @@ export const getQuiz = operation({
     return {
       ...summary,
       settings: settingsOf(teaches(found.access) ? row : { ...asOwn(row), ...hidden }),
-      review: await loadReview(db, row, now),
-      keysWaitFor: teaches(found.access) ? await keysWaitFor(db, row, now) : null,
+      review: await loadReview({ database: db, slices, now }, row),
+      keysWaitFor: teaches(found.access) ? await keysWaitFor({ database: db, slices, now }, row) : null,
       isReleased: row.released_at !== null,
       opensInMs: isUpcoming ? (summary.rules.opensAt ?? 0) - exactTime(now) : null,
       isMonitored: isMonitored(row),

@@ -2,7 +2,10 @@
 
 import type { Kysely } from "kysely";
 import { hasCome, type Time } from "#base/time.ts";
+import type { Looking } from "#contributions/subject.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { activitiesByIds, type EndingActivity, loadOver, shownFrom } from "#slices/activities/api.ts";
+import { usesOfItems } from "#slices/question-bank/api.ts";
 import { type ClassRules, datesOfQuiz, loadClassRules, type RuledQuiz } from "../accommodations/rules.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
 import { isInRoom } from "../exams/requirements.ts";
@@ -31,55 +34,72 @@ type ReviewedQuiz = RuledQuiz &
     | "requires_school_network"
   >;
 
-/** What students may see at this time. */
-export async function loadReview(db: Kysely<QuizzesTables>, quiz: ReviewedQuiz, now: Time): Promise<Review> {
-  const rules = await loadClassRules(db, [quiz.course_id]);
-  const grade = hasCome(gradeShownFrom(quiz, rules), now);
-  const shows = async (time: ReviewTime, from: number) =>
-    hasCome(from, now) &&
-    (time !== "after_close" ||
-      quiz.released_at !== null ||
-      hasCome((await overWithRepeats(db, quiz, now)).at, now));
-  const answers = await shows(quiz.review_answers, answersShownFrom(quiz, rules));
-  const solutions =
-    answers && (await shows(quiz.review_solutions, shownAt(quiz.review_solutions, quiz, rules)));
-  return { grade, answers, solutions };
+/** The `grade` of `loadReview`, which depends on no other work. */
+export async function showsGrade(db: Kysely<QuizzesTables>, quiz: ReviewedQuiz, now: Time): Promise<boolean> {
+  return hasCome(gradeShownFrom(quiz, await loadClassRules(db, [quiz.course_id])), now);
 }
 
-/** A make-up or duplicate only counts while it has one of the same questions or pools. */
-async function overWithRepeats(db: Kysely<QuizzesTables>, quiz: ReviewedQuiz, now: Time) {
-  const overOf = await loadOver({ database: db, now }, [quiz.course_id], async (work, repeat) => {
-    const rows = await db
-      .selectFrom("quizzes")
-      .select("parts")
-      .where("id", "in", [work.id, repeat.id])
+/** What students may see at this time. */
+export async function loadReview(looking: Looking, quiz: ReviewedQuiz): Promise<Review> {
+  const { database, now } = looking;
+  const rules = await loadClassRules(tablesOf<QuizzesTables>(database), [quiz.course_id]);
+  const grade = hasCome(gradeShownFrom(quiz, rules), now);
+  const answers = hasCome(answersShownFrom(quiz, rules), now);
+  const solutions = answers && hasCome(shownAt(quiz.review_solutions, quiz, rules), now);
+  const answersWait = answers && answersWaitForEnd(quiz, rules);
+  const isHeld =
+    (answersWait || (solutions && quiz.review_solutions === "after_close")) &&
+    quiz.released_at === null &&
+    !hasCome((await overWithRepeats(looking, quiz)).at, now);
+  return { grade, answers: answers && !(isHeld && answersWait), solutions: solutions && !isHeld };
+}
+
+const answersWaitForEnd = (quiz: ReviewedQuiz, rules: ClassRules) =>
+  [quiz.grade_release, quiz.review_answers].includes("after_close") || heldUntil(quiz, rules) > 0;
+
+/** Other work only counts while it asks or can draw one of the questions that this quiz has or has drawn. */
+async function overWithRepeats(looking: Looking, quiz: ReviewedQuiz) {
+  const { database, now } = looking;
+  const db = tablesOf<QuizzesTables>(database);
+  async function loadUses() {
+    const rows = await db.selectFrom("quizzes").select("parts").where("id", "=", quiz.id).execute();
+    const asked = await db
+      .selectFrom("quiz_answers")
+      .select("item_id")
+      .distinct()
+      .where("quiz_id", "=", quiz.id)
       .execute();
-    const [one = [], other = []] = rows.map(({ parts }) => [
-      ...fixedIdsOf(parts),
-      ...parts.flatMap(({ slots }) => slots.flatMap(({ draw }) => (draw ? JSON.stringify(draw.pool) : []))),
+    const ids = new Set([
+      ...rows.flatMap(({ parts }) => fixedIdsOf(parts)),
+      ...asked.map((row) => row.item_id),
     ]);
-    return one.some((asked) => other.includes(asked));
+    return usesOfItems(looking, quiz.course_id, [...ids]);
+  }
+  let uses: ReturnType<typeof loadUses> | undefined;
+  const overOf = await loadOver({ database, now }, [quiz.course_id], async (_quiz, other) => {
+    uses ??= loadUses();
+    return (await uses).some(({ id }) => id === other.id);
   });
   return overOf(quiz.id);
 }
 
-/** For staff: the quiz whose end the correct answers are waiting for, if any. It can be a make-up or a duplicate. */
-export async function keysWaitFor(db: Kysely<QuizzesTables>, quiz: ReviewedQuiz, now: Time) {
+/** For staff: the work whose end the correct answers are waiting for, if any. */
+export async function keysWaitFor(looking: Looking, quiz: ReviewedQuiz) {
   const times = [quiz.grade_release, quiz.review_answers, quiz.review_solutions];
-  const waitsForEnd =
-    times.includes("after_close") && !times.includes("never") && !times.includes("on_release");
-  if (!waitsForEnd || (await loadReview(db, quiz, now)).solutions) return null;
-  const { at, last } = await overWithRepeats(db, quiz, now);
+  if (times.includes("never") || times.includes("on_release") || (await loadReview(looking, quiz)).solutions)
+    return null;
+  const { at, last } = await overWithRepeats(looking, quiz);
   return { title: last?.title ?? "", until: at === Infinity ? null : at };
 }
 
-/** The same for one student. While they have an attempt open, earlier ones would give its answers away. */
+/** `loadReview` for one student. While they have an attempt open, earlier ones would give its answers away. */
 export async function loadOwnReview(
-  db: Kysely<QuizzesTables>,
+  looking: Looking,
   quiz: ReviewedQuiz,
-  { studentId, now }: { readonly studentId: string; readonly now: Time },
+  studentId: string,
 ): Promise<Review> {
-  const review = await loadReview(db, quiz, now);
+  const db = tablesOf<QuizzesTables>(looking.database);
+  const review = await loadReview(looking, quiz);
   const isTaking = (await attemptsOf(db, quiz.id, studentId)).some((row) => row.submitted_at === null);
   const givesAway = isTaking || (review.answers && (await sharesItemWithOpenAttempt(db, quiz.id, studentId)));
   return givesAway ? { ...review, answers: false, solutions: false } : review;

@@ -45,7 +45,7 @@ export const requestAnswerRegrade = operation({
       .executeTakeFirstOrThrow();
     // First, because any other refusal would tell whether the answer was right.
     const isShown =
-      (await loadOwnReview(tx, quiz, { studentId, now })).answers &&
+      (await loadOwnReview({ database: tx, slices, now }, quiz, studentId)).answers &&
       (await loadKeys(
         { database: tx, actor, now, slices },
         await keysWanted(tx, { ...found, row: attempt }),

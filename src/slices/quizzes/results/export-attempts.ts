@@ -17,7 +17,7 @@ import { responseText } from "./response-text.ts";
 export const exportedAttempts = personSectionFor<QuizzesTables>()({
   name: "attempts",
   title: "Quiz attempts",
-  async page({ db, personId, now }, { limit, offset }) {
+  async page({ db, personId, now, slices }, { limit, offset }) {
     const attempts = await db
       .selectFrom("quiz_attempts")
       .selectAll()
@@ -35,7 +35,7 @@ export const exportedAttempts = personSectionFor<QuizzesTables>()({
     const isVisible = await loadVisibility(db, quizzes);
     const reviews = new Map<string, Review>();
     for (const quiz of quizzes.filter(isVisible))
-      reviews.set(quiz.id, await loadOwnReview(db, quiz, { studentId: personId, now }));
+      reviews.set(quiz.id, await loadOwnReview({ database: db, slices, now }, quiz, personId));
     const answers = await db
       .selectFrom("quiz_answers")
       .selectAll()

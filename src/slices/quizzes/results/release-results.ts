@@ -17,12 +17,12 @@ export const releaseResults = operation({
   }),
   output: SavedQuiz,
   policy: releasesGrades(isStaffOfQuiz),
-  async handle({ input: { quizId, released }, found: { row, courseId }, actor, tx, now, emit }) {
+  async handle({ input: { quizId, released }, found: { row, courseId }, actor, tx, now, emit, slices }) {
     const saved = await quizRows.update({ tx, actor, now }, row, {
       released_at: released ? (row.released_at ?? now) : null,
     });
-    const before = await loadReview(tx, row, now);
-    const after = await loadReview(tx, saved, now);
+    const before = await loadReview({ database: tx, slices, now }, row);
+    const after = await loadReview({ database: tx, slices, now }, saved);
     if ((["grade", "answers", "solutions"] as const).some((part) => after[part] && !before[part]))
       emit(resultsReleased, { quizId, courseId });
     if (before.answers && !after.answers) emit(resultsHidden, { quizId, courseId });

@@ -7,7 +7,7 @@ import { attemptsOf } from "../attempts/attempts.ts";
 import { type NewScores, saveScores } from "../attempts/key-scores.ts";
 import { scoreAttempt } from "../attempts/scoring.ts";
 import { attemptRescored, quizGraded } from "../events.ts";
-import { loadReview } from "../quiz/review.ts";
+import { showsGrade } from "../quiz/review.ts";
 import type { QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 import { gradeOf } from "./grade.ts";
 
@@ -29,7 +29,7 @@ export async function rescore(
     quiz,
     before.map((each) => (each === attempt ? scored : each)),
   );
-  if (grade !== null && grade !== gradeOf(quiz, before) && (await loadReview(tx, quiz, now)).grade)
+  if (grade !== null && grade !== gradeOf(quiz, before) && (await showsGrade(tx, quiz, now)))
     emit(quizGraded, { quizId: quiz.id, courseId: quiz.course_id, studentId });
 }
 

@@ -36,7 +36,11 @@ function LockReason({ lock, courseId }: { readonly lock: Lock; readonly courseId
         </>
       );
     case "after_assignment":
-      return <AfterAssignment courseId={courseId} assignmentId={lock.assignmentId ?? ""} />;
+      return lock.assignmentId === null ? (
+        lock.reason
+      ) : (
+        <AfterAssignment courseId={courseId} assignmentId={lock.assignmentId} />
+      );
     case "group":
       return lock.reason;
   }

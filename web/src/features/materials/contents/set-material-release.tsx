@@ -27,12 +27,16 @@ export function MaterialReleaseDialog({ material, materials, onClose }: Material
 type ReleaseFormProps = MaterialReleaseDialogProps & { readonly material: Material };
 type Prerequisite = NonNullable<Material["release"]>["after"][number];
 
+const workKind = (waitsForAll: boolean): Prerequisite["kind"] => (waitsForAll ? "work_over" : "assignment");
+
 function ReleaseForm({ material, materials, onClose }: ReleaseFormProps) {
   const { timeZone } = useCourse();
   const { materialId, version, courseId, release } = material;
   const activities = useRead("materials.listActivities", { courseId });
   const [after, setAfter] = useState<readonly Prerequisite[]>(release?.after ?? []);
   const [groupIds, setGroupIds] = useState<readonly string[]>(release?.groupIds ?? []);
+  const work = after.filter(({ kind }) => kind !== "material");
+  const waitsForAll = work.length > 0 && work.every(({ kind }) => kind === "work_over");
   const offered = [
     ...materials
       .filter((other) => other.materialId !== materialId)
@@ -42,9 +46,9 @@ function ReleaseForm({ material, materials, onClose }: ReleaseFormProps) {
         label: text("release.readFirst", { title: other.title }),
       })),
     ...(activities.data?.items ?? []).map((each) => ({
-      kind: "assignment" as const,
+      kind: workKind(waitsForAll),
       id: each.id,
-      label: text("release.submitFirst", { title: each.title }),
+      label: text(waitsForAll ? "release.overFirst" : "release.submitFirst", { title: each.title }),
     })),
   ];
   const missing = (activities.data === undefined ? [] : (release?.after ?? [])).filter(
@@ -94,6 +98,21 @@ function ReleaseForm({ material, materials, onClose }: ReleaseFormProps) {
           </Checkbox>
         ))}
       </fieldset>
+      {work.length > 0 && (
+        <div className="stack-tight">
+          <Checkbox
+            isSelected={waitsForAll}
+            onChange={(isChosen) =>
+              setAfter(
+                after.map((each) => (work.includes(each) ? { ...each, kind: workKind(isChosen) } : each)),
+              )
+            }
+          >
+            {text("release.waitsForAll")}
+          </Checkbox>
+          <p className="faint">{text(waitsForAll ? "release.overHint" : "release.submitHint")}</p>
+        </div>
+      )}
       <ReleaseGroups courseId={courseId} chosen={groupIds} onChange={setGroupIds} />
     </FormDialog>
   );

@@ -1,0 +1,169 @@
+/** Other work, replaced files, assistants and copies don't open solutions early. */
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { JsonObject } from "#base/json.ts";
+import { exportedFile, importsInto } from "#slices/course-import/testing/imports.ts";
+import { numberQuestion } from "#slices/games/fixtures.ts";
+import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
+import {
+  addMaterial,
+  addSheet,
+  addWork,
+  built,
+  call,
+  confirm,
+  copyCourse,
+  courseId,
+  inHours,
+  isLocked,
+  isOpen,
+  newCourse,
+  onlyFor,
+  question,
+  upload,
+  useNewCourses,
+  wait,
+  waitsIn,
+} from "./solutions-course.ts";
+
+useNewCourses();
+
+async function takenQuiz(settings: JsonObject = {}) {
+  const { itemId } = await buildItem(built, numberQuestion(7));
+  const quizId = await buildQuiz(built, [{ itemId }], { closesAt: inHours(1), ...settings });
+  const attemptId = await buildAttempt(built, quizId);
+  return { quizId, review: () => call("quizzes.reviewAttempt", { attemptId }, "student") };
+}
+
+const laterQuiz = () =>
+  buildQuiz(built, [{ draw: { count: 1, pool: {} } }], {
+    title: "Later",
+    opensAt: inHours(3),
+    closesAt: inHours(5),
+    assignTo: onlyFor("classmate"),
+  });
+const makeUpFor = async (id: string) => {
+  const activityId = await laterQuiz();
+  await call("activities.updateActivity", { activityId, replaces: { rule: "make_up", activityIds: [id] } });
+  return activityId;
+};
+
+test("keys wait for other work that can draw their questions, but only while it's open", async () => {
+  const { quizId, review } = await takenQuiz();
+  await laterQuiz();
+  for (const title of [undefined, "Later", undefined]) {
+    await wait(2);
+    assert.equal((await review()).showsSolutions, title === undefined);
+    assert.equal((await call("quizzes.getQuiz", { quizId })).keysWaitFor?.title, title);
+  }
+});
+
+test("they wait for a make-up before it opens, also in the trash", async () => {
+  const { quizId, review } = await takenQuiz();
+  const activityId = await makeUpFor(quizId);
+  await wait(2);
+  assert.equal((await review()).showsSolutions, false);
+  await call("activities.deleteActivity", { activityId });
+  assert.equal((await review()).showsSolutions, false);
+  await wait(4);
+  assert.equal((await review()).showsSolutions, true);
+});
+
+test("so do answers that are held for the last sitting", async () => {
+  const assignees = [{ kind: "student", id: built.people.classmate.id, closesAt: inHours(1.5) }];
+  const { quizId, review } = await takenQuiz({ assignTo: { everyoneElse: true, assignees } });
+  await makeUpFor(quizId);
+  await wait(2);
+  assert.deepEqual((await review()).questions, []);
+});
+
+test("a material can wait until work is over, and an assistant can't lift that", async () => {
+  const { quizId: id } = await takenQuiz();
+  const rules = { after: [{ kind: "work_over", id }] };
+  const materialId = await addMaterial(rules);
+  await addSheet();
+  const change = (to: JsonObject) =>
+    call("materials.setMaterialRelease", { materialId, version: 2, ...to }, "assistant");
+  for (const to of [{}, { after: [{ kind: "assignment", id }] }])
+    await assert.rejects(change(to), { code: "forbidden" });
+  await change({ ...rules, availableUntil: inHours(9) });
+  assert.deepEqual([await isLocked(materialId), await isOpen()], [true, false]);
+  await wait(2);
+  assert.deepEqual([await isLocked(materialId), await waitsIn()], [false, []]);
+});
+
+test("observers needn't read a required material, but wait until it opens", async () => {
+  let id = await addMaterial({ after: [{ kind: "assignment", id: await addWork() }] });
+  for (const text of ["Part 2", "Part 3"])
+    id = await addMaterial({ after: [{ kind: "material", id }] }, text);
+  assert.equal(await isLocked(id, "observer"), true);
+  await wait(2);
+  assert.equal(await isLocked(id, "observer"), false);
+});
+
+test("a sheet keeps waiting when the material's file and its own are replaced", async () => {
+  const solution = "## Solution 1\n\nIt's pi.";
+  const materialId = await addMaterial({ availableFrom: inHours(1) }, solution);
+  const sheetId = await addSheet();
+  for (const text of [solution, `${solution} Fixed.`]) {
+    await call("problems.uploadSheet", { courseId, sheetId, uploadId: await upload(text) });
+    await confirm(sheetId);
+  }
+  await call("materials.replaceMaterialFile", { materialId, version: 2, uploadId: await upload("Pi.") });
+  for (const id of [courseId, await copyCourse(["practice", "materials"])])
+    assert.partialDeepStrictEqual(await waitsIn(id), [{ reason: "material" }]);
+});
+
+test("and when the work's file is replaced, but not for next week's duplicate", async () => {
+  const assignmentId = await addWork();
+  await addSheet();
+  await call("assignments.addAssignmentAttachment", { assignmentId, uploadId: await upload() });
+  const { activityId } = await call("activities.duplicateActivity", { activityId: assignmentId });
+  for (const id of [assignmentId, activityId])
+    for (const { attachmentId, version } of (await call("assignments.getAssignment", { assignmentId: id }))
+      .attachments)
+      await call("assignments.replaceAssignmentAttachment", {
+        attachmentId,
+        version,
+        uploadId: await upload(id),
+      });
+  assert.equal(await isOpen(), false);
+  await wait(2);
+  assert.equal(await isOpen(), true);
+  assert.partialDeepStrictEqual(await waitsIn(await copyCourse(["practice", "assignments"])), [
+    { reason: "closing" },
+  ]);
+});
+
+test("it waits for other students' version of the work, even in other words", async () => {
+  const id = await addWork({ instructions: "Due on Monday.", assignTo: onlyFor("classmate") });
+  await addSheet({ activityId: id });
+  const { activityId } = await call("activities.duplicateActivity", { activityId: id });
+  await call("assignments.updateAssignment", {
+    assignmentId: activityId,
+    version: 1,
+    instructions: "Due on Friday.",
+    assignTo: onlyFor("student"),
+  });
+  await wait(2);
+  assert.equal(await isOpen(), false);
+});
+
+test("a copy stays closed without the work that asks its problems", async () => {
+  await addWork({ instructions: question });
+  await addSheet();
+  assert.partialDeepStrictEqual(await waitsIn(await copyCourse(["practice"])), [{ reason: "deleted" }]);
+});
+
+test("last term's date opens no material in a copy or an import", async () => {
+  await addMaterial({ availableFrom: inHours(1) });
+  await addSheet();
+  await wait(2);
+  const exported = await exportedFile(built.test, built.people.instructor.token, courseId);
+  const copyId = await copyCourse(["practice", "materials"]);
+  await newCourse();
+  await importsInto(built).apply(await importsInto(built).preview(exported), {});
+  for (const id of [copyId, courseId])
+    assert.partialDeepStrictEqual(await waitsIn(id), [{ reason: "material", until: null }]);
+});
