@@ -144,6 +144,8 @@ export interface ActivityKind {
   readonly extensions?: ExtensionRules;
   /** The task, so that the tutor and problem sheets recognize it. It may be in the trash. */
   loadText?(database: Database, activity: ActivityRow): Promise<string>;
+  /** For a task that is secret until it's taken: what this student has seen of it. */
+  readonly loadSeenText?: (student: Viewing, activityId: string) => Promise<string>;
   /** What a student has open. By default, that follows from their standing. */
   readonly openTo?: (student: Asking, courseId: string) => Promise<readonly OpenWork[]>;
   /** The courses in which the student may have an exam open. Most of their requests ask, so it must be quick. */

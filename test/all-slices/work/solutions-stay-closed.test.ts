@@ -167,3 +167,19 @@ test("last term's date opens no material in a copy or an import", async () => {
   for (const id of [copyId, courseId])
     assert.partialDeepStrictEqual(await waitsIn(id), [{ reason: "material", until: null }]);
 });
+
+test("a problem that a quiz has asked stays hidden after the student's last attempt", async () => {
+  const { itemId } = await buildItem(built, { ...numberQuestion(7), text: question });
+  await addSheet();
+  await buildAttempt(built, await buildQuiz(built, [{ itemId }], { closesAt: inHours(1), attemptsMax: 1 }));
+  assert.equal(await isOpen(), false);
+  await wait(2);
+  assert.equal(await isOpen(), true);
+});
+
+test("releasing the results of a quiz that others can still take opens no sheet", async () => {
+  const { quizId } = await takenQuiz({ closesAt: null });
+  await addSheet({ activityId: quizId });
+  await call("quizzes.releaseResults", { quizId, released: true });
+  assert.partialDeepStrictEqual(await waitsIn(), [{ reason: "closing", until: null }]);
+});

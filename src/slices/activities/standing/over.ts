@@ -66,7 +66,8 @@ export async function loadOver(
     const kind = slices === undefined ? anyTiming : kindOf(slices, work);
     if (slices !== undefined && !kind.dates.includes("closesAt"))
       return (await isReturnedToAll({ database, slices, now }, work)) ? 0 : Infinity;
-    return overAt(kind, work, allDates(work, kind));
+    // A release only shows results to those who have taken it. The others still can.
+    return overAt(kind, { ...work, released_at: null }, allDates(work, kind));
   }
 
   /** Until when `other` would hold the solutions of `work`, if it asked the same. The trash can be restored, but holds nothing for good. */

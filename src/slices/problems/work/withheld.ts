@@ -110,13 +110,17 @@ export async function withWaits<Problem extends Listed>(
   const chosenIds = [...new Set(problems.flatMap(({ sheet }) => sheet.activity_id ?? []))];
   const chosen = new Map(await gather(chosenIds, async (id) => [[id, await waitFor(id)] as const]));
   const found = await gather(await allActivitiesIn(database, [courseId]), async (work) => {
-    const { dates, isOnlyColumn, isParticipation } = kindOf(slices, work);
+    const { dates, isOnlyColumn, isParticipation, loadSeenText } = kindOf(slices, work);
     if (!work.graded || isOnlyColumn || isParticipation) return [];
     // Dates cost less than the task, and the task less than the grades of a class.
     if (dates.includes("closesAt") && (await waitFor(work.id)).length === 0) return [];
     const { text, hashes } = await loadTask(asking, work);
     // Of a quiz, only the questions that this student has seen: a problem that vanished earlier would say what it asks.
-    const runs = knownRuns.memo(text || ((await own.get(work.id)?.loadText()) ?? ""));
+    // If it never closes, that ends with their last attempt.
+    const loadSeen = () =>
+      own.get(work.id)?.loadText() ??
+      (work.closes_at === null && !work.is_exam ? "" : loadSeenText?.(asking, work.id));
+    const runs = knownRuns.memo(text || ((await loadSeen()) ?? ""));
     const asked = new Set(
       problems.filter(
         (each) => hashesOf(each).some((hash) => hashes.includes(hash)) || hasWordsOf(runs, each.text),

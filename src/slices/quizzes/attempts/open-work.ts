@@ -14,6 +14,7 @@ import { itemsMax } from "../quiz/part-schema.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadContents } from "../results/answers.ts";
 import type { QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
+import { attemptsOf } from "./attempts.ts";
 import { isRunning } from "./holder.ts";
 import { obstacleOf } from "./start-attempt.ts";
 
@@ -71,6 +72,14 @@ export async function openQuizzes({ database, actor, now }: Viewing, courseId: s
         ? []
         : { id: quiz.id, ...period, loadText: () => askedTexts(db, attempts, budget) };
     });
+}
+
+/** The questions of a quiz that the student has seen, even if they can't take it again. */
+export async function loadSeenText({ database, actor }: Viewing, quizId: string): Promise<string> {
+  if (actor.kind !== "person") return "";
+  const db = tablesOf<QuizzesTables>(database);
+  const attempts = await attemptsOf(db, quizId, actor.personId);
+  return attempts.length === 0 ? "" : askedTexts(db, attempts, { bytesLeft: loadedBytesMax });
 }
 
 interface Taking {

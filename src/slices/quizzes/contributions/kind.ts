@@ -8,7 +8,7 @@ import { dropAccommodation } from "../accommodations/remove-accommodation.ts";
 import { quizTiming } from "../accommodations/rules.ts";
 import { accommodate } from "../accommodations/set-accommodation.ts";
 import { quizFacts } from "../attempts/facts.ts";
-import { coursesWithExams, openQuizzes } from "../attempts/open-work.ts";
+import { coursesWithExams, loadSeenText, openQuizzes } from "../attempts/open-work.ts";
 import { quizCreated, quizDeleted, quizUpdated } from "../events.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { changeQuiz } from "../quiz/update-quiz.ts";
@@ -27,6 +27,7 @@ export const quizKind = activityKind({
   gradingPath: (address) => `${quizSubject.path(address)}/results`,
   gradableTask: gradableQuestion,
   openRegradeRequests,
+  loadSeenText,
   openTo: openQuizzes,
   coursesWithExams,
   questions: itemsInQuizzes,
