@@ -248,7 +248,7 @@ eachCourse(
       assert.deepEqual([await gradeOf(quizId), await notificationsOf(quizId)], [7, ["quiz_results"]]);
     });
 
-    test("a copy has its own questions and later dates, and a deleted quiz still locks a material", async () => {
+    test("a copy has its own questions and later dates, and a material that waits for a deleted quiz becomes a draft", async () => {
       const { courseId } = built().course;
       const closesAt = built().test.clock.now() + 3 * dayMs;
       const quizId = await buildQuiz(built(), [await slotOf(planet)], { title: "Comets", closesAt });
@@ -282,7 +282,7 @@ eachCourse(
       await assert.rejects(call("materials.getPage", { materialId }, "student"));
       await call("quizzes.deleteQuiz", { quizId });
       await settle();
-      await assert.rejects(call("materials.getPage", { materialId }, "student"), /locked/);
+      await assert.rejects(call("materials.getPage", { materialId }, "student"), { code: "not_found" });
     });
   },
 );
