@@ -248,7 +248,7 @@ eachCourse(
       assert.deepEqual([await gradeOf(quizId), await notificationsOf(quizId)], [7, ["quiz_results"]]);
     });
 
-    test("a copy has its own questions and later dates, and a material that waited for a deleted quiz is hidden", async () => {
+    test("a copy has its own questions and later dates, and a material that waits for a deleted quiz becomes a draft", async () => {
       const { courseId } = built().course;
       const closesAt = built().test.clock.now() + 3 * dayMs;
       const quizId = await buildQuiz(built(), [await slotOf(planet)], { title: "Comets", closesAt });

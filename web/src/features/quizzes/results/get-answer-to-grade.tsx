@@ -211,10 +211,12 @@ function Work({ answer, hidesNames }: { readonly answer: Answer; readonly hidesN
 function Tries({ answer: { tries, points, pointsMax } }: { readonly answer: Answer }) {
   return (
     <Notice tone={points === null ? "warm" : "accent"} title={text("grader.tries")}>
-      <ol>
+      <ol className="stack-tight">
         {[...tries.entries()].map(([number, each]) => (
           <li key={number}>
-            <code dir="ltr">{each.text}</code>{" "}
+            <p>
+              <code dir="ltr">{each.text}</code>
+            </p>
             {text(each.needsGrade ? "grader.tryIfCorrect" : "grader.tryEarned", {
               grade: gradeText(each.points, pointsMax),
             })}{" "}
