@@ -16,7 +16,7 @@ export let courseId: string;
 let courseCount = 0;
 
 /** Call it at the top of a test file. */
-export function useNewCourses(): void {
+export function inNewCourses(): void {
   before(async () => {
     built = await buildCourse(await openTestKernel({ slices: [...slices, postersSlice] }));
   });

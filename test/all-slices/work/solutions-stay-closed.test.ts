@@ -16,18 +16,18 @@ import {
   copyCourse,
   courseId,
   inHours,
+  inNewCourses,
   isLocked,
   isOpen,
   newCourse,
   onlyFor,
   question,
   upload,
-  useNewCourses,
   wait,
   waitsIn,
 } from "./solutions-course.ts";
 
-useNewCourses();
+inNewCourses();
 
 async function takenQuiz(settings: JsonObject = {}) {
   const { itemId } = await buildItem(built, numberQuestion(7));

@@ -17,17 +17,17 @@ import {
   courseId,
   file,
   inHours,
+  inNewCourses,
   isLocked,
   isOpen,
   newCourse,
   onlyFor,
   question,
-  useNewCourses,
   wait,
   waitsIn,
 } from "./solutions-course.ts";
 
-useNewCourses();
+inNewCourses();
 
 test("a trial kind of work keeps a sheet closed until the last student has a grade", async () => {
   const id = "01900000-0000-7000-8000-000000000001";
