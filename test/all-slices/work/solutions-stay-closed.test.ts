@@ -70,7 +70,14 @@ test("they wait for a make-up before it opens, also in the trash", async () => {
   assert.equal((await review()).showsSolutions, true);
 });
 
-test("so do answers that are held for the last sitting", async () => {
+test("a teaching assistant can't close that make-up early, even if no one has started it", async () => {
+  const activityId = await makeUpFor((await takenQuiz()).quizId);
+  await assert.rejects(call("activities.updateActivity", { activityId, closesAt: inHours(4) }, "assistant"), {
+    code: "forbidden",
+  });
+});
+
+test("answers that are held for the last sitting wait for a make-up too", async () => {
   const assignees = [{ kind: "student", id: built.people.classmate.id, closesAt: inHours(1.5) }];
   const { quizId, review } = await takenQuiz({ assignTo: { everyoneElse: true, assignees } });
   await makeUpFor(quizId);

@@ -7,6 +7,7 @@ import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Permission } from "#kernel/declare/policy.ts";
 import { manages, permittedCourses, teaches } from "#slices/courses/api.ts";
+import { originalIdOf } from "../activity/replacements.ts";
 import { kindsOf } from "../kind.ts";
 import { isStarted } from "../standing/facts.ts";
 import type { ActivityRow } from "../tables.ts";
@@ -29,7 +30,12 @@ export async function loadWasStarted(question: GuardedQuestion, work: ReadonlyMa
     const named = work.get(String(id));
     return named !== undefined && (await hasWork(question, named)) ? [id] : [];
   });
-  return async (activity: ActivityRow) => startedIds.includes(activity.id) || hasWork(question, activity);
+  return async (activity: ActivityRow) => {
+    if (startedIds.includes(activity.id) || (await hasWork(question, activity))) return true;
+    // Closing a make-up would open the keys of its original.
+    const original = work.get(originalIdOf(activity.replaces ?? undefined) ?? "");
+    return activity.published && original !== undefined && hasWork(question, original);
+  };
 }
 
 /** The refusal of a change to started work. */
