@@ -32,14 +32,13 @@ export function databaseFor(
   operation?: Pick<Operation, "whileLocked">,
 ): Database {
   if (operation?.whileLocked === "open" ? !isToldToOthers(actor) : seesPrivateRows(actor)) return database;
-  const refused = new Set(slices.flatMap(isToldToOthers(actor) ? tablesOutOfView : privateTablesOf));
   const reader = {
     isSomeoneElse: isToldToOthers(actor),
     // An admin's view of the whole school may be as an instructor.
     isAsStudent: actor.kind === "person" && typeof actor.view?.courseId === "string",
   };
   const denial = isLocked(actor) ? privateDataLocked : personalPage;
-  return guard(database, { refused, parts: partsFor(reader, slices), denial });
+  return guard(database, { ...limitsFor(reader, slices), denial });
 }
 
 /** The handle for the export of a person's data, which `actor` downloads. */
@@ -49,8 +48,25 @@ export function databaseForExport(
   database: Database,
   slices: readonly Slice[],
 ): Database {
-  const parts = partsFor({ isSomeoneElse: !isPerson(actor, personId), isAsStudent: true }, slices);
+  const { parts } = limitsFor({ isSomeoneElse: !isPerson(actor, personId), isAsStudent: true }, slices);
   return guard(database, { refused: new Set(), parts, denial: personalPage });
+}
+
+/** Every read in a view needs them. The tables only change when a rolling update ends. */
+const knownLimits = new Map<
+  string,
+  Omit<Limits, "denial"> & { readonly tables: readonly Slice["tables"][] }
+>();
+
+function limitsFor(reader: RowReader, slices: readonly Slice[]): Omit<Limits, "denial"> {
+  const [key, tables] = [JSON.stringify(reader), slices.map((slice) => slice.tables)];
+  const known = knownLimits.get(key);
+  if (known?.tables.length === tables.length && tables.every((each, at) => each === known.tables[at]))
+    return known;
+  const refused = new Set(slices.flatMap(reader.isSomeoneElse ? tablesOutOfView : privateTablesOf));
+  const limits = { refused, parts: partsFor(reader, slices), tables };
+  knownLimits.set(key, limits);
+  return limits;
 }
 
 function partsFor(reader: RowReader, slices: readonly Slice[]): Map<string, string> {
@@ -76,10 +92,10 @@ function guard(database: Database, { refused, parts, denial }: Limits): Database
     db.getExecutor(),
     () => db.introspection,
     async (query) => {
-      const sql = withinParts(query.sql, parts);
       // The text has every table, also those of subqueries and raw SQL.
-      if (sql === null || query.sql.split(/\W+/).some((word) => refused.has(word)))
-        throw refusalOfDecision(denial);
+      const words = query.sql.split(/\W+/);
+      const sql = words.some((word) => parts.has(word)) ? withinParts(query.sql, parts) : query.sql;
+      if (sql === null || words.some((word) => refused.has(word))) throw refusalOfDecision(denial);
       return db.getExecutor().executeQuery({ ...query, sql });
     },
   );

@@ -25,11 +25,19 @@ export interface ContributionPoint<Value> {
 /** Declares a contribution point: `export const searchable = contributionPoint<IndexedKind>()`. */
 export function contributionPoint<Value>(): ContributionPoint<Value> {
   const point = Symbol();
-  // Plain loops, because every request asks several points.
+  // Every request asks several points, so each slice's list is only searched once.
+  const known = new WeakMap<readonly Contribution[], Value[]>();
   function of(slices: Contributors): Value[] {
     const values: Value[] = [];
-    for (const { contributes = [] } of slices)
-      for (const each of contributes) if (each.point === point) values.push(each.value as Value);
+    for (const { contributes } of slices) {
+      if (contributes === undefined) continue;
+      let own = known.get(contributes);
+      if (own === undefined) {
+        own = contributes.filter((each) => each.point === point).map((each) => each.value as Value);
+        known.set(contributes, own);
+      }
+      for (const value of own) values.push(value);
+    }
     return values;
   }
   return Object.assign((value: Value) => ({ point, value }), { of });
