@@ -148,7 +148,8 @@ function isFactoredWithFractions(key: Tree, answer: Tree): boolean {
       .filter(({ base }) => hasVariable(base)),
   );
   const isFraction = (tree: Tree) =>
-    isA(tree, "Divide") || (typeof tree === "number" && !Number.isInteger(tree));
+    (isA(tree, "Divide") && !hasVariable(operandsOf(tree)[1] ?? 0)) ||
+    (typeof tree === "number" && !Number.isInteger(tree));
   return (
     countOf(given) === countOf(wanted) &&
     [...wanted, ...given].some(({ base }) => subtreesOf(base).some(isFraction))

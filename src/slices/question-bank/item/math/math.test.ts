@@ -43,6 +43,7 @@ const examples: readonly (readonly [string, string[], string[], MathForm?])[] = 
     ["2x(3x+6)", "(6x^2+12x)x^0", "(6x^2+12x)((((1^{99})^{99})^{99})^{99})^{99}"],
     "factored",
   ],
+  ["(x-2)^2", [], ["x*(x-4+4/x)"], "factored"],
   ["2^2*3", ["3*2*2"], ["12", "2*6"], "factored"],
   ["x^2+2x+1=0", ["1+2x+x^2=0"], ["(x+1)^2=0", "(x+1)^{1+1}=0"], "expanded"],
   ["2x", [], ["x+x"], "simplified"],
