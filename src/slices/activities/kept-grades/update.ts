@@ -25,6 +25,13 @@ export const keepOldGrades = scheduleFor<ActivitiesTables>()({
         .selectFrom("activities")
         .select(["course_id", "update_cursor"])
         .where("update_cursor", ">=", "")
+        // A course waits for its new facts, because `recordFacts` recognizes the old ones by this cursor.
+        .where("course_id", "not in", ({ selectFrom }) =>
+          selectFrom("activities")
+            .select("course_id")
+            .where("facts_cursor", ">=", "")
+            .where("update_cursor", ">=", ""),
+        )
         .limit(1)
         .executeTakeFirst();
     if ((await read(next)) === undefined) return false;

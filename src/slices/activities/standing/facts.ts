@@ -57,12 +57,14 @@ export async function recordFacts(
     .where("activity_id", "=", activityId)
     .where("owner_id", "in", ids)
     .execute();
+  // 0.4 stored points after their late deduction, so replacing its facts changes no score.
+  const hasHistory = activity.update_cursor === null || activity.facts_cursor === null;
   const stale = new Map(rows.map((row) => [row.owner_id, { ...row }]));
   for (const row of await derive(tx, source, activity, ids)) {
     const { activity_id, owner_id, course_id: _, ...columns } = row;
     const before = stale.get(owner_id);
     stale.delete(owner_id);
-    await recordScoreChanges(tx, before ?? null, row);
+    if (hasHistory) await recordScoreChanges(tx, before ?? null, row);
     if (before === undefined) await db.insertInto("activity_facts").values(row).execute();
     else if (!isDeepStrictEqual(before, row))
       await db
@@ -72,7 +74,7 @@ export async function recordFacts(
         .where("owner_id", "=", owner_id)
         .execute();
   }
-  for (const row of stale.values()) await recordScoreChanges(tx, row, null);
+  if (hasHistory) for (const row of stale.values()) await recordScoreChanges(tx, row, null);
   if (stale.size > 0)
     await db
       .deleteFrom("activity_facts")
