@@ -1,5 +1,5 @@
 /**
- * One student sends many calls that each block for as long as any operation may, in each place where an operation can work.
+ * One student sends many calls that each block for the longest time allowed, once for each of the `costlyCalls`.
  * Meanwhile, a classmate keeps saving. Their wait is counted in the student's calls, so that other programs don't change it.
  */
 import assert from "node:assert/strict";

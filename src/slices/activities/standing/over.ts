@@ -66,7 +66,7 @@ export async function loadOver(
     const kind = slices === undefined ? anyTiming : kindOf(slices, work);
     if (slices !== undefined && !kind.dates.includes("closesAt"))
       return (await isReturnedToAll({ database, slices, now }, work)) ? 0 : Infinity;
-    // A release only shows results to those who have taken it. The others still can.
+    // A release only shows results to students who have taken it. The others still can.
     return overAt(kind, { ...work, released_at: null }, allDates(work, kind));
   }
 

@@ -180,7 +180,7 @@ export const getMyPaper = operation({
     const { personId } = personOf(actor);
     const asking = { database: db, actor, now, slices };
     const standing = (await ownStandings(asking, [exam]))(exam);
-    // Whoever views the course as this student may be grading their paper.
+    // The person viewing the course as this student may be grading their paper.
     const isHidden = exam.hides_names && isLookedAs(actor);
     const paper = isHidden ? undefined : (await papersByStudent(db, exam.id, [personId])).get(personId);
     if (paper && isReturned(exam, paper))

@@ -56,7 +56,7 @@ export const itemsInQuizzes: Required<ActivityKind>["questions"] = async (databa
   });
 };
 
-/** A release only shows results to those who have taken it, so it ends nothing here. */
+/** A release only shows results to students who have taken it, so it ends nothing here. */
 const isOver = (quiz: QuizzesTable, rules: ClassRules, now: Time) =>
   hasCome(rules.overAt({ ...quiz, released_at: null }), now);
 
