@@ -5,7 +5,7 @@ import { serverText } from "#kernel/declare/server-text.ts";
 import { variableName } from "#shared/math/names.ts";
 import { variablesOf } from "#shared/math/tree.ts";
 import { blankItem, type ItemContent } from "./content.ts";
-import { expressionIn } from "./math/constant.ts";
+import { membersOf } from "./math/equivalence.ts";
 import { explainKeys, mathKeyProblems } from "./math/explain.ts";
 import { keysOf, namesInText, questionOfStep } from "./math/key.ts";
 import { type AcceptedText, MathConstant, MathVariable } from "./parts.ts";
@@ -67,7 +67,7 @@ function keyListsOf({ type, text, answers, gaps }: ItemContent): KeyList[] {
 }
 
 const unnamedWarning = (names: string) =>
-  `Your text doesn't mention ${names}, but the answer field gives that away. Name all the letters that students could use in your text.`;
+  `Your text doesn't mention ${names} separately, so the answer field gives away what the key uses. List all the letters that students could use.`;
 
 const markerOf = (name: string) => `{{${name}}}`;
 
@@ -75,19 +75,13 @@ function readList({ parameters, variables }: ItemContent, list: KeyList, seed: n
   const answers = list.answers.slice(0, mathAnswersMax).map((answer) => ({ ...answer, feedback: "" }));
   const question = variantOf({ ...blankItem, type: "math", parameters, variables, answers }, seed);
   const [explained, problems, read] = [explainKeys(question), mathKeyProblems(question), keysOf(question)];
-  // In a formula such as $2ax$, letters don't stand alone.
-  const inFormulas = (list.text.match(/\$[^$]*\$/g) ?? []).join().replaceAll(/\\\w+/g, "");
-  const named = [
-    ...namesInText(list),
-    ...inFormulas,
-    ...list.text.split(/\P{L}/u).filter((word) => word.length > 1),
-  ];
+  const named = [...namesInText(list), ...list.text.split(/\P{L}/u).filter((word) => word.length > 1)];
   const keys = explained.keys.map(({ withoutEffect, ...key }, at) => {
     // The tree has the a of ax. The text has names that are read as something else, such as e or rate.
     const words = question.answers[at]?.text.match(/(?<!\d(?=e[-+]?\d))\p{L}\w*/gu) ?? [];
     const names = [...variablesOf(read[at]?.tree ?? 0), ...words.map(variableName)];
     const unmarked = parameters.filter(({ name }) => names.includes(variableName(name)));
-    const unnamed = variablesOf(expressionIn(read[at]?.tree ?? 0) ?? 0).filter(
+    const unnamed = variablesOf(...membersOf(read[at]?.tree ?? 0).map(({ value }) => value)).filter(
       (name) => !named.includes(name) && !unmarked.some((each) => each.name === name),
     );
     const warnings = [

@@ -36,8 +36,15 @@ test("a variable without effect, and a random value without its braces, get a wa
 test("the author learns which letters of the key students would only get from the answer field", () => {
   const warnings = (text: string) =>
     tried({ text, answers: [{ text: "T = 2pi sqrt(L/g)" }] }).trial?.warnings;
-  assert.match(String(warnings("A mass m hangs on a string of length L.")), /doesn't mention g,/);
-  assert.deepEqual(warnings("A weight $mg$ hangs on a string of length L."), []);
+  assert.match(String(warnings("A mass m hangs on a string of length L.")), /doesn't mention g separately/);
+  assert.match(String(warnings("A weight $mg$ hangs on a string of length L.")), /mention g separately/);
+  assert.deepEqual(warnings("Use m, g and L."), []);
+  for (const text of ["(L, g)", "L > g", "x = L or x = g"])
+    assert.match(
+      String(tried({ text: "Use L.", answers: [{ text }] }).trial?.warnings),
+      /mention g separately/,
+      text,
+    );
 });
 
 test("each answered step says why it's right or wrong", () => {

@@ -175,7 +175,7 @@ function Work({ answer, hidesNames }: { readonly answer: Answer; readonly hidesN
             {points === null ? text("results.notGraded") : gradeText(points, answer.pointsMax)}
           </Badge>
         </div>
-        {answer.tries.length > 1 && <Tries answer={answer} />}
+        {answer.tries.length > 0 && <Tries answer={answer} />}
         <ItemInput
           item={item}
           response={response}
