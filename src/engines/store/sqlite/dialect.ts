@@ -9,6 +9,7 @@ import {
   type DatabaseConnection,
   DefaultQueryExecutor,
   type Dialect,
+  type LimitNode,
   type QueryResult,
   SqliteAdapter,
   SqliteIntrospector,
@@ -23,8 +24,19 @@ import { queryChannel } from "../query-tree.ts";
 import { runConverted } from "../values/conversion.ts";
 import type { Connection, StatementResult } from "./connection.ts";
 
+/**
+ * SQLite plans for the value of a bare `limit ?`, so it compiles such a statement again each time that it runs. With a
+ * plus sign, the limit is an expression, and the plan is kept (sqlite.org/c3ref/prepare.html, point 3).
+ */
+class Compiler extends SqliteQueryCompiler {
+  protected override visitLimit({ limit }: LimitNode): void {
+    this.append("limit +");
+    this.visitNode(limit);
+  }
+}
+
 const adapter = new SqliteAdapter();
-const compiler = new SqliteQueryCompiler();
+const compiler = new Compiler();
 
 /** A connection, lent to Kysely for one command or one read. */
 export class Lease implements ConnectionProvider, DatabaseConnection {
