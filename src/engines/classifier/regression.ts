@@ -29,19 +29,24 @@ export async function fitRegression(
   examples: readonly LabeledVector[],
   { features, labels }: { readonly features: number; readonly labels: number },
 ): Promise<Predict> {
-  const weights = Array.from({ length: labels }, () => new Float32Array(features));
-  const predict: Predict = (vector) => softmax(weights.map((row) => dot(row, vector)));
+  // The weights of a feature are side by side, one for each label, because they are always used together.
+  const weights = new Float32Array(features * labels);
+  const predict: Predict = (vector) => softmax(scoresOf(weights, labels, vector));
   for (let epoch = 0; epoch < epochs; epoch++) {
     // It falls to 0. Otherwise the last few examples would shift every probability, and each new example would too.
     const rateAt = (step: number) => firstLearningRate * (1 - (epoch + step / examples.length) / epochs);
     for (const [step, example] of shuffled(examples, epoch).entries()) {
-      for (const [label, probability] of predict(example).entries()) {
-        const error = probability - (label === example.label ? 1 : 0);
-        add(weights[label] as Float32Array, example, -rateAt(step) * error);
-      }
+      const errors = predict(example).map(
+        (probability, label) => probability - (label === example.label ? 1 : 0),
+      );
+      add(
+        weights,
+        example,
+        errors.map((error) => -rateAt(step) * error),
+      );
     }
     const decay = (1 - rateAt(examples.length / 2) * l2Penalty) ** examples.length;
-    for (const row of weights) for (let at = 0; at < features; at++) row[at] = (row[at] ?? 0) * decay;
+    for (let at = 0; at < weights.length; at++) weights[at] = (weights[at] ?? 0) * decay;
     await setImmediate();
   }
   return predict;
@@ -55,16 +60,24 @@ function shuffled<Item>(items: readonly Item[], seed: number): Item[] {
     .map(({ item }) => item);
 }
 
-function dot(row: Float32Array, { indexes, values }: SparseVector): number {
-  let sum = 0;
-  for (let at = 0; at < indexes.length; at++) sum += (row[indexes[at] ?? 0] ?? 0) * (values[at] ?? 0);
-  return sum;
+function scoresOf(weights: Float32Array, labels: number, { indexes, values }: SparseVector): number[] {
+  const sums = new Float64Array(labels);
+  for (let at = 0; at < indexes.length; at++) {
+    const first = (indexes[at] ?? 0) * labels;
+    const value = values[at] ?? 0;
+    for (let label = 0; label < labels; label++)
+      sums[label] = (sums[label] ?? 0) + (weights[first + label] ?? 0) * value;
+  }
+  return [...sums];
 }
 
-function add(row: Float32Array, { indexes, values }: SparseVector, factor: number): void {
+/** Adds the vector to the weights of each label, times that label's factor. */
+function add(weights: Float32Array, { indexes, values }: SparseVector, factors: readonly number[]): void {
   for (let at = 0; at < indexes.length; at++) {
-    const index = indexes[at] ?? 0;
-    row[index] = (row[index] ?? 0) + factor * (values[at] ?? 0);
+    const first = (indexes[at] ?? 0) * factors.length;
+    const value = values[at] ?? 0;
+    for (let label = 0; label < factors.length; label++)
+      weights[first + label] = (weights[first + label] ?? 0) + (factors[label] ?? 0) * value;
   }
 }
 

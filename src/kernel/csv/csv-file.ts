@@ -223,10 +223,11 @@ async function lookAt(
   headLengthMax: number,
 ): Promise<{ encoding: Encoding; start: string }> {
   const strict = new TextDecoder("utf-8", { fatal: true });
-  let head = Buffer.alloc(0);
+  const room = Buffer.alloc(headLengthMax);
+  let head = room.subarray(0, 0);
   let isUtf8 = true;
   for await (const chunk of source as AsyncIterable<Buffer>) {
-    if (head.length < headLengthMax) head = Buffer.concat([head, chunk.subarray(0, headLengthMax)]);
+    head = room.subarray(0, head.length + Buffer.from(chunk).copy(room, head.length));
     if (markOf(head) !== null) {
       if (head.length >= headLengthMax) break;
       continue;

@@ -18,14 +18,11 @@ interface SchemaObject {
 }
 
 /**
- * Runs `change`, and throws with every problem if it left something that can't be replicated. Only checks what is new
- * or different, because checking every table after every migration took most of the time of a first start.
+ * Throws with every problem if a migration's statements left something that can't be replicated. Only checks what they
+ * name, because checking every table after every migration took most of the time of a first start.
  */
-export function lintChange(database: DatabaseSync, migration: string, change: () => void): void {
-  const before = new Set(objectsOf(database).map(({ sql }) => sql));
-  change();
-  const changed = objectsOf(database).filter(({ sql }) => !before.has(sql));
-  const findings = [...findingsIn(database, changed)];
+export function lintChange(database: DatabaseSync, migration: string, statements: readonly string[]): void {
+  const findings = [...findingsIn(database, objectsOf(database, statements.join()))];
   if (findings.length > 0) {
     throw new AssertionError(`Migration ${migration} cannot be replicated:\n- ${findings.join("\n- ")}`);
   }
@@ -36,12 +33,13 @@ export function schemaFindings(database: DatabaseSync): string[] {
   return [...findingsIn(database, objectsOf(database))];
 }
 
-function objectsOf(database: DatabaseSync): SchemaObject[] {
+function objectsOf(database: DatabaseSync, namedIn: string | null = null): SchemaObject[] {
   return database
     .prepare(
-      "SELECT type, name, sql FROM main.sqlite_schema WHERE type <> 'index' AND name NOT LIKE 'sqlite\\_%' ESCAPE '\\'",
+      `SELECT type, name, sql FROM main.sqlite_schema WHERE type <> 'index' AND name NOT GLOB 'sqlite_*'
+       AND (:namedIn IS NULL OR instr(lower(:namedIn), lower(name)))`,
     )
-    .all() as unknown as SchemaObject[];
+    .all({ namedIn }) as unknown as SchemaObject[];
 }
 
 function* findingsIn(database: DatabaseSync, objects: readonly SchemaObject[]): Generator<string> {

@@ -64,7 +64,8 @@ export function decodeMigration(payload: Uint8Array): CompiledMigration {
 
 /** Runs the statements in the open transaction and records them as migration `number`. The same on every replica. */
 export function runMigration(database: DatabaseSync, migration: CompiledMigration, number: number): void {
-  lintChange(database, migration.name, () => runStatements(database, migration.statements));
+  runStatements(database, migration.statements);
+  lintChange(database, migration.name, migration.statements);
   database
     .prepare("INSERT INTO _migrations (number, name, statements_sha256) VALUES (?, ?, ?)")
     .run(number, migration.name, hashOf(migration));
