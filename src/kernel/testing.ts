@@ -7,7 +7,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
-import { sql } from "kysely";
+import { CompiledQuery } from "kysely";
 import { assert } from "#base/assert.ts";
 import { ManualClock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
@@ -225,6 +225,7 @@ async function wholeAnswer(kernel: Kernel, request: CallRequest): Promise<CallAn
 
 /** The maximum number of rows that a command can change, so that others don't wait. */
 const rowsPerCommandMax = 512;
+const totalChanges = CompiledQuery.raw("select total_changes() as rows");
 
 /**
  * Makes commands fail that change too many rows. Counted with SQLite, but the commands are the same for all engines.
@@ -247,8 +248,7 @@ function withinBudget(store: Store): Store {
     write: (work) =>
       store.write(async (tx) => {
         const changes = async () =>
-          (await sql<{ rows: number }>`select total_changes() as rows`.execute(tablesOf(tx.database))).rows[0]
-            ?.rows ?? 0;
+          (await tablesOf(tx.database).executeQuery<{ rows: number }>(totalChanges)).rows[0]?.rows ?? 0;
         const before = await changes();
         const value = await work(tx);
         const rows = (await changes()) - before;

@@ -1,8 +1,9 @@
 /** What runs inside the process of a batch. Each file is a suite, so its hooks only apply to its own tests. */
-import { type AsyncHook, createHook } from "node:async_hooks";
+import { type AsyncHook, createHook, executionAsyncId, type HookCallbacks } from "node:async_hooks";
 import { appendFileSync } from "node:fs";
 import { after, describe, mock } from "node:test";
 import { pathToFileURL } from "node:url";
+import { present } from "#base/assert.ts";
 import { readEachFileOnce } from "#engines/documents/testing.ts";
 import { cpuSeconds } from "./cpu-time.ts";
 
@@ -16,8 +17,10 @@ const lingerMsMax = 300_000;
 
 /** Declares a suite for each file, named after it. They run one after the other. */
 export async function describeFiles(files: readonly string[], log: string): Promise<void> {
+  await linkTogether(files);
   // Its hook cleans up after the whole process, so it must not become part of the first suite that imports it.
   const trackers = await hooksEnabledBy(() => import("#engines/store/testing/postgres-cluster.ts"));
+  for (const tracker of trackers) trackByCreator(tracker);
   readEachFileOnce();
   const note = (cost: FileCost) => appendFileSync(log, `${JSON.stringify(cost)}\n`);
   let loadingSeconds = 0;
@@ -55,6 +58,31 @@ export async function describeFiles(files: readonly string[], log: string): Prom
       process.exit(1);
     }, lingerMsMax).unref();
   });
+}
+
+/**
+ * For each new `import()`, Node walks through every module that it leads to, even those that are loaded. So we link all
+ * files in one walk. None of them runs yet, because the first import throws. A broken file fails later, in its own suite.
+ */
+async function linkTogether(files: readonly string[]): Promise<void> {
+  const moduleOf = (source: string) => `data:text/javascript,${encodeURIComponent(source)}`;
+  const urls = [moduleOf("throw null"), ...files.map((file) => pathToFileURL(file).href)];
+  await import(moduleOf(urls.map((url) => `import ${JSON.stringify(url)};`).join(""))).catch(() => {});
+}
+
+/**
+ * Node's runner gives a promise the suite of the promise that it waits for. Imports of linked files all wait for the same
+ * one, so their tests would all be in the first suite. This gives it the suite of the code that creates it.
+ */
+function trackByCreator(tracker: AsyncHook): void {
+  const key = present(
+    Object.getOwnPropertySymbols(tracker).find(({ description }) => description === "init"),
+    "an async hook keeps its callbacks under symbols",
+  );
+  const init: HookCallbacks["init"] = Reflect.get(tracker, key);
+  const byCreator: typeof init = (id, type, _trigger, resource) =>
+    init?.(id, type, executionAsyncId(), resource);
+  if (init !== undefined) Reflect.set(tracker, key, byCreator);
 }
 
 /** The async hooks that `work` turns on. Node's runner turns on its own when it's first used. */

@@ -15,7 +15,13 @@ const usualFilesMin = 24;
 /** Browser tests take seconds each, so they come in smaller batches. */
 const browserFilesMax = 14;
 /** V8 then collects garbage less often, which saves a quarter of the time to load Lyceum. */
-const roomForGarbage = ["--min-semi-space-size=32", "--no-memory-reducer"];
+const roomForGarbage = [
+  "--min-semi-space-size=32",
+  "--no-memory-reducer",
+  // Otherwise every 64 MB of buffers start a collection of the whole heap.
+  "--external-memory-accounted-in-global-limit",
+  "--initial-old-space-size=768",
+];
 /** A test that waits for something that never comes must fail, and not stop the run. A test can set its own limit. */
 const testMsMax = 180_000;
 /** For batches that can have browser tests, system tests or long forms. */

@@ -10,9 +10,9 @@ import { isPartOf, partsOf, type SchemaParts } from "./schema-parts.ts";
 
 /**
  * Filling, copying and scanning log files of the usual size takes longer than most tests. So does starting a thread for
- * checkpoints, so the store makes them between its batches.
+ * checkpoints, so the store makes them between its batches. Each reader parses the schema and prepares its own statements.
  */
-const limits = { segmentBytes: 1 << 19, walWorkerBytes: Number.POSITIVE_INFINITY };
+const limits = { segmentBytes: 1 << 19, walWorkerBytes: Number.POSITIVE_INFINITY, readersMax: 2 };
 
 interface Template {
   readonly folder: string;
