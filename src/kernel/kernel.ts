@@ -31,7 +31,7 @@ import { followLeadership, type Leadership } from "./cluster/leadership.ts";
 import { createNodeReports, type DiskSpace, type NodeReport } from "./cluster/node-reports.ts";
 import { arriveMsMax, createReadiness } from "./cluster/readiness.ts";
 import { createRouter } from "./cluster/router.ts";
-import type { Actor } from "./declare/actor.ts";
+import { type Actor, actorKey } from "./declare/actor.ts";
 import type { Log } from "./declare/log.ts";
 import type { AttemptLimiter, DocumentReader, Services, TokenSealer } from "./declare/services.ts";
 import type { Slice } from "./declare/slice.ts";
@@ -159,6 +159,8 @@ export interface Kernel {
     sender: Pick<CallRequest, "token" | "origin" | "signal">,
     bytes: number,
   ): Promise<void>;
+  /** Runs a transport's own work, outside any operation, within this person's share of the thread. */
+  inShareOf<T>(actor: Actor, work: () => Promise<T>): Promise<T>;
   /** Who a token belongs to. */
   authenticate(token: string | null): Promise<Actor>;
   /** The same, but refuses people who can only read. For transports that accept files before a call. */
@@ -311,6 +313,7 @@ export async function openKernel(given: KernelDependencies): Promise<Kernel> {
     redeem: (ticket, asked) => redeem(kernel, callDependencies, ticket, asked),
     countDownload: createOpenDownloads(),
     screenBody: (operation, sender, bytes) => screenBody(callDependencies, operation, sender, bytes),
+    inShareOf: (actor, work) => asCaller(actorKey(actor), () => fairShare.run(work)),
     authenticate: (token) => whoIs(callDependencies, token),
     identify: (token) => whoUploads(callDependencies, token),
     readInstants(operation, input) {

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { PassThrough } from "node:stream";
 import { after, before, type TestContext, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { Client, type ClientOptions, StreamableHTTPClientTransport } from "@modelcontextprotocol/client";
 import { StdioServerTransport } from "@modelcontextprotocol/server/stdio";
 import { runCli } from "#api/cli/program.ts";
@@ -179,4 +180,25 @@ test("closed-book work closes it too, and says why", async (context) => {
   };
   for (const [name, input] of Object.entries(inputs))
     await assert.rejects(use(client, name, { courseId, ...input }), /“Exam” is closed book.* until /);
+});
+
+test("listing the tools is charged to the caller's share", async (context) => {
+  const client = await connect(context);
+  // Only the transport's own work takes time here: it goes through all operations to find the tools.
+  let usedMs = 0;
+  const { registry } = kernel.kernel;
+  const { operations } = registry;
+  Object.assign(kernel.clock, { threadCpuMs: () => usedMs });
+  Object.defineProperty(registry, "operations", {
+    get() {
+      usedMs = 1_000;
+      return operations;
+    },
+  });
+  await client.listTools();
+  const next = client.listTools();
+  await teach("courses.listCourses", {});
+  assert.equal(await Promise.race([next, sleep(1_000, "paused")]), "paused");
+  kernel.clock.advance(2_000);
+  await next;
 });

@@ -1,6 +1,7 @@
 /** MCP over Streamable HTTP, on the port of the HTTP transport. */
 
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { z } from "zod";
 import { assistantOf } from "#kernel/declare/actor.ts";
 import { mcpMetadataPath, mcpPath } from "#kernel/declare/endpoint.ts";
 import { Refusal, toFailure } from "#kernel/declare/errors.ts";
@@ -13,6 +14,8 @@ import type { SessionCookies } from "./session-cookie.ts";
 
 /** The SDK validates a tool's input before its policy is asked, so a message must be cheap to validate. */
 const inputLimits: InputLimits = { bytesMax: 256 * 1024, depthMax: 16, valuesMax: 3_000 };
+
+const ToolCall = z.object({ method: z.literal("tools/call") });
 
 interface McpDependencies {
   readonly kernel: Kernel;
@@ -61,7 +64,13 @@ export function addMcp(app: FastifyInstance, dependencies: McpDependencies): voi
       String(value),
     ]);
     const asked = new Request(new URL(mcpPath, tools.publicUrl), { method: "POST", headers, signal: left });
-    return reply.send(await handler.fetch(asked, { parsedBody: request.body }));
+    const response = await kernel.inShareOf(actor, async () => {
+      const begun = await handler.fetch(asked, { parsedBody: request.body });
+      // The SDK can go on working after the headers. A tool may take minutes, and its operation is charged anyway.
+      if (!ToolCall.safeParse(request.body).success) await begun.clone().arrayBuffer();
+      return begun;
+    });
+    return reply.send(response);
   });
 }
 
