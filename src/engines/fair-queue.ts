@@ -4,11 +4,14 @@
  */
 export class FairQueue<Item> {
   readonly #sizeMax: number;
+  readonly #newestFirst: boolean;
   /** The caller who is served next comes first. No line is empty. */
   readonly #lines = new Map<string, Item[]>();
   #size = 0;
 
-  constructor(sizeMax: number) {
+  /** With `newestFirst`, items join their line at the front, so a full one loses its oldest. */
+  constructor(sizeMax: number, { newestFirst = false } = {}) {
+    this.#newestFirst = newestFirst;
     this.#sizeMax = sizeMax;
   }
 
@@ -19,16 +22,19 @@ export class FairQueue<Item> {
   /** Adds an item. Returns the one that has no room, which can be this one, or null. A caller gets half of the room. */
   push(caller: string, item: Item): Item | null {
     const own = this.#lines.get(caller) ?? [];
-    if (own.length >= this.#sizeMax / 2) return item;
     let dropped: Item | null = null;
-    if (this.#size >= this.#sizeMax) {
+    if (own.length >= this.#sizeMax / 2) {
+      if (!this.#newestFirst) return item;
+      dropped = this.#takeAt(caller, own.length - 1);
+    } else if (this.#size >= this.#sizeMax) {
       const [owner, longest] = [...this.#lines].reduce((most, each) =>
         each[1].length > most[1].length ? each : most,
       );
       if (longest.length <= own.length + 1) return item;
       dropped = this.#takeAt(owner, longest.length - 1);
     }
-    own.push(item);
+    if (this.#newestFirst) own.unshift(item);
+    else own.push(item);
     this.#lines.set(caller, own);
     this.#size++;
     return dropped;

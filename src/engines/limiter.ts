@@ -18,6 +18,7 @@ export function createLimiter({
   busy,
   ownMax = atOnceMax,
   waitMsMax,
+  newestFirst = false,
   clock = systemClock,
 }: {
   readonly atOnceMax: number;
@@ -28,9 +29,13 @@ export function createLimiter({
   readonly ownMax?: number;
   /** By default, a task waits as long as it takes. */
   readonly waitMsMax?: number;
+  /** For an owner that is many people, such as an address: then no one waits for what another has piled up. */
+  readonly newestFirst?: boolean;
   readonly clock?: Clock;
 }): Limiter {
-  const waiting = new FairQueue<PromiseWithResolvers<void> & { readonly owner: string }>(waitingMax);
+  const waiting = new FairQueue<PromiseWithResolvers<void> & { readonly owner: string }>(waitingMax, {
+    newestFirst,
+  });
   const running: string[] = [];
 
   const tooBusy = () => new Unavailable(busy, { retryAfterMs: 5_000 });

@@ -89,3 +89,12 @@ test("weak passwords are refused with what is wrong, strong ones in any script a
   for (const password of ["seven quiet otters", "правильнаялошадь", "正確な馬電池ホチキス", "x8#kq!2v"])
     requireStrong(password, "ada@school.example");
 });
+
+test("a first sign-in doesn't wait for the guesses that have piled up at its address", async () => {
+  const cheap = "$argon2id$v=19$m=256,t=2,p=2$c29tZXNhbHQ$bQk8UB/VmZZF4Oo79iDXuL5/0ttZwg2f/5U52iv1cDc";
+  let answered = 0;
+  const guesses = Array.from({ length: 100 }, () => verifyPassword("guess", cheap).then(() => answered++));
+  assert(await verifyPassword("password", cheap));
+  assert(answered < 90);
+  await Promise.all(guesses);
+});

@@ -26,6 +26,8 @@ const hashing = createLimiter({
   // A whole school can sign in from one address, which gets two of these.
   atOnceMax: 3,
   waitingMax: 512,
+  // We can't tell a first sign-in from a guess before hashing, without revealing which accounts exist.
+  newestFirst: true,
   busy: "Too many people are signing in right now. Try again in a moment.",
 });
 
