@@ -33,6 +33,15 @@ describe("operations with files over HTTP", () => {
       },
     });
     assert.equal(sent.status, 204, sent.text);
+    const head = await transport.send(place, {
+      method: "HEAD",
+      headers: { ...ada, "tus-resumable": "1.0.0" },
+    });
+    assert.deepEqual(
+      [head.status, head.headers.get("upload-metadata")],
+      [200, null],
+      "the name isn't repeated",
+    );
     const uploadId = place.split("/").at(-1);
     const made = await transport.post("/api/v1/notes/attach-file", { title: "essay", uploadId }, ada);
     assert.equal(made.status, 200, made.text);

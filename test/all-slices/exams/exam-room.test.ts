@@ -12,7 +12,10 @@ import { type BuiltCourse, buildCourse } from "#slices/courses/fixtures.ts";
 import { inExamBrowser } from "#slices/quizzes/exams/testing.ts";
 import { buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 
-type Answer = Record<`${"attempt" | "material" | "assignment" | "thread" | "course"}Id` | "code", string> & {
+type Answer = Record<
+  `${"attempt" | "material" | "assignment" | "thread" | "course" | "file"}Id` | "code",
+  string
+> & {
   messages: { text: string }[];
   students: { hasChangedDevice: boolean }[];
 };
@@ -202,6 +205,31 @@ test("a shared sign-in neither reads nor answers without showing on the monitor"
     assert.deepEqual(await outcome(), ["done", true]);
     await browser.must("quizzes.submitAttempt", { attemptId });
   }
+});
+
+test("nor does it at the same address and in the same browser, and a new tab locks no one out", async () => {
+  const { quizId, attemptId, browser } = await sit();
+  const other = { attemptId, tab: "other" };
+  assert.equal(await browser.tries("quizzes.getAttempt", other), "attempt_elsewhere");
+  for (const tab of [other, { attemptId }]) {
+    await browser.must("quizzes.resumeAttempt", tab);
+    await browser.must("quizzes.getAttempt", tab);
+    assert((await teach("quizzes.monitorExam", { quizId })).students.some((each) => each.hasChangedDevice));
+  }
+  await browser.must("quizzes.submitAttempt", { attemptId });
+});
+
+test("a second device only gets an answer's file once the proctor knows of it", async () => {
+  const item = await buildItem(built, { type: "file_upload", text: "Draw it." });
+  const { attemptId, browser, options } = await sit({}, item.itemId);
+  const uploadId = await built.test.upload(`person:${built.people.student.id}`, "a.txt", Buffer.from("Help"));
+  const { fileId } = await browser.must("quizzes.addAnswerFile", { attemptId, position: 0, uploadId });
+  const friend = device("exam", { ...options, address: "198.51.100.7" });
+  await browser.must("quizzes.getAnswerFile", { fileId });
+  assert.equal(await friend.tries("quizzes.getAnswerFile", { fileId }), "forbidden");
+  await friend.must("quizzes.resumeAttempt", { attemptId });
+  await friend.must("quizzes.getAnswerFile", { fileId });
+  await browser.must("quizzes.submitAttempt", { attemptId });
 });
 
 test("the lock follows extra time, and ends with the time, when staff end it, or after eight hours", async () => {

@@ -164,11 +164,11 @@ class BlobDataStore extends DataStore {
 
   override async getUpload(id: string): Promise<TusUpload> {
     const upload = await this.#own(id);
+    // Unlike tus, we don't repeat the name. No client needs it, and it could carry notes into an exam.
     const view = new TusUpload({
       id,
       offset: upload.bytesReceived,
       ...(upload.bytesExpected === null ? {} : { size: upload.bytesExpected }),
-      metadata: { filename: upload.fileName },
     });
     return view;
   }

@@ -10,6 +10,7 @@ import {
   type SignedInQuestion,
 } from "#kernel/declare/policy.ts";
 import { courseRow, type FoundRow, studies, teaches } from "#slices/courses/api.ts";
+import { isNewDevice } from "../exams/device.ts";
 import { meetsRequirements } from "../exams/requirements.ts";
 import { quizRows, takesQuiz } from "../policy.ts";
 import type { QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
@@ -68,6 +69,12 @@ export const seesAnswerFile = courseRow<QuizzesTables>()({
 }).policy("uploaded the file, or teaches its course", async ({ row, access }, question) => {
   if (teaches(access)) return allow;
   const decision = await ownsAttempt.decide({ ...question, input: { attemptId: row.attempt_id } });
-  if (decision.allowed) return allow;
-  return decision.kind === "not_found" ? denyNotFound("file") : decision;
+  if (!decision.allowed) return decision.kind === "not_found" ? denyNotFound("file") : decision;
+  const attempt = decision.found.row;
+  if (attempt.submitted_at !== null || attempt.device === null) return allow;
+  const { origin } = question;
+  return allowIf(
+    origin === undefined || !isNewDevice(attempt, { origin }),
+    "This attempt is open in another tab or on another device. Continue there, or move it here.",
+  );
 });

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { admitDevice, bindDevice } from "../exams/device.ts";
+import { bindDevice, tellProctor } from "../exams/device.ts";
 import { isLocking } from "../exams/lock.ts";
 import { isInRoom } from "../exams/requirements.ts";
 import { operation } from "../tables.ts";
@@ -45,7 +45,7 @@ export const resumeAttempt = operation({
       .where("id", "=", input.attemptId)
       .execute();
     if (isMoving && isInRoom(found.parent)) await bindDevice(context, found.row);
-    else await admitDevice(context);
+    else if (state === "elsewhere") await tellProctor(tx, found.row);
     // Saving only reads the holder. This write conflicts with a save that is under way, which this tab would otherwise miss.
     await tx
       .updateTable("quiz_answers")

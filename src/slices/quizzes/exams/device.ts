@@ -1,6 +1,7 @@
 /**
  * A student can copy their sign-in to a friend before an exam in a room. That looks the same as a laptop that gets a new address,
  * so we don't refuse it. But a second device only gets the attempt through a command, which tells the proctor.
+ * In one room, devices often have the same address and browser. Then only the tab's random name tells them apart.
  */
 import { hash } from "node:crypto";
 import type { Kysely } from "kysely";
@@ -15,7 +16,7 @@ const several = "several";
 
 const deviceOf = ({ id }: Attempt, { address, agent }: Origin) => hash("sha256", `${id} ${address} ${agent}`);
 
-/** Whether one sign-in has used the attempt from more than one browser or address. */
+/** Whether one sign-in has used the attempt from more than one tab, browser or address. */
 export const hasChangedDevice = ({ device }: Attempt) => device === several;
 
 /** Whether the request comes from a second device, and the proctor hasn't been told yet. */
@@ -37,12 +38,18 @@ export async function bindDevice({ tx, origin }: Command, attempt: Attempt): Pro
     .execute();
 }
 
+/** Marks an attempt in a room on the monitor. */
+export async function tellProctor(tx: Command["tx"], { id, device }: Attempt): Promise<void> {
+  if (device !== null)
+    await tx.updateTable("quiz_attempts").set({ device: several }).where("id", "=", id).execute();
+}
+
 /** Lets a new device in, so that a new address costs no answer, and tells the proctor. Returns the context as it is then. */
 export async function admitDevice<Context extends Command & { readonly found: { readonly row: Attempt } }>(
   context: Context,
 ): Promise<Context> {
   const { tx, found } = context;
   if (!isNewDevice(found.row, context)) return context;
-  await tx.updateTable("quiz_attempts").set({ device: several }).where("id", "=", found.row.id).execute();
+  await tellProctor(tx, found.row);
   return { ...context, found: { ...found, row: { ...found.row, device: several } } };
 }

@@ -31,7 +31,7 @@ const MonitoredStudent = z
     extraMinutes: z.int(),
     hasChangedDevice: z.boolean().meta({
       description:
-        "In a room: whether one sign-in has used an attempt from more than one browser or address.",
+        "In a room: whether one sign-in has used an attempt from more than one tab, browser or address.",
     }),
     isLocked: z.boolean().nullable().meta({
       description: "Whether everything else is paused for them. Null without an open attempt in a room.",

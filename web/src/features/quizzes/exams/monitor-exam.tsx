@@ -86,9 +86,9 @@ function ChangedDevices({ students }: { readonly students: readonly Student[] })
   return (
     <Notice
       tone="warm"
-      title={text("monitor.changedDevices", { names: new Intl.ListFormat(locale).format(names) })}
+      title={text("monitor.secondTabs", { names: new Intl.ListFormat(locale).format(names) })}
     >
-      <p>{text("monitor.checkDevices")}</p>
+      <p>{text("monitor.checkTabs")}</p>
     </Notice>
   );
 }
@@ -124,7 +124,7 @@ function Students({ rows, search, serverAheadMs }: StudentsProps) {
         <>
           <Badge tone={tones[status]}>{text(`monitor.${status}`)}</Badge>{" "}
           {isLocked === false && <Badge tone="warm">{text("monitor.notLocked")}</Badge>}{" "}
-          {hasChangedDevice && <Badge tone="warm">{text("monitor.changedDevice")}</Badge>}
+          {hasChangedDevice && <Badge tone="warm">{text("monitor.secondTab")}</Badge>}
         </>
       ),
     },
