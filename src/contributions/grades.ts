@@ -33,7 +33,10 @@ export function gradeKey(workId: string, studentId: string): string {
   return `${workId} ${studentId}`;
 }
 
-/** The files that belong to the task of some work, so that the tutor recognizes what they ask. With `since`, also former ones added after then. */
+/**
+ * The files that belong to the task of some work, so that the tutor recognizes what they ask. With `since`, also former ones added
+ * after then. A slice that doesn't keep those calls `rememberTaskFiles` instead.
+ */
 export const taskFiles =
   contributionPoint<
     (database: Database, work: SubjectAddress, since?: number) => Promise<readonly FileReference[]>

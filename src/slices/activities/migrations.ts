@@ -174,4 +174,7 @@ export const migrations = [
     },
     { createIndex: "grade_history_by_course", on: "grade_history", columns: ["course_id"] },
   ]),
+  migration("activities/0008-add-earlier-hashes", [
+    { addColumn: "earlier_hashes", to: "activities", as: "json" },
+  ]),
 ];

@@ -120,6 +120,8 @@ export const activitiesTables = declareTables({
       first_id: text.orNull,
       /** When it was made by copying or importing. */
       copied_at: integer.orNull,
+      /** The hashes of files that its task had, for kinds that keep no versions. Null until its files first change. */
+      earlier_hashes: json(z.array(z.string())).orNull,
       /** Whether students see its column. */
       posted: flag.withDefault(true),
       grade_release: text.as<GradeRelease>().withDefault("after_submit"),

@@ -5,6 +5,8 @@ import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { exportedFile, importsInto } from "#slices/course-import/testing/imports.ts";
 import { numberQuestion } from "#slices/games/fixtures.ts";
+import { pdfOf } from "#slices/materials/fixtures.ts";
+import { buildPaperExam } from "#slices/paper-exams/fixtures.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 import {
   addMaterial,
@@ -15,6 +17,7 @@ import {
   confirm,
   copyCourse,
   courseId,
+  file,
   inHours,
   inNewCourses,
   isLocked,
@@ -141,6 +144,40 @@ test("and when the work's file is replaced, but not for next week's duplicate", 
   assert.partialDeepStrictEqual(await waitsIn(await copyCourse(["practice", "assignments"])), [
     { reason: "closing" },
   ]);
+});
+
+test("the same goes for a paper exam's blank", async () => {
+  const { id: personId, token } = built.people.instructor;
+  const { examId } = await buildPaperExam(built.test, token, {
+    courseId,
+    text: file.replace("The exam: ", ""),
+  });
+  await addSheet();
+  const { activityId } = await call("activities.duplicateActivity", { activityId: examId });
+  for (const [at, id] of [examId, activityId].entries()) {
+    const uploadId = await built.test.upload(`person:${personId}`, "new.pdf", Buffer.from(pdfOf(2 + at)));
+    await call("paper-exams.uploadBlankExam", { examId: id, uploadId });
+    await built.test.kernel.settle();
+    assert.equal((await call("paper-exams.getPaperExamLayout", { examId: id })).pages.length, 2 + at);
+  }
+  assert.deepEqual(await waitsIn(), [{ reason: "grades", title: "Midterm", until: null }]);
+});
+
+test("and for the file of a graded discussion that is deleted", async () => {
+  const { attachmentId } = await call("forum.addAttachment", { courseId, uploadId: await upload() });
+  const { threadId, assignmentId } = await call("forum.startDiscussion", {
+    courseId,
+    title: "Mirrors",
+    body: "See the file.",
+    attachmentIds: [attachmentId],
+    grading: { pointsMax: 5 },
+  });
+  await addSheet();
+  const work = { activityId: assignmentId };
+  await call("activities.deleteActivity", work);
+  await call("forum.deleteThread", { threadId });
+  await call("activities.restoreActivity", work);
+  assert.equal(await isOpen(), false);
 });
 
 test("it waits for other students' version of the work, even in other words", async () => {

@@ -129,6 +129,7 @@ export function newActivity<Given extends Pick<ActivityRow, Needed> & Partial<Ac
     duplicate_of_id: null,
     first_id: null,
     copied_at: null,
+    earlier_hashes: null,
     posted: true,
     grade_release: "after_submit",
     released_at: null,

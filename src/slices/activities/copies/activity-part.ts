@@ -98,6 +98,7 @@ export function activityPartFor<Tables>() {
             duplicate_of_id: null,
             first_id: newIdIfCopied(row.first_id),
             copied_at: now,
+            earlier_hashes: null,
             has_old_rules: false,
             has_kept_grades: false,
             update_cursor: null,

@@ -63,6 +63,7 @@ const common = rowSchema(activitiesTables.activities, {
   duplicate_of_id: reset(null),
   first_id: reset(null),
   copied_at: reset(null),
+  earlier_hashes: reset(null),
   released_at: reset(null),
   facts_cursor: reset(null),
   deleted_at: reset(null),

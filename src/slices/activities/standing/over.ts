@@ -7,10 +7,11 @@ import { hasCome } from "#base/time.ts";
 import type { Dates } from "#contributions/assigned.ts";
 import { taskFiles } from "#contributions/grades.ts";
 import type { Looking, School, Viewing } from "#contributions/subject.ts";
+import type { Database } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { everyoneElse, loadAssigned } from "#slices/courses/api.ts";
 import { originalIdOf } from "../activity/replacements.ts";
-import { allActivitiesIn } from "../activity/rows.ts";
+import { allActivitiesIn, anyActivitiesById, setActivity } from "../activity/rows.ts";
 import { isVisibleToStudents } from "../activity/visibility.ts";
 import { extensionsIn } from "../extensions/extensions.ts";
 import { kindOf } from "../kind.ts";
@@ -117,8 +118,21 @@ export async function loadTask({ database, slices }: School, work: ActivityRow) 
   const files = await gather(taskFiles.of(slices), (list) => list(database, address, since));
   return {
     text: (await kindOf(slices, work).loadText?.(database, work)) ?? "",
-    hashes: files.map(({ sha256 }) => sha256),
+    hashes: [...files.map(({ sha256 }) => sha256), ...(work.earlier_hashes ?? [])],
   };
+}
+
+/** Call it before a task's files are deleted or replaced, so that their solutions keep waiting for the work. */
+export async function rememberTaskFiles(
+  tx: Database,
+  id: string,
+  files: readonly { readonly sha256: string }[],
+): Promise<void> {
+  const work = (await anyActivitiesById(tx, [id])).get(id);
+  if (work === undefined) return;
+  const areInherited = work.first_id !== null && work.earlier_hashes === null;
+  const hashes = areInherited ? [] : files.map(({ sha256 }) => sha256);
+  await setActivity(tx, id, { earlier_hashes: [...new Set([...(work.earlier_hashes ?? []), ...hashes])] });
 }
 
 /** Next week's homework often begins as a duplicate of this week's. */

@@ -3,10 +3,12 @@ import { evenInView } from "#kernel/access/private-tables.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { rememberTaskFiles } from "#slices/activities/api.ts";
 import { assignmentsSeenBy } from "#slices/assignments/api.ts";
 import { threadFiles } from "../attachments/attachments.ts";
 import { dropMarks } from "../discussions/marks.ts";
 import { threadChanged } from "../events.ts";
+import { gradedAs } from "../policy.ts";
 import type { ForumTables, ThreadsTable } from "../tables.ts";
 import type { Db } from "../threads.ts";
 
@@ -27,7 +29,10 @@ export async function requireUngraded(
 
 /** Deletes the files, earlier versions and votes of a reply, or of the thread itself for null. */
 export async function dropExtras(step: Deleting, row: ThreadsTable, replyId: string | null): Promise<void> {
-  await threadFiles.drop(step, { thread_id: row.id, reply_id: replyId });
+  const post = { thread_id: row.id, reply_id: replyId };
+  const workId = replyId === null ? gradedAs(row) : null;
+  if (workId !== null) await rememberTaskFiles(step.tx, workId, await threadFiles.list(step.tx, post));
+  await threadFiles.drop(step, post);
   await step.tx
     .deleteFrom("thread_revisions")
     .where("thread_id", "=", row.id)

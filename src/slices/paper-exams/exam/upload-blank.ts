@@ -12,7 +12,7 @@ import { lanes } from "#kernel/declare/job.ts";
 import { fileRefusals, pagesOf, requireKind } from "#kernel/files/file-kinds.ts";
 import { uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { translatable } from "#shared/languages.ts";
-import { setActivity, setMaximum } from "#slices/activities/api.ts";
+import { rememberTaskFiles, setActivity, setMaximum } from "#slices/activities/api.ts";
 import { requireStorage } from "#slices/courses/api.ts";
 import type { StoredFile } from "../files.ts";
 import { failureOf, holdFiles, ofOwner, paperFiles, sourceOf, storeFile } from "../files.ts";
@@ -92,6 +92,7 @@ export const readBlank = job<Order, Read | { failure: string }>({
     const exam = await endWait(step, input, "failure" in result ? result.failure : "");
     if (exam === null || "failure" in result) return;
     const { questions, pictures, name_box, ...columns } = result;
+    await rememberTaskFiles(tx, exam.id, await paperFiles.list(tx, { ...ofOwner(exam), name: "blank" }));
     await paperFiles.drop(step, ofOwner(exam));
     await holdFiles(step, exam, [...pictures, { ...input.source, name: "blank" }]);
     await setExam(tx, exam.id, columns);
