@@ -219,3 +219,29 @@ test("a page that has been open since before an upgrade loads the new code, and 
   await page.goBack();
   await soon(async () => assert.equal(await title.inputValue(), "Why is it dark at night?"));
 });
+
+test("a material waits until required work has closed, unless the instructor chooses otherwise", async () => {
+  const course = { code: "KEY-1", term: "Autumn", title: "Keys" };
+  const { courseId } = await demo.call<{ courseId: string }>("ines", "courses.createCourse", course);
+  await demo.call("ines", "assignments.createAssignment", { courseId, title: "Essay", pointsMax: 10 });
+  const { materialId } = await demo.call<{ materialId: string }>("ines", "materials.createPage", {
+    courseId,
+    title: "Key",
+  });
+  const page = await demo.openAs("ines", `/courses/${courseId}`);
+  const dialog = page.getByRole("dialog", { name: say("release.title") });
+  for (const [choice, hint, kind] of [
+    [say("release.overFirst", { title: "Essay" }), say("release.closedHint"), "work_over"],
+    [say("release.opensOnSubmit"), say("release.earlyHint"), "assignment"],
+  ] as const) {
+    await button(page, say("actionsFor", { name: "Key" })).click();
+    await page.getByRole("menuitem", { name: say("release.action") }).click();
+    await dialog.getByText(choice).click();
+    await dialog.getByText(hint).waitFor();
+    await button(dialog, say("save")).click();
+    await dialog.waitFor({ state: "hidden" });
+    await page.getByText(say("release.afterFact", { count: 1 })).waitFor();
+    const material = await demo.call("ines", "materials.getMaterial", { materialId });
+    assert.partialDeepStrictEqual(material, { release: { after: [{ kind }] } });
+  }
+});

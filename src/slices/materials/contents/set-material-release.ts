@@ -33,7 +33,7 @@ const input = z.strictObject({
   availableUntil: instantField("end", "After this time, it's locked again.").nullable().default(null),
   after: z.array(Prerequisite).max(prerequisitesMax).default([]).meta({
     description:
-      "What students must read or submit first. All of it is required. For solutions, use `work_over`, which waits until no one can submit.",
+      "What students must read or submit first. All of it is required. For solutions, use `work_over`, which waits until no one can submit. With `assignment`, a student can submit anything, read the material, and then withdraw or submit again.",
   }),
   groupIds: z
     .array(z.string().min(1).max(64))
@@ -99,18 +99,7 @@ async function setPrerequisites(
       { material_id: row.id, kind, required_id: id, course_id: row.course_id },
     ]),
   );
-  // Rules that stay aren't written again, because a teaching assistant can't touch those that name started work.
-  const stored = await tx
-    .selectFrom("material_prerequisites")
-    .selectAll()
-    .where("material_id", "=", row.id)
-    .execute();
-  for (const rule of stored)
-    if (!rows.delete(`${rule.kind} ${rule.required_id}`))
-      await tx
-        .deleteFrom("material_prerequisites")
-        .where((where) => where.and(rule))
-        .execute();
+  await tx.deleteFrom("material_prerequisites").where("material_id", "=", row.id).execute();
   if (rows.size > 0)
     await tx
       .insertInto("material_prerequisites")

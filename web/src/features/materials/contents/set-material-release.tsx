@@ -36,7 +36,8 @@ function ReleaseForm({ material, materials, onClose }: ReleaseFormProps) {
   const [after, setAfter] = useState<readonly Prerequisite[]>(release?.after ?? []);
   const [groupIds, setGroupIds] = useState<readonly string[]>(release?.groupIds ?? []);
   const work = after.filter(({ kind }) => kind !== "material");
-  const waitsForAll = work.length > 0 && work.every(({ kind }) => kind === "work_over");
+  // Any material may have solutions, so it waits unless someone chooses otherwise.
+  const waitsForAll = work.every(({ kind }) => kind === "work_over");
   const offered = [
     ...materials
       .filter((other) => other.materialId !== materialId)
@@ -101,16 +102,16 @@ function ReleaseForm({ material, materials, onClose }: ReleaseFormProps) {
       {work.length > 0 && (
         <div className="stack-tight">
           <Checkbox
-            isSelected={waitsForAll}
+            isSelected={!waitsForAll}
             onChange={(isChosen) =>
               setAfter(
-                after.map((each) => (work.includes(each) ? { ...each, kind: workKind(isChosen) } : each)),
+                after.map((each) => (work.includes(each) ? { ...each, kind: workKind(!isChosen) } : each)),
               )
             }
           >
-            {text("release.waitsForAll")}
+            {text("release.opensOnSubmit")}
           </Checkbox>
-          <p className="faint">{text(waitsForAll ? "release.overHint" : "release.submitHint")}</p>
+          <p className="faint">{text(waitsForAll ? "release.closedHint" : "release.earlyHint")}</p>
         </div>
       )}
       <ReleaseGroups courseId={courseId} chosen={groupIds} onChange={setGroupIds} />

@@ -14,6 +14,7 @@ import { NumberField } from "../../../ui/forms/number-field.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { hasAttempts, type Quiz, useQuiz } from "./quiz-context.ts";
+import { reviewTimesOf } from "./review-times.ts";
 import "./messages.ts";
 
 export const form = formFor("quizzes.updateQuiz", [
@@ -138,6 +139,9 @@ export function SettingsFields({ settings }: { readonly settings: Settings }) {
           {select("reviewGrade")}
           {select("reviewAnswers")}
           {select("reviewSolutions")}
+          {isGraded && reviewTimesOf({ ...settings, ...chosen }).reviewSolutions === "after_submit" && (
+            <Notice tone="warm">{text("quiz.hint.earlySolutions")}</Notice>
+          )}
           <p className="field-hint">{text("quiz.hint.review")}</p>
           {isGraded && (
             <NumberField {...typed("regradeRequestDays")} hint={text("quiz.hint.regradeRequestDays")} />
