@@ -41,7 +41,12 @@ const materialRows = part({
       .where("removed_at", "is", null)
       .orderBy("materials.id")
       .execute();
-    return rows.map((row) => ({ ...row, isHidden: row.module_id !== "" && !seen.has(row.module_id) }));
+    return rows.map((row) => ({
+      ...row,
+      // What was scheduled is scheduled again.
+      published: row.published && row.publish_at === null,
+      isHidden: row.module_id !== "" && !seen.has(row.module_id),
+    }));
   },
   idOf: (row) => row.id,
   notes(row, isCopied) {

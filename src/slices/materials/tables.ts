@@ -51,7 +51,7 @@ export const materialsTables = declareTables({
       /** Who made this revision, and when. */
       revised_by: text,
       revised_at: integer,
-      /** When a draft publishes itself. */
+      /** When a draft publishes itself. It stays while the material is published, so that a copy waits again. */
       publish_at: integer.orNull,
       available_from: integer.orNull,
       available_until: integer.orNull,

@@ -7,7 +7,7 @@ import { anonymous } from "#kernel/declare/actor.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { Applier } from "#kernel/imports/spec.ts";
-import { kindsOf } from "#slices/activities/api.ts";
+import { kindsOf, setActivity } from "#slices/activities/api.ts";
 import { announceImportedContent } from "#slices/courses/api.ts";
 import { addImportedColumn } from "#slices/grades/api.ts";
 import { actorOfPerson, unlessAllowed } from "#slices/identity/api.ts";
@@ -126,6 +126,8 @@ async function addLine(
     .execute();
   if (plan.column !== undefined) await addImportedColumn(step, item.id, plan.column);
   const isActivity = kindsOf(slices).has(line.kind);
+  // Otherwise last term's dates would make it count as over, and open its solutions.
+  if (isActivity) await setActivity(tx, item.id, { copied_at: step.now });
   const notPlaced = isActivity && plan.isPlaced ? await refusalOf(() => placeInModule(step, item)) : null;
   if (notPlaced !== null) notes.push(`It isn't in its module. ${notPlaced}`);
   return { status: "added", outcome: notes.length > 0 ? "degraded" : "exact", notes };

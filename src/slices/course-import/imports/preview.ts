@@ -26,7 +26,10 @@ export async function previewCourse(context: Context): Promise<readonly string[]
   const checkedRows = await checkAllRows(context, received);
   for (const item of items) if (isNew(item)) await inspect(context, item, kinds.get(item.kind), received);
 
-  for (const item of items) if (isNew(item)) holdBack(item, context.now);
+  for (const item of items.filter(isNew)) {
+    holdBack(item);
+    holdBackKey(item);
+  }
 
   const ids: string[] = [];
   while (ids.length < items.length)
@@ -116,11 +119,21 @@ export async function previewCourse(context: Context): Promise<readonly string[]
 
 const isNew = (item: ReceivedItem) => !item.isRefused && item.earlier === undefined;
 
-/** Files have no dates, so the paper of an exam would be open before the exam is. */
-function holdBack(item: ReceivedItem, now: number): void {
-  if (!item.isPublished || (item.opensAt ?? 0) <= now) return;
+/** Files have no dates, so the paper of an exam would be open before the exam is. A date that has passed is last term's. */
+function holdBack(item: ReceivedItem): void {
+  if (!item.isPublished || !item.opensAt) return;
   item.isPublished = false;
-  item.notes.push("It's a draft, because what links to it isn't open yet. Publish it when that opens.");
+  item.notes.push("It's a draft, because what links to it opens on a date. Publish it when that opens.");
+}
+
+/** Canvas and Moodle show the key after each attempt by default, so we can't tell that anyone chose that. */
+function holdBackKey({ settings, position, notes }: ReceivedItem): void {
+  const isOurExport = position !== undefined;
+  if (isOurExport || settings.isGraded === false || settings.reviewSolutions !== "after_submit") return;
+  Object.assign(settings, { reviewSolutions: "after_close" });
+  notes.push(
+    "Its correct answers are shown after it closes, instead of after each attempt. You can change that in its settings.",
+  );
 }
 
 function fileOf(

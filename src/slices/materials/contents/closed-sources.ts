@@ -56,7 +56,7 @@ export async function loadClosedSources({ database, actor, now }: Viewing, cours
   const ruled = rows.filter((row) => offered.includes(row) || row.hasRules);
 
   function described(row: (typeof rows)[number] | undefined) {
-    const from = Math.max(row?.publish_at ?? 0, row?.available_from ?? 0);
+    const from = Math.max(row?.published ? 0 : (row?.publish_at ?? 0), row?.available_from ?? 0);
     const isDated = row !== undefined && offered.includes(row) && !hasCome(from, now);
     return { title: row?.title ?? "", isDeleted: row?.removed_at !== null, until: isDated ? from : null };
   }

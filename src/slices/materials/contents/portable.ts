@@ -139,7 +139,7 @@ async function listOfKind(db: Db, courseId: string, kind: MaterialKindName) {
 }
 
 async function hasReleaseRules(db: Db, row: MaterialsTables["materials"]): Promise<boolean> {
-  if (row.available_from !== null || row.available_until !== null) return true;
+  if ((row.publish_at ?? row.available_from ?? row.available_until) !== null) return true;
   for (const table of ["material_groups", "material_prerequisites"] as const)
     if (await db.selectFrom(table).select("material_id").where("material_id", "=", row.id).executeTakeFirst())
       return true;

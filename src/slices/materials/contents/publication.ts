@@ -20,7 +20,7 @@ export interface Publication {
 /** The columns of `row` for these dates at this moment, and what has just changed. */
 export function publicationOf(row: PublicationColumns, dates: Dates, now: number): Publication {
   const published = stateAt(dates, now) === "published";
-  const settled = { ...dates, published, publishAt: published ? null : dates.publishAt };
+  const settled = { ...dates, published, publishAt: dates.publishAt ?? (published ? row.publish_at : null) };
   const released = isReleasedAt(settled, now);
   // A row that is open and has no release waiting needs none.
   const wasReleased =

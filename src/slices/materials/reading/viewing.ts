@@ -271,7 +271,7 @@ function saidLocks(materialId: string, facts: Facts): MaterialLock[] {
 
 function releaseOf(row: MaterialsTable, rules: ReleaseRules | undefined): NonNullable<Material["release"]> {
   return {
-    publishAt: row.publish_at,
+    publishAt: row.published ? null : row.publish_at,
     availableFrom: row.available_from,
     availableUntil: row.available_until,
     after: [...(rules?.after ?? [])],

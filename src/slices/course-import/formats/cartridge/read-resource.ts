@@ -41,13 +41,21 @@ export function readerOf(cartridge: Cartridge, resource: Resource, banks: Banks)
   return type === "webcontent" ? as("file", readFile) : null;
 }
 
+/** Whether Canvas only showed a page or discussion from a date, or to some students. */
+function isHeldBack(setting: (name: string) => string | undefined): boolean {
+  return (
+    ["unlock_at", "publish_at", "delayed_post_at"].some(setting) ||
+    setting("only_visible_to_overrides") === "true"
+  );
+}
+
 function readPage(item: FoundItem, { path }: Resource, { course, files, addressesIn }: Cartridge): void {
   item.title ||= posix.basename(path);
   const html = documentText(files.get(path));
   const { title, meta } = headOf(html);
   if (title !== "" && item.title === posix.basename(path)) item.title = title;
   if (meta.get("workflow_state") === "unpublished") item.isPublished = false;
-  if (meta.get("unlock_at") || meta.get("only_visible_to_overrides") === "true") markRestricted(item);
+  if (isHeldBack((name) => meta.get(name))) markRestricted(item);
   addHtml(course, item, html, addressesIn(path));
 }
 
@@ -104,7 +112,7 @@ function readDiscussion(item: FoundItem, { path, paths }: Resource, cartridge: C
     );
   if (isUnpublished(settings)) item.isPublished = false;
   for (const each of [settings, settings?.child("assignment")])
-    if (each?.value("unlock_at") || each?.value("only_visible_to_overrides") === "true") markRestricted(item);
+    if (isHeldBack((name) => each?.value(name))) markRestricted(item);
   if (settings?.child("assignment") !== undefined)
     item.notes.push("It was graded. In Lyceum, add an assignment to grade a discussion.");
 }
