@@ -120,7 +120,7 @@ export const activitiesTables = declareTables({
       first_id: text.orNull,
       /** When it was made by copying or importing. */
       copied_at: integer.orNull,
-      /** Whether students see its column. */
+      /** Whether its column is on students' Grades page and in their total. It doesn't take back a release. */
       posted: flag.withDefault(true),
       grade_release: text.as<GradeRelease>().withDefault("after_submit"),
       /** When an instructor released the results of the whole class. */

@@ -105,9 +105,10 @@ export const GradeColumn = z
     categoryId: z.string().nullable(),
     pointsMax: z.number().meta({ description: "0 for extra credit." }),
     dueAt: z.int().nullable().meta({ description: "Milliseconds UTC." }),
-    posted: z
-      .boolean()
-      .meta({ description: "Whether students can see their grades in this column once they're released." }),
+    posted: z.boolean().meta({
+      description:
+        "Whether it's on students' Grades page and in their total. A released grade stays on the work's own page, except for papers.",
+    }),
     counts: z.boolean().meta({ description: "Whether it counts toward the total." }),
     curve: GradeCurve.nullable(),
     replaces: Replacement.optional().meta({ description: "The other work that it replaces, if any." }),

@@ -29,10 +29,10 @@ export const updateGradeColumn = operation({
     courseId: courseIdField,
     columnId: columnIdField,
     categoryId: categoryIdField.nullable().optional(),
-    posted: z
-      .boolean()
-      .optional()
-      .meta({ description: "Whether students can see their grades in this column." }),
+    posted: z.boolean().optional().meta({
+      description:
+        "Whether it's on students' Grades page and in their total. A released grade stays on the work's own page, except for papers.",
+    }),
     counts: z.boolean().optional().meta({ description: "Whether it counts toward the total." }),
     replaces: replacesField,
     title: titleField.optional(),

@@ -20,7 +20,7 @@ export function ColumnFacts({ book, column }: { readonly book: Book; readonly co
           category?.title ?? "",
           replacesText(column, book.columns),
           column.curve !== null && text("gradebook.curved"),
-          !posted && text("gradebook.hidden"),
+          !posted && text("gradebook.notPosted"),
           isCounted && isExtraAlone(book, column) && text("gradebook.extraAlone"),
           hidesNames && text("gradebook.hidesNames"),
         )}

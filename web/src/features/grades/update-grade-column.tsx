@@ -97,7 +97,7 @@ export function GradeColumnDialog({ courseId, column = null, onClose }: GradeCol
               />
             )}
             <Checkbox {...form.field("posted")} defaultSelected={column?.posted ?? true}>
-              {text("column.posted")}
+              {text("column.onGradesPage")}
             </Checkbox>
             {column?.work && <p className="faint">{text("column.postedHint")}</p>}
             {column !== null && (
