@@ -68,7 +68,7 @@ export const gradebookFacts = contributionPoint<{
   ): Promise<readonly GradebookCell[]>;
   /** By course. Leaves out those without late days. */
   lateDayRules(database: Database, courseIds: readonly string[]): Promise<ReadonlyMap<string, LateDayRule>>;
-  /** Whether any grade was entered in this column. */
+  /** Whether any grade was entered in this column, even if it was cleared since. */
   hasGrades(database: Database, columnId: string): Promise<boolean>;
   categoryIds(database: Database, courseId: string): Promise<readonly string[]>;
   loadCategoryOf(database: Database, courseId: string): Promise<CategoryOf>;

@@ -26,6 +26,9 @@ export interface RowChange {
   readonly after: AnyRow | null;
 }
 
+/** Has the handler's writes to these tables recorded. A check reads them with the function that this returns. */
+export type WatchRows = (tables: DeclaredTables) => () => Promise<RowChange[]>;
+
 /** Runs before a command's handler, and returns checks for after it. One that throws a refusal undoes the command. */
 export const changeGuards =
   contributionPoint<
@@ -33,8 +36,7 @@ export const changeGuards =
       permission: Permission,
       question: GuardedQuestion,
       command: Operation,
-      /** Has the handler's writes to these tables recorded. A check reads them with the function that this returns. */
-      watchRows: (tables: DeclaredTables) => () => Promise<RowChange[]>,
+      watchRows: WatchRows,
     ) => Promise<(() => Promise<void>)[]>
   >();
 

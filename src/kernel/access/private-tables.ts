@@ -10,7 +10,7 @@ import type { Operation } from "../declare/operation.ts";
 import { type Denial, isPerson, refusalOfDecision } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
 import { onSameSnapshot } from "../reads/same-snapshot.ts";
-import { type RowReader, readablePart, withinParts } from "./readable-rows.ts";
+import { exportConditions, type RowReader, readablePart, withinParts } from "./readable-rows.ts";
 import { isLocked, isToldToOthers, personalPage, privateDataLocked, seesPrivateRows } from "./view.ts";
 
 const unguarded = new WeakMap<Database, Database>();
@@ -48,7 +48,10 @@ export function databaseForExport(
   database: Database,
   slices: readonly Slice[],
 ): Database {
-  const { parts } = limitsFor({ isSomeoneElse: !isPerson(actor, personId), isAsStudent: true }, slices);
+  const { parts } = limitsFor(
+    { isSomeoneElse: !isPerson(actor, personId), isAsStudent: true, isExport: true },
+    slices,
+  );
   return guard(database, { refused: new Set(), parts, denial: personalPage });
 }
 
@@ -70,11 +73,17 @@ function limitsFor(reader: RowReader, slices: readonly Slice[]): Omit<Limits, "d
 }
 
 function partsFor(reader: RowReader, slices: readonly Slice[]): Map<string, string> {
+  const rules = reader.isExport && reader.isSomeoneElse ? exportConditions.of(slices) : [];
   return new Map(
     slices
       .flatMap(({ tables }) => Object.entries(tables))
       .flatMap(([name, table]) => {
-        const part = readablePart(name, table, reader);
+        const part = readablePart(
+          name,
+          table,
+          reader,
+          rules.flatMap((rule) => rule(table)),
+        );
         return part === null ? [] : [[name, part]];
       }),
   );

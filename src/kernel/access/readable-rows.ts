@@ -1,4 +1,6 @@
 /** Turns what a table says about its readers into SQL, so that a query only finds what its reader may have. */
+
+import { contributionPoint } from "../contributions/point.ts";
 import type { Table } from "../declare/table.ts";
 
 /** Someone who gets a person's rows in a view or an export. */
@@ -7,15 +9,25 @@ export interface RowReader {
   readonly isSomeoneElse: boolean;
   /** Whether they only get what the student would: nothing that is for staff or isn't released. */
   readonly isAsStudent: boolean;
+  readonly isExport?: true;
 }
 
+/** SQL conditions that a table's rows must meet to be in an export that someone else downloads. */
+export const exportConditions = contributionPoint<(table: Table) => string[]>();
+
 /** A subquery that takes the table's place for this reader. Null if they get all of it. */
-export function readablePart(name: string, { columns, person }: Table, reader: RowReader): string | null {
+export function readablePart(
+  name: string,
+  { columns, person }: Table,
+  reader: RowReader,
+  more: readonly string[],
+): string | null {
   if (person === undefined) return null;
   const conditions = [
     reader.isSomeoneElse && person.isPrivate && "1 = 0",
     reader.isSomeoneElse && typeof person.inView === "object" && person.inView.once,
     reader.isAsStudent && person.releasedOnce,
+    ...more,
   ].filter((each) => typeof each === "string");
   const emptied = reader.isAsStudent ? (person.forStaff ?? []) : [];
   if (conditions.length + emptied.length === 0) return null;

@@ -49,9 +49,11 @@ export interface StepDependencies {
   readonly random: Random;
   /** The jobs that the steps add use this caller's share. */
   readonly causedBy?: string | null;
+  /** The person whom histories name for what the steps change. */
+  readonly personId?: string | undefined;
 }
 
-/** When a transaction's work happens, and the person whose command it is. */
+/** When a transaction's work happens, and the person whose command or job it is. */
 type Occasion = Pick<Step<never>, "now" | "newId"> & { readonly personId?: string | undefined };
 
 const occasions = new WeakMap<Database, Occasion>();
@@ -90,6 +92,7 @@ export async function takeStep<Tables, Result>(
     random,
     nextId,
     causedBy,
+    personId,
   }: Omit<StepDependencies, "store"> & { readonly nextId: (now: number) => string },
   work: (step: Step<Tables>) => Promise<Result>,
 ): Promise<Result> {
@@ -101,6 +104,7 @@ export async function takeStep<Tables, Result>(
     random: (count) => random.bytes(count),
     events,
     causedBy,
+    personId,
   });
   const result = await work(step);
   if (events.length > 0) await appendEvents(transaction, events, now);
@@ -109,7 +113,7 @@ export async function takeStep<Tables, Result>(
 
 /** The steps of one job. `check` runs first in each transaction, and throws if the job is no longer ours. */
 export function stepsOf<Tables>(
-  { store, clock, random, causedBy = null }: StepDependencies,
+  { store, clock, random, causedBy = null, personId }: StepDependencies,
   check: (database: Database) => Promise<void> = async () => {},
 ): Steps<Tables> {
   const nextId = createIdSource(random);
@@ -120,7 +124,7 @@ export function stepsOf<Tables>(
     async write(work) {
       const { value } = await store.write(async (transaction) => {
         await check(transaction.database);
-        return takeStep(transaction, { clock, random, nextId, causedBy }, work);
+        return takeStep(transaction, { clock, random, nextId, causedBy, personId }, work);
       });
       return value;
     },

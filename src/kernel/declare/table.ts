@@ -18,7 +18,12 @@ interface TableSpec<Name extends string> {
   readonly assistantsMay?:
     | "do anything"
     | "only remove their own"
-    | { readonly change: "all" | readonly Name[] };
+    | "add rows"
+    | {
+        readonly change?: "all" | readonly Name[];
+        /** Limits that they can raise, but not lower. Null is no limit. */
+        readonly raise?: readonly Name[];
+      };
   /** The primary key, in order. */
   readonly key: readonly Name[];
   /**

@@ -136,11 +136,15 @@ export class Attempt {
     const alive = () => {
       this.#aliveAt = clock.monotonic();
     };
-    const steps = stepsOf<never>({ ...this.#options, causedBy: claim.causedBy }, async (database) => {
-      if ((await heldJob(database, this.lease)) === null) this.interrupt();
-      signal.throwIfAborted();
-      alive();
-    });
+    const personId = typeof claim.input.by === "string" ? claim.input.by : undefined;
+    const steps = stepsOf<never>(
+      { ...this.#options, causedBy: claim.causedBy, personId },
+      async (database) => {
+        if ((await heldJob(database, this.lease)) === null) this.interrupt();
+        signal.throwIfAborted();
+        alive();
+      },
+    );
     let index = claim.chunksSaved;
     const reports: JobReports = {
       alive,

@@ -289,6 +289,7 @@ function summaryOf({
     `Created on ${new Date(now).toISOString()}. Each folder is an area of the school. Read \`overview.md\` first. The JSON files`,
     "have the same data for programs, next to submitted and attached files. `manifest.json` lists them all.",
     "Unreleased grades and instructors' own notes aren't included.",
+    "An admin's export also leaves out work that is still being graded without names.",
     "",
     "| Area | What | Entries | Files |",
     "|---|---|---|---|",

@@ -7,6 +7,7 @@ export {
   workOpenTo,
   workSeenBy,
 } from "./activity/course-work.ts";
+export { loadItemUses } from "./activity/item-uses.ts";
 export {
   CountedAttempt,
   LateSettings,

@@ -14,8 +14,8 @@ import { listExtensions, removeExtension, setExtension } from "./extensions/oper
 import { announceGradesJob } from "./grade-changes/announce.ts";
 import { recordHistoryJob } from "./grade-changes/history.ts";
 import { gradeChangedNotification } from "./grade-changes/notification.ts";
-import { assistantGuard } from "./guards/assistant-limits.ts";
-import { recordsGuard } from "./guards/assistant-records.ts";
+import { withoutAnonymousWork } from "./guards/anonymous-work.ts";
+import { assistantGuard } from "./guards/assistant-guard.ts";
 import { hiddenActivityGuard } from "./guards/hidden-activity.ts";
 import { otherSectionsGuard } from "./guards/other-sections.ts";
 import { keepOldGrades } from "./kept-grades/update.ts";
@@ -75,8 +75,8 @@ export const activitiesSlice = {
   contributes: [
     hiddenActivityGuard,
     assistantGuard,
-    recordsGuard,
     otherSectionsGuard,
+    withoutAnonymousWork,
     progressOfWork,
     activityDates,
     activityParts,

@@ -112,8 +112,8 @@ export const aiGradingTables = declareTables({
     person: {
       theirs: ["student_id"],
       shown: "Work that was graded with AI",
-      // The grade may not be released.
-      leaveOut: ["proposed", "edition"],
+      // The grade may not be released, and graders know anonymous work by its id.
+      leaveOut: ["proposed", "edition", "answer_id"],
       inView: true,
     },
   }),

@@ -34,6 +34,7 @@ export const assignmentsTables = declareTables({
       /** Whether students can still submit after they have started a peer review. */
       allows_revision: flag.orNull,
     },
+    assistantsMay: { raise: ["attempts_max"] },
     key: ["id"],
     indexes: { assignments_by_course: ["course_id"] },
     personal: ["created_by"],

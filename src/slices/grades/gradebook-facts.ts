@@ -104,10 +104,10 @@ export const factsOfGradebook = gradebookFacts({
   },
   async hasGrades(database, columnId) {
     const graded = tablesOf<GradesTables>(database)
-      .selectFrom("grade_cells")
+      .selectFrom("grade_cell_changes")
       .select("student_id")
       .where("column_id", "=", columnId);
-    return (await graded.where("hundredths", "is not", null).limit(1).execute()).length > 0;
+    return (await graded.where("hundredths_after", "is not", null).limit(1).execute()).length > 0;
   },
   categoryIds: async (database, courseId) =>
     (await loadScheme(database, courseId)).categories.map(({ categoryId }) => categoryId),

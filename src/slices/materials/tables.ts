@@ -211,6 +211,7 @@ export const materialsTables = declareTables({
 
   material_prerequisites: table({
     columns: { material_id: text, kind: text.as<PrerequisiteKindName>(), required_id: text, course_id: text },
+    assistantsMay: "add rows",
     key: ["material_id", "kind", "required_id"],
     indexes: { material_prerequisites_by_course: ["course_id", "material_id"] },
     personal: [],

@@ -4,7 +4,6 @@ import { present } from "#base/assert.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import type { ExportedFile } from "#kernel/declare/person-life.ts";
 import { personLifeFor, personSectionFor, rowErasureFor } from "#kernel/declare/person-life.ts";
-import { isPerson } from "#kernel/declare/policy.ts";
 import { dropAnswerScores } from "#slices/grading/api.ts";
 import { examById } from "./exam/exams.ts";
 import { hasCopy } from "./exam/print-copies.ts";
@@ -58,7 +57,7 @@ const erasePaper = rowErasureFor<PaperExamsTables>()(async (step, [id = ""], per
 const papersSection = personSectionFor<PaperExamsTables>()({
   name: "papers",
   title: "Paper exams and handwritten homework",
-  async page({ db, personId, actor, now }, { limit, offset }) {
+  async page({ db, personId, now }, { limit, offset }) {
     const papers = await db
       .selectFrom("papers")
       .selectAll()
@@ -72,8 +71,6 @@ const papersSection = personSectionFor<PaperExamsTables>()({
       const exam = present(await examById(db, paper.exam_id), "a paper has an exam");
       const isShown = isReturned(exam, paper);
       if (!isShown && !isHomework(exam)) return [];
-      // Admins can grade too.
-      if (exam.hides_names && !isPerson(actor, personId)) return [];
       const pages = (await pagesOfPaper(db, paper)).filter((page) => isHomework(exam) || isPlaced(page));
       const fileOf = await fileReader(db, pages, ["original"]);
       for (const [at, page] of pages.entries()) {

@@ -9,7 +9,6 @@ export {
   type Keys,
   keyRefusals,
   keysReserved,
-  loadItemUses,
   loadKeys,
   requireKeys,
   staffKeys,

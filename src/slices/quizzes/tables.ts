@@ -45,7 +45,7 @@ export const quizzesTables = declareTables({
       /** What staff have sent to everyone who takes it, oldest first. Null for nothing. */
       messages: json(z.array(z.object({ at: z.int(), text: z.string() }))).orNull,
     },
-    assistantsMay: { change: ["attempts_max", "quit_password", "messages"] },
+    assistantsMay: { change: ["quit_password", "messages"], raise: ["attempts_max"] },
     key: ["id"],
     indexes: { quizzes_by_course: ["course_id"] },
     personal: [],

@@ -90,12 +90,15 @@ export const AuditEntry = z
   .meta({ id: "AuditEntry" });
 export type AuditEntry = z.output<typeof AuditEntry>;
 
-/** Entries with the names of all people and things in them. `subjectId` is what was searched for. */
+/** Entries with the names of all people and things in them. `subjectId` and `personId` are what was searched for. */
 export async function namedEntries(
   database: Database,
   slices: readonly Slice[],
   found: readonly KeptEntry[],
-  { subjectId }: { readonly subjectId?: string | undefined },
+  {
+    subjectId,
+    personId,
+  }: { readonly subjectId?: string | undefined; readonly personId?: string | undefined },
 ): Promise<AuditEntry[]> {
   const ids = found.flatMap(({ actor, subject }) => [personIdOf(actor) ?? [], Object.values(subject)].flat());
   const things = await nameThings(database, slices, ids);
@@ -104,8 +107,12 @@ export async function namedEntries(
     if (!Object.values(entry.subject).some((id) => hidden.has(id))) return [entry];
     const subject = withoutOwner(entry.subject, things, hidden);
     // Finding an entry by person or by submission would reveal who submitted what.
-    const isFound = subjectId === undefined || Object.values(subject).includes(subjectId);
-    return isFound ? [{ ...entry, subject }] : [];
+    const actorId = personIdOf(entry.actor);
+    const isFound =
+      (subjectId === undefined || Object.values(subject).includes(subjectId)) &&
+      (personId ?? actorId) === actorId;
+    // What the student did themselves, such as requesting a regrade, has their name and address.
+    return isFound && entry.subject.studentId !== actorId ? [{ ...entry, subject }] : [];
   });
   return entries.map(({ origin, ...entry }) => ({
     ...entry,

@@ -3,11 +3,14 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { slices } from "#app/slices.ts";
 import { present } from "#base/assert.ts";
+import type { JsonObject } from "#base/json.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { readEvents } from "#kernel/events/event-log.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { buildPaper } from "#slices/paper-exams/fixtures.ts";
 import type { Db, PaperExamsTables } from "#slices/paper-exams/tables.ts";
 import { examCalls } from "#slices/paper-exams/testing.ts";
+import { disclosed } from "#slices/predictions/deliveries/disclosure.ts";
 import { readersIn } from "./readers.ts";
 
 const used = slices.filter(({ name }) => name !== "identity" && name !== "courses");
@@ -59,14 +62,72 @@ eachCourse("the privacy of papers", used, (built) => {
     await match(paperId, "classmate");
     await send("assistant", "unmatchPaper", { paperId });
     await match(paperId, "student");
-    for (const guess of ["student", "classmate"] as const)
-      await assert.rejects(match(own.paperId, guess), /This paper or this student/);
+    for (const guess of ["student", "classmate"] as const) {
+      await assert.rejects(match(own.paperId, guess), /whose paper it is/);
+      const matches = [{ paperId: own.paperId, studentId: idOf(guess) }];
+      await assert.rejects(
+        send("instructor", "matchPapers", { examId, matches }),
+        /This paper or this student/,
+      );
+    }
     await assert.rejects(send("assistant", "showPaperNames", { examId }));
     await send("instructor", "showPaperNames", { examId });
     assert.equal(
       (await send("assistant", "listPapers", { examId })).papers[0]?.student?.personId,
       idOf("student"),
     );
+  });
+
+  test("only an instructor can make a change that shows a name, and it's on record", async () => {
+    const { examId } = await build({ hidesNames: true });
+    const { paperId, pageId } = await buildPaper(built().test, examId, null);
+    const pages = { examId, pageIds: [pageId] };
+    for (const [name, input] of Object.entries<JsonObject>({
+      matchPapers: { examId, matches: [{ paperId, studentId: idOf("student") }] },
+      unmatchPaper: { paperId },
+      discardScannedPages: pages,
+      placeScannedPages: { ...pages, paperNumber: 1, pageNumber: 0 },
+    })) {
+      const operation = `paper-exams.${name}`;
+      await assert.rejects(ask("assistant", operation, input), /whose paper it is/);
+      await ask("instructor", operation, input);
+      assert.match(
+        await ask("admin", "system.listAuditEntries", { operation, subjectId: examId }),
+        /revealedExamId/,
+      );
+    }
+  });
+
+  test("after a partial return, no event, audit entry or admin's export tells who asked for a regrade", async () => {
+    const { examId, questionId } = await build({ hidesNames: true });
+    const studentId = idOf("student");
+    const { paperId, answerId } = await buildPaper(built().test, examId, studentId);
+    await buildPaper(built().test, examId, idOf("classmate"));
+    await send("assistant", "gradePaperAnswer", { answerId, version: 1, points: 1 });
+    await send("instructor", "returnPapers", { examId });
+    const request = await send("student", "requestPaperRegrade", {
+      examId,
+      questionId,
+      reason: "Look again",
+    });
+    await send("instructor", "declinePaperRegrade", { ...request, version: 1, answer: "No" });
+    await send("instructor", "gradePaperAnswer", { answerId, version: 2, points: 2 });
+    const { value: events } = await built().test.kernel.store.read((database) =>
+      readEvents(database, { after: 0, limit: 1_000 }),
+    );
+    const sent = events.map((event) => JSON.stringify(disclosed(event, new Set())));
+    assert.deepEqual(
+      sent.filter((each) => each.includes(examId) && each.includes(studentId)),
+      [],
+    );
+    const reveals = async () => [
+      (await ask("admin", "system.listAuditEntries", { subjectId: examId })).includes(studentId),
+      (await ask("admin", "system.listAuditEntries", { personId: studentId })).includes(examId),
+      (await exportBy("admin")).includes(paperId),
+    ];
+    assert.deepEqual(await reveals(), [false, false, false]);
+    await send("instructor", "showPaperNames", { examId });
+    assert.deepEqual(await reveals(), [true, true, true]);
   });
 
   test("discarding a first page doesn't uncover its name, and a duplicate hides names again", async () => {

@@ -88,7 +88,7 @@ export async function recordRecalculation(
   { database, actor, now, newId, enqueue }: WatchedCommand,
   changes: readonly Omit<Entry, "id" | "changed_by" | "changed_at">[],
 ): Promise<void> {
-  const changed_by = actor.kind === "person" ? actor.personId : null;
+  const changed_by = actor.kind === "person" ? actor.personId : (occasionOf(database)?.personId ?? null);
   const entries = changes.map((change) => ({ ...change, id: newId(), changed_by, changed_at: now }));
   if (entries.length <= entriesPerCommand) return addEntries(database, "calculation", entries);
   for (const some of batchesOf(entries, entriesPerJob))

@@ -3,7 +3,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { Assigned, Dates } from "#contributions/assigned.ts";
 import type { Asking } from "#contributions/subject.ts";
-import { changeGuards } from "#kernel/access/guards.ts";
 import { contributionPoint, gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { everyoneElse, loadAssigned } from "#slices/courses/api.ts";
@@ -14,8 +13,8 @@ import { hundredthsMaxOf } from "../kind.ts";
 import { commonDates, shownDates } from "../standing/dates.ts";
 import { loadOver } from "../standing/over.ts";
 import type { ActivityRow } from "../tables.ts";
-import { assistedCourses, loadWasStarted, startedWork } from "./started-work.ts";
-import { loadContents } from "./work-contents.ts";
+import { type AssistantCommand, startedWork } from "./started-work.ts";
+import { type Comparing, loadComparing, loadContents } from "./work-contents.ts";
 
 export type ComparedWork = Activity & { readonly isVisible: boolean; readonly assigned: Assigned };
 
@@ -31,7 +30,7 @@ export interface Settings {
 /** More that only instructors can change, such as how the gradebook counts a column. */
 export const instructorSettings =
   contributionPoint<
-    (asking: Asking, courseId: string, work: readonly ComparedWork[]) => Promise<Settings[]>
+    (asking: Comparing, courseId: string, work: readonly ComparedWork[]) => Promise<Settings[]>
   >();
 
 async function loadCompared(asking: Asking, courseId: string) {
@@ -45,50 +44,48 @@ async function loadCompared(asking: Asking, courseId: string) {
     isVisible: isVisible(work),
     assigned,
   }));
+  const comparing = await loadComparing(asking, courseId);
   const settings = new Map<string, Settings>();
   for (const [at, load] of instructorSettings.of(slices).entries())
-    for (const each of await load(asking, courseId, all)) settings.set(`${at} ${each.id}`, each);
-  return { work: new Map(all.map((work) => [work.id, work])), settings };
+    for (const each of await load(comparing, courseId, all)) settings.set(`${at} ${each.id}`, each);
+  return { work: new Map(all.map((work) => [work.id, work])), settings, comparing };
 }
 
-export const assistantGuard = changeGuards(async (permission, question, { leavesWorkAlone }) => {
-  if (leavesWorkAlone) return [];
-  return gather(await assistedCourses(permission, question), async (courseId) => {
-    const before = await loadCompared(question, courseId);
-    const wasStarted = await loadWasStarted(question, before.work);
-    // Without the slices, it only looks at dates.
-    const overOf = await loadOver({ database: question.database, now: question.now }, [courseId]);
-    // Releasing results doesn't close work that has no closing date.
-    const canBeTaken = async (work: ActivityRow) =>
-      (work.ended_at ?? work.closes_at) === null || (await overOf(work.id)).at > question.now;
-    const running = await gather([...before.work.values()], async (work) =>
-      work.graded && (await canBeTaken(work)) && (await wasStarted(work)) ? [work.id] : [],
+/** Returns the check of one course, for after the handler. */
+export async function watchSettings({ question, wasStarted }: AssistantCommand, courseId: string) {
+  const before = await loadCompared(question, courseId);
+  // Without the slices, it only looks at dates.
+  const overOf = await loadOver({ database: question.database, now: question.now }, [courseId]);
+  // Releasing results doesn't close work that has no closing date.
+  const canBeTaken = async (work: ActivityRow) =>
+    (work.ended_at ?? work.closes_at) === null || (await overOf(work.id)).at > question.now;
+  const running = await gather([...before.work.values()], async (work) =>
+    work.graded && (await canBeTaken(work)) && (await wasStarted(work)) ? [work.id] : [],
+  );
+  const contents = await loadContents(before.comparing, courseId, running);
+  async function check() {
+    const after = await loadCompared(question, courseId);
+    const changedWork = [...new Map([...after.work, ...before.work]).values()].filter(({ id }) =>
+      needsInstructor(before.work.get(id), after.work.get(id), question.now),
     );
-    const contents = await loadContents(question, courseId, running);
-    async function check() {
-      const after = await loadCompared(question, courseId);
-      const changedWork = [...new Map([...after.work, ...before.work]).values()].filter(({ id }) =>
-        needsInstructor(before.work.get(id), after.work.get(id), question.now),
-      );
-      const changed: Omit<Settings, "values">[] = [
-        ...changedWork,
-        ...[...before.settings].flatMap(([key, old]) =>
-          isDeepStrictEqual(old.values, (after.settings.get(key) ?? old).values) ? [] : old,
-        ),
-      ];
-      for (const { id, title, isStarted } of changed) {
-        const work = after.work.get(id) ?? before.work.get(id);
-        if (await (isStarted?.() ?? (work !== undefined && wasStarted(work)))) throw startedWork(title);
-      }
-      if (!isDeepStrictEqual(contents, await loadContents(question, courseId, running)))
-        throw new Refusal(
-          "forbidden",
-          "This would change the questions or materials of graded work that students are doing, so only an instructor can do it.",
-        );
+    const changed: Omit<Settings, "values">[] = [
+      ...changedWork,
+      ...[...before.settings].flatMap(([key, old]) =>
+        isDeepStrictEqual(old.values, (after.settings.get(key) ?? old).values) ? [] : old,
+      ),
+    ];
+    for (const { id, title, isStarted } of changed) {
+      const work = after.work.get(id) ?? before.work.get(id);
+      if (await (isStarted?.() ?? (work !== undefined && wasStarted(work)))) throw startedWork(title);
     }
-    return [check];
-  });
-});
+    if (!isDeepStrictEqual(contents, await loadContents(after.comparing, courseId, running)))
+      throw new Refusal(
+        "forbidden",
+        "This would change the questions or materials of graded work that students are doing, so only an instructor can do it.",
+      );
+  }
+  return check;
+}
 
 /** Whether it counts differently, is hidden or shortened, is no longer an exam, or opens again after it has shown its keys. */
 function needsInstructor(

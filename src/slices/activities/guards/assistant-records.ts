@@ -4,33 +4,31 @@
  */
 
 import type { School } from "#contributions/subject.ts";
-import { changeGuards, type RowChange } from "#kernel/access/guards.ts";
+import type { RowChange, WatchRows } from "#kernel/access/guards.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import { allActivitiesIn, anyActivitiesById } from "../activity/rows.ts";
+import { anyActivitiesById } from "../activity/rows.ts";
 import { changedScores } from "../grade-changes/history.ts";
 import { factsOfAll } from "../standing/facts.ts";
 import type { ActivityRow, FactsRow } from "../tables.ts";
 import { activitiesTables } from "../tables.ts";
 import { isGuarded, isRemoval, losesWork, redefinedWork } from "./protected-rows.ts";
-import { assistedCourses, loadWasStarted, startedWork } from "./started-work.ts";
+import { type AssistantCommand, startedWork } from "./started-work.ts";
 
 /** A group's draft is in another slice than the group, but it has facts. */
 const { activity_facts } = activitiesTables;
 
-export const recordsGuard = changeGuards(async (permission, question, { assistantsMay }, watchRows) => {
-  const { actor, database, slices } = question;
-  if (actor.kind !== "person" || assistantsMay === "give grades" || assistantsMay === "give extensions")
-    return [];
-  const courseIds = await assistedCourses(permission, question);
-  if (courseIds.length === 0) return [];
-  const work = new Map((await allActivitiesIn(database, courseIds)).map((row) => [row.id, row]));
-  const wasStarted = await loadWasStarted(question, work);
+/** Returns the check for after the handler. A command that `sortsPapers` may move scores that aren't released. */
+export async function watchRecords(
+  { question, assistantId, work, wasStarted }: AssistantCommand,
+  watchRows: WatchRows,
+  { sortsPapers }: { readonly sortsPapers: boolean },
+) {
+  const { database, slices } = question;
   const tables = guardedTables(slices);
   const changedRows = watchRows(
     Object.fromEntries([...tables].map(([name, { declared }]) => [name, declared])),
   );
-  const assistantId = actor.personId;
   const pending = [...work.values()].filter((row) => row.facts_cursor !== null);
   const derived = await factsOfAll(question, pending);
 
@@ -52,7 +50,7 @@ export const recordsGuard = changeGuards(async (permission, question, { assistan
         if (await wasStarted(activity)) throw startedWork(activity.title);
     }
     for (const [before, after] of await changedFacts(question, changes, { pending, derived })) {
-      if (assistantsMay === "sort papers" && !isReleased(before) && !isReleased(after)) continue;
+      if (sortsPapers && !isReleased(before) && !isReleased(after)) continue;
       if (changesGrade(before, after))
         throw new Refusal(
           "forbidden",
@@ -60,8 +58,8 @@ export const recordsGuard = changeGuards(async (permission, question, { assistan
         );
     }
   }
-  return [check];
-});
+  return check;
+}
 
 function guardedTables(slices: readonly Slice[]) {
   return new Map(

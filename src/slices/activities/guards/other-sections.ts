@@ -30,7 +30,7 @@ import { extensionsIn } from "../extensions/extensions.ts";
 import { isDue } from "../kind.ts";
 import { isStarted } from "../standing/facts.ts";
 import type { ActivitiesTables } from "../tables.ts";
-import { loadContents } from "./work-contents.ts";
+import { loadComparing, loadContents } from "./work-contents.ts";
 
 const denyEffect = {
   ...denyWholeCourse,
@@ -85,7 +85,7 @@ async function workOfOthers(asking: Asking, found: InCourse) {
       const isHiddenAndStarted = each.graded && !isVisible(each) && (await isStarted(asking, each));
       return [[settings, isVisible(each), isHiddenAndStarted, dates.sort()]];
     }),
-    await loadContents(asking, courseId, ids),
+    await loadContents(await loadComparing(asking, courseId), courseId, ids),
   ];
 }
 

@@ -33,8 +33,10 @@ export const isRemoval = ({ before, after }: RowChange) =>
 
 /** The changed columns that the table doesn't leave to assistants. */
 function changedColumns({ declared: { assistantsMay, columns }, before, after }: JudgedChange): string[] {
-  const allowed = typeof assistantsMay === "object" ? assistantsMay.change : [];
-  if (allowed === "all") return [];
+  const { change = [], raise = [] } = typeof assistantsMay === "object" ? assistantsMay : {};
+  if (change === "all") return [];
+  const isRaised = (name: string) => Number(after?.[name] ?? Infinity) > Number(before?.[name] ?? Infinity);
+  const allowed = [...change, ...raise.filter(isRaised)];
   // Saving a form counts as an edit even if it changes nothing. A `version` on its own points to other contents.
   const ignored = "updated_by" in columns ? Object.keys(versioned) : [];
   return Object.keys(columns).filter(
@@ -98,6 +100,7 @@ function indexedReferences({ key, indexes, unique, columns }: Table): Set<string
 export function redefinedWork(change: JudgedChange, isActivity: (id: string) => boolean): string[] {
   const { declared, before, after } = change;
   if (hasStudentRows(declared) || declared.assistantsMay === "only remove their own") return [];
+  if (before === null && declared.assistantsMay === "add rows") return [];
   if (before !== null && after !== null && changedColumns(change).length === 0) return [];
   const ownId = String((before ?? after)?.id);
   if (isActivity(ownId)) return [ownId];

@@ -1,15 +1,25 @@
 /** What work takes from elsewhere, such as questions of the bank. Those rows don't name the work, so their slices tell the guards. */
 
+import type { ItemUse } from "#contributions/grades.ts";
 import type { Asking } from "#contributions/subject.ts";
 import { contributionPoint, gather } from "#kernel/contributions/point.ts";
+import { loadItemUses } from "../activity/item-uses.ts";
+
+/** A guard's look at one course, before or after a command. It has what several slices need, so that it's loaded once. */
+export type Comparing = Asking & { readonly itemUses: readonly ItemUse[] };
+
+/** Call it again after the command. */
+export async function loadComparing(asking: Asking, courseId: string): Promise<Comparing> {
+  return { ...asking, itemUses: await loadItemUses(asking, courseId) };
+}
 
 /** Returns plain values to compare, in a fixed order or as a set. */
 export const workContents =
-  contributionPoint<(asking: Asking, courseId: string, workIds: readonly string[]) => Promise<unknown>>();
+  contributionPoint<(asking: Comparing, courseId: string, workIds: readonly string[]) => Promise<unknown>>();
 
 /** The contents of this work in all slices. */
 export async function loadContents(
-  asking: Asking,
+  asking: Comparing,
   courseId: string,
   workIds: readonly string[],
 ): Promise<unknown[]> {

@@ -145,10 +145,18 @@ export async function waitingFacts(school: School, activities: readonly Activity
 }
 
 /** Whether any student has begun the activity. */
-export async function isStarted(school: School, activity: ActivityRow): Promise<boolean> {
+export async function isStarted(
+  school: School,
+  activity: ActivityRow,
+  { withDrafts = false } = {},
+): Promise<boolean> {
+  const signs = withDrafts ? (["is_started", "is_in_progress"] as const) : (["is_started"] as const);
   const filter: Filter = (query) =>
-    query.where("activity_id", "=", activity.id).where("is_started", "=", true).limit(1);
-  return (await factsWhere(school, [activity], { filter })).some((row) => row.is_started);
+    query
+      .where("activity_id", "=", activity.id)
+      .where((row) => row.or(signs.map((sign) => row(sign, "=", true))))
+      .limit(1);
+  return (await factsWhere(school, [activity], { filter })).some((row) => signs.some((sign) => row[sign]));
 }
 
 /** The activities that a student has submitted. Changes for the whole class don't affect that, so the rows are enough. */

@@ -6,7 +6,14 @@ import type { Step } from "#kernel/declare/step.ts";
 import { anyActivity } from "#slices/activities/api.ts";
 import { staffOfStudent } from "#slices/courses/api.ts";
 
-type Request = { courseId: string; activityId: string; studentId: string };
+/** Work that can hide names adds `workId` and `hidesNames`, which keep the student out of the audit trail and the event stream. */
+type Request = {
+  courseId: string;
+  activityId: string;
+  studentId: string;
+  workId?: string;
+  hidesNames?: boolean;
+};
 
 const answerRegradeRequested = eventType<Request>("answer.regrade-requested");
 

@@ -221,7 +221,7 @@ export const saveQuestions = operation({
       points_max_hundredths: rows.reduce((sum, row) => sum + row.hundredths_max, 0),
     });
     const about = { courseId: exam.course_id, examId: exam.id };
-    if (await hasScans(tx, exam)) await enqueue(updatePapers, about);
+    if (await hasScans(tx, exam)) await enqueue(updatePapers, { ...about, by: changedBy(context.actor) });
     emit(examQuestionsChanged, about);
     return { version };
   },
@@ -232,7 +232,7 @@ export const updatePapers = job({
   name: "paper-exams.updatePapers",
   title: "Update papers to changed questions",
   lane: lanes.bulk,
-  inputSchema: z.object({ courseId: z.string(), examId: z.string() }),
+  inputSchema: z.object({ courseId: z.string(), examId: z.string(), by: z.string().exactOptional() }),
   async run({ input, read, write, progress, services }) {
     const papers = await read((db) =>
       db.selectFrom("papers").select("id").where("exam_id", "=", input.examId).execute(),

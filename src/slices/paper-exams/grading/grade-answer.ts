@@ -100,7 +100,7 @@ export const gradeAnswer = operation({
         targetId: answer.id,
         hasSamePoints: (request) => request.points_hundredths === grade.hundredths,
       });
-      announceAnswer(context.emit, accepted);
+      await announceAnswer(context, accepted);
     }
     await settlePaper(context, paper.id);
     return { points: fromHundredths(grade.hundredths), version };

@@ -19,6 +19,7 @@ import {
   unansweredRequests,
 } from "#slices/grading/api.ts";
 import { paperRegradeAnswered } from "../events.ts";
+import { paperEventData } from "../papers/hidden-names.ts";
 import { papersByStudent } from "../papers/papers.ts";
 import { answersOf } from "../papers/settle.ts";
 import { examSubject, isStaffOfRegradeRequest, takesExam } from "../policy.ts";
@@ -36,8 +37,14 @@ export const openRegradeRequests: OpenRegradeRequests = async (database, examIds
   });
 
 /** Notifies the student that their request was answered. */
-export function announceAnswer(emit: Writing["emit"], row: RegradeRequestRow): void {
-  emit(paperRegradeAnswered, { courseId: row.course_id, examId: row.activity_id, studentId: row.student_id });
+export async function announceAnswer(
+  { tx, emit }: Pick<Writing, "tx" | "emit">,
+  row: RegradeRequestRow,
+): Promise<void> {
+  emit(
+    paperRegradeAnswered,
+    await paperEventData(tx, { examId: row.activity_id, workId: row.work_id, studentId: row.student_id }),
+  );
 }
 
 export const requestRegrade = operation({
@@ -71,7 +78,13 @@ export const requestRegrade = operation({
         reason: input.reason,
       },
     );
-    announceRegradeRequest(emit, { courseId: exam.course_id, activityId: exam.id, studentId });
+    announceRegradeRequest(emit, {
+      courseId: exam.course_id,
+      activityId: exam.id,
+      studentId,
+      workId: paper.id,
+      hidesNames: exam.hides_names,
+    });
     return { regradeRequestId: id };
   },
 });
@@ -91,7 +104,7 @@ export const declineRegrade = operation({
   refusals: { stale_version: "conflict", regrade_request_answered: "failed_precondition" },
   async handle({ input, found: { row }, actor, tx, now, emit }) {
     await answerRequest({ tx, now, by: changedBy(actor) }, row, { ...input, outcome: "unchanged" });
-    announceAnswer(emit, row);
+    await announceAnswer({ tx, emit }, row);
     return {};
   },
 });

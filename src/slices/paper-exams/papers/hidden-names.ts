@@ -4,11 +4,13 @@
  */
 
 import { z } from "zod";
+import { present } from "#base/assert.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { ThingKind } from "#kernel/declare/things.ts";
 import { setHidesNames } from "#slices/activities/api.ts";
-import { paperNamesShown } from "../events.ts";
+import { type FoundRow, manages } from "#slices/courses/api.ts";
+import { paperNameRevealed, paperNamesShown } from "../events.ts";
 import { examById } from "../exam/exams.ts";
 import { isStaffOfPaper, managesExam } from "../policy.ts";
 import { examIdField, papersMax } from "../schema.ts";
@@ -33,6 +35,32 @@ export async function showNames({ tx, emit }: Writing, exam: ExamRow): Promise<v
   if (!exam.hides_names) return;
   await setHidesNames(tx, exam.id, false);
   emit(paperNamesShown, { courseId: exam.course_id, examId: exam.id });
+}
+
+/** For a change from which a grader could work out whose paper it is. */
+export function recordReveal(emit: Writing["emit"], exam: ExamRow, paperId: string): void {
+  if (exam.hides_names)
+    emit(paperNameRevealed, { courseId: exam.course_id, revealedExamId: exam.id, revealedPaperId: paperId });
+}
+
+/** For a change that shows whose paper it is. Like showing all names, that's for instructors, and it's on record. */
+export function revealName(
+  emit: Writing["emit"],
+  { row: exam, access }: Pick<FoundRow<ExamRow>, "row" | "access">,
+  paperId: string,
+): void {
+  if (exam.hides_names && !manages(access))
+    throw new Refusal("forbidden", "This would show whose paper it is, so only an instructor can do it.");
+  recordReveal(emit, exam, paperId);
+}
+
+/** The data of an event about a student's paper. */
+export async function paperEventData(
+  db: Db,
+  ids: Readonly<Record<"examId" | "workId" | "studentId", string>>,
+) {
+  const exam = present(await examById(db, ids.examId), "a paper has an exam");
+  return { ...ids, courseId: exam.course_id, hidesNames: exam.hides_names };
 }
 
 export const namesRefusals = { names_hidden: "failed_precondition" } as const;

@@ -11,7 +11,7 @@ import { fileReader } from "../files.ts";
 import { isStaffOfExam } from "../policy.ts";
 import { examIdField, paperIdField } from "../schema.ts";
 import { type Db, type ExamRow, operation } from "../tables.ts";
-import { forMatching, isStaffOfMatchedPaper, ownPaperId } from "./hidden-names.ts";
+import { forMatching, isStaffOfMatchedPaper, ownPaperId, recordReveal, revealName } from "./hidden-names.ts";
 import { paperById, papersByStudent, papersOf, setPaper } from "./papers.ts";
 import { settlePaper, unmatch } from "./settle.ts";
 
@@ -199,7 +199,9 @@ export const matchPapers = operation({
       const paper = await paperById(tx, await ownPaperId(tx, paperId));
       if (paper?.exam_id !== exam.id || paper.page_count === 0)
         throw invalidField(`matches.${at}.paperId`, "This exam has no such paper.");
-      // With the id that graders know, success would confirm a guess.
+      // Graders know this id, and the list for matching shows which paper has changed.
+      if (paperId === paper.id) revealName(context.emit, context.found, paper.id);
+      // Success would confirm a guess.
       if (paper.student_id === studentId && !(exam.hides_names && paperId === paper.id)) continue;
       if (!candidates.has(studentId))
         throw invalidField(`matches.${at}.studentId`, "Choose a student that this exam is for.");
@@ -233,6 +235,10 @@ export const unmatchPaper = operation({
   async handle(context) {
     const { row: paper, parent: exam } = context.found;
     requireBlank(exam);
+    if (context.input.paperId === paper.id)
+      revealName(context.emit, { ...context.found, row: exam }, paper.id);
+    // Assistants have to correct matches, although the counts then tell whether this student's paper is graded.
+    else recordReveal(context.emit, exam, paper.id);
     await unmatch(context, paper);
     await settlePaper(context, paper.id);
     return {};

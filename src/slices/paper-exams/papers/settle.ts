@@ -10,6 +10,7 @@ import { ofOwner, paperFiles } from "../files.ts";
 import { placeOf, writeAnswer } from "../grading/scores.ts";
 import { isHomework } from "../policy.ts";
 import type { AnswerRow, Db, PageRow, PaperRow, QuestionRow, Writing } from "../tables.ts";
+import { paperEventData } from "./hidden-names.ts";
 import {
   isIncomplete,
   isPlaced,
@@ -37,7 +38,10 @@ async function takeBack({ tx, emit }: Writing, paper: PaperRow): Promise<void> {
   await setPaper(tx, paper, { returned_at: null });
   announceRelease(emit, "hide", { courseId: paper.course_id, activityId: paper.exam_id });
   if (paper.student_id !== null)
-    emit(paperChanged, { courseId: paper.course_id, examId: paper.exam_id, studentId: paper.student_id });
+    emit(
+      paperChanged,
+      await paperEventData(tx, { examId: paper.exam_id, workId: paper.id, studentId: paper.student_id }),
+    );
 }
 
 /** Takes a paper from its student, with their regrade requests, which quote it. The caller settles it. */
@@ -157,5 +161,8 @@ export async function settlePaper(step: Writing, paperId: string): Promise<void>
   if (paper.student_id === null) return;
   await recordFacts(tx, paperFacts, exam.id, [paper.student_id]);
   if (paper.returned_at !== null && hundredths !== paper.hundredths)
-    emit(paperChanged, { courseId: exam.course_id, examId: exam.id, studentId: paper.student_id });
+    emit(
+      paperChanged,
+      await paperEventData(tx, { examId: paper.exam_id, workId: paper.id, studentId: paper.student_id }),
+    );
 }

@@ -3,7 +3,15 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { notReadyRefusals, questionsOf, requireBlank } from "../exam/exams.ts";
-import { paperNumbered, papersRefusals, requireRoomForPapers, setPaper } from "../papers/papers.ts";
+import { recordReveal, revealName } from "../papers/hidden-names.ts";
+import {
+  isPlaced,
+  pagesOfPaper,
+  paperNumbered,
+  papersRefusals,
+  requireRoomForPapers,
+  setPaper,
+} from "../papers/papers.ts";
 import { settlePaper } from "../papers/settle.ts";
 import { isStaffOfExam, isStaffOfPaper } from "../policy.ts";
 import {
@@ -40,6 +48,10 @@ async function requirePages(tx: Db, exam: ExamRow, pageIds: readonly string[]): 
     throw invalidField("pageIds", "One of these pages isn't in this exam, or is still being sorted.");
   return pages;
 }
+
+/** The papers whose first page is among these. Moving it changes the list for matching, or uncovers the name. */
+const papersNamedOn = (pages: readonly PageRow[]) =>
+  pages.flatMap(({ number, paper_id }) => (number === 1 ? (paper_id ?? []) : []));
 
 async function settleAll(step: Writing, paperIds: readonly (string | null)[]): Promise<void> {
   for (const id of new Set(paperIds)) if (id !== null) await settlePaper(step, id);
@@ -94,6 +106,11 @@ export const placeScans = operation({
       .filter((id) => questionIds.includes(id) && pageNumber === 0);
     const paper = await paperNumbered(context, exam, input.paperNumber);
     requireRoomForPapers(paper.number);
+    const replaced = pageNumber === 1 ? (await pagesOfPaper(tx, paper)).filter(isPlaced) : [];
+    const moved = pages.filter((page) => isPlaced(page) || page.state === "discarded");
+    for (const id of papersNamedOn([...moved, ...replaced])) revealName(context.emit, context.found, id);
+    // Whoever places a first page by hand has read its name.
+    if (pages.some(({ number }) => (pageNumber ?? number) === 1)) recordReveal(context.emit, exam, paper.id);
     for (const page of pages) {
       const place =
         pageNumber === null ? { number: page.number } : { number: pageNumber, question_ids, turns };
@@ -133,6 +150,7 @@ export const discardPages = operation({
     const pages = await requirePages(tx, found.row, input.pageIds);
     if (input.isPermanent && pages.some(({ state }) => state !== "discarded" && state !== "blank"))
       throw invalidField("pageIds", "Discard a page before you delete it.");
+    for (const id of papersNamedOn(pages.filter(isPlaced))) revealName(context.emit, found, id);
     for (const page of pages)
       await (input.isPermanent ? deletePage(context, page) : takeOut(context, page, { state: "discarded" }));
     await settleAll(

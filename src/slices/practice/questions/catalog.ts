@@ -4,14 +4,9 @@ import type { Kysely } from "kysely";
 import type { Time } from "#base/time.ts";
 import type { OwnReading } from "#contributions/reading.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
+import { loadItemUses } from "#slices/activities/api.ts";
 import { listMaterialOutline, readingOfStudent } from "#slices/materials/api.ts";
-import {
-  excerptsInBank,
-  ItemPool,
-  itemsInPools,
-  listedItems,
-  loadItemUses,
-} from "#slices/question-bank/api.ts";
+import { excerptsInBank, ItemPool, itemsInPools, listedItems } from "#slices/question-bank/api.ts";
 import { type Skill, skillByQuestion } from "#slices/skills/api.ts";
 import { currentExtracts, type Extract } from "../extracts/extracts.ts";
 import { type PracticeRules, practiceRulesOf } from "../rules/rules.ts";

@@ -6,7 +6,7 @@ import type { LoggedEvent } from "#kernel/declare/event.ts";
 const personFields = ["studentId", "studentIds", "personId"];
 
 /** Only instructors may know who asked a question. Graders know anonymous work by the other ids. */
-const secretFields = ["askerId", "mentionedIds", "recipientId", "submissionId", "regradeRequestId"];
+const secretFields = ["askerId", "mentionedIds", "recipientId", "submissionId", "workId", "regradeRequestId"];
 
 /** An accommodation suggests a disability. The time of a grade would tell a grader whose anonymous work it was. */
 const impersonalTypes = new Set(["quiz.accommodation-granted", "submission.graded", "submission.withdrawn"]);

@@ -4,13 +4,11 @@ import { assert } from "#base/assert.ts";
 import { hasPassed } from "#base/time.ts";
 import type { ItemUse } from "#contributions/grades.ts";
 import type { Asking, Looking } from "#contributions/subject.ts";
-import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import {
-  activityKind,
-  allActivitiesIn,
   commonDates,
   deletedIdsIn,
+  loadItemUses,
   ownStandings,
   shownDates,
   workContents,
@@ -22,27 +20,6 @@ import { solutionOf } from "../item/solution.ts";
 import { ItemPool } from "../schema.ts";
 import { listedItems } from "./look-ups.ts";
 import { itemsInPools, poolHasAny } from "./pools.ts";
-
-/**
- * All work in a course that asks questions of the bank, drafts included. Work in the trash reserves its questions while students
- * could take it once it's restored. If it never closes, it pauses no other work, because that would be for good.
- */
-export async function loadItemUses({ database, slices, now }: Looking, courseId: string): Promise<ItemUse[]> {
-  const uses = await gather(
-    activityKind.of(slices),
-    async ({ questions }) => (await questions?.(database, { courseId, now })) ?? [],
-  );
-  const activities = uses.length === 0 ? [] : await allActivitiesIn(database, [courseId]);
-  const trash = activities.filter((row) => row.deleted_at !== null);
-  return uses.flatMap((use) => {
-    const deleted = trash.find(({ id }) => id === use.id);
-    if (deleted === undefined) return use;
-    if (!deleted.published || use.pendingSince === null) return [];
-    return deleted.closes_at === null || deleted.closes_at < (deleted.copied_at ?? 0)
-      ? { ...use, pendingSince: null }
-      : use;
-  });
-}
 
 /** The work that asks one of these items, or can draw it. */
 export async function usesOfItems(
@@ -142,20 +119,20 @@ export async function requireKeys(asking: Asking, showing: Showing): Promise<Key
 }
 
 /** The questions that this work asks or can draw. */
-export const questionsOfWork = workContents(async (asking, courseId, workIds) => {
-  const { database } = asking;
-  const uses = (await loadItemUses(asking, courseId)).filter(({ id }) => workIds.includes(id));
+export const questionsOfWork = workContents(async ({ database, itemUses }, courseId, workIds) => {
+  const uses = itemUses.filter(({ id }) => workIds.includes(id));
   const asked = await listedItems(database, courseId, [...new Set(uses.flatMap(({ itemIds }) => itemIds))]);
   const pools = await itemsInPools(
     database,
     courseId,
     uses.flatMap(({ pools }) => pools.map((pool) => ItemPool.parse(pool))),
   );
-  return [[...asked.values()], ...[...new Set(pools)].map((pool) => pool.slice(0, pool.length))].map(
-    (items) =>
-      items
-        .map((item) => JSON.stringify(item))
-        .sort()
-        .join(),
+  // How a question is filed only matters to the pools, which are compared too.
+  const named = [...asked.values()].map(({ tags, category, difficulty, updatedAt, ...item }) => item);
+  return [named, ...[...new Set(pools)].map((pool) => pool.slice(0, pool.length))].map((items) =>
+    items
+      .map((item) => JSON.stringify(item))
+      .sort()
+      .join(),
   );
 });

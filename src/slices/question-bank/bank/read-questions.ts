@@ -1,12 +1,12 @@
 import { z } from "zod";
 import { assistantOf } from "#kernel/declare/actor.ts";
 import { encodeCursor, pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
+import { loadItemUses } from "#slices/activities/api.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { ItemContent } from "../item/content.ts";
 import { editsBank } from "../policy.ts";
 import { ItemPool } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { loadItemUses } from "./keys.ts";
 import { currentItems, poolQuery } from "./look-ups.ts";
 import { poolHasAny } from "./pools.ts";
 import { listedItemOf } from "./rows.ts";

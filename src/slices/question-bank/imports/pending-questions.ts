@@ -2,15 +2,13 @@
 
 import { tablesOf } from "#engines/store/port.ts";
 import { workContents } from "#slices/activities/api.ts";
-import { loadItemUses } from "../bank/keys.ts";
 
 type Imports = Record<string, { id: string; course_id: string; applied_by: string | null }>;
 
 /** Makes the applied imports in this table part of any work that draws from the bank, because their questions may join its pools. */
 export const importsIntoPools = (table: string) =>
   workContents(async (asking, courseId, workIds) => {
-    const uses = await loadItemUses(asking, courseId);
-    if (!uses.some(({ id, pools }) => workIds.includes(id) && pools.length > 0)) return [];
+    if (!asking.itemUses.some(({ id, pools }) => workIds.includes(id) && pools.length > 0)) return [];
     return tablesOf<Imports>(asking.database)
       .selectFrom(table)
       .select("id")

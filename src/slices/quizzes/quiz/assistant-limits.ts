@@ -50,8 +50,6 @@ function whyInstructorOnly(
   { now, isReopened }: { readonly now: number; readonly isReopened: boolean },
 ): string | null {
   const { title, graded } = after.quiz;
-  if ((after.quiz.attempts_max ?? Infinity) < (before.quiz.attempts_max ?? Infinity))
-    return "Students have started this quiz, so only an instructor can allow fewer attempts.";
   const shownFrom = partsShownFrom(before.quiz, before.rules);
   if (partsShownFrom(after.quiz, after.rules).some((time, at) => Math.max(now, time) < (shownFrom[at] ?? 0)))
     return `Students would see their results of “${title}” sooner, so only an instructor can do this.`;

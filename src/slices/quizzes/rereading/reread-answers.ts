@@ -3,6 +3,7 @@ import { z } from "zod";
 import { lanes } from "#kernel/declare/job.ts";
 import { pageFields } from "#kernel/declare/paging.ts";
 import { gradesInForecast } from "#slices/activities/api.ts";
+import { changedBy } from "#slices/courses/api.ts";
 import { managesQuiz } from "../policy.ts";
 import { forecastAttempts, forecastGrades } from "../results/forecast.ts";
 import { PreviewedGrades, previewedGrades } from "../results/previewed-grades.ts";
@@ -36,8 +37,8 @@ export const rereadAnswers = operation({
   policy: managesQuiz,
   prepare: async ({ found, read }) => forecastGrades(read, await rereadingOf(read, found.row)),
   changesGrades: ({ found, facts }) => gradesInForecast(found.courseId, facts),
-  async handle({ input: { quizId }, found: { courseId }, enqueue }) {
-    return { jobId: await enqueue(rereadJob, { quizId, courseId }) };
+  async handle({ input: { quizId }, found: { courseId }, actor, enqueue }) {
+    return { jobId: await enqueue(rereadJob, { quizId, courseId, by: changedBy(actor) }) };
   },
 });
 
@@ -46,7 +47,7 @@ export const rereadJob = job({
   name: "quizzes.rereadAnswers",
   title: "Regrade a quiz",
   lane: lanes.bulk,
-  inputSchema: z.object({ quizId: z.string(), courseId: z.string() }),
+  inputSchema: z.object({ quizId: z.string(), courseId: z.string(), by: z.string().exactOptional() }),
   async run({ input: { quizId, courseId }, read, write, progress }) {
     const answers = await read((db) => earlierAnswerIds(db, { id: quizId, course_id: courseId }));
     const attempts = [...Map.groupBy(answers, (row) => row.attempt_id).values()];

@@ -3,6 +3,7 @@ import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import { gradesInForecast } from "#slices/activities/api.ts";
+import { changedBy } from "#slices/courses/api.ts";
 import { itemVersions } from "#slices/question-bank/api.ts";
 import { keyVersionOf } from "../attempts/attempts.ts";
 import { managesQuiz, quizRows } from "../policy.ts";
@@ -44,7 +45,9 @@ export const regradeItem = operation({
       );
     await quizRows.update({ tx, actor, now }, row, { corrections: correctionsAfter(row, input) });
     const version = action === "current_key" ? itemVersion : null;
-    return { jobId: await enqueue(regradeJob, { quizId, itemId, version }, { courseId }) };
+    return {
+      jobId: await enqueue(regradeJob, { quizId, itemId, version, by: changedBy(actor) }, { courseId }),
+    };
   },
 });
 
@@ -53,7 +56,12 @@ export const regradeJob = job({
   name: "quizzes.regradeItem",
   title: "Regrade a quiz question",
   lane: lanes.bulk,
-  inputSchema: z.object({ quizId: z.string(), itemId: z.string(), version: z.int().nullable() }),
+  inputSchema: z.object({
+    quizId: z.string(),
+    itemId: z.string(),
+    version: z.int().nullable(),
+    by: z.string().exactOptional(),
+  }),
   async run({ input: { quizId, itemId, version }, read, write, progress }) {
     const answers = await read((db) => answersTo(db, quizId, itemId));
     const [newer] =
