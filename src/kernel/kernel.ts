@@ -67,7 +67,7 @@ import { createFairShare } from "./run/fair-share.ts";
 import type { HeavyReader } from "./run/read.ts";
 import type { GivenFile, StillGiven, TicketedRead } from "./run/read-tickets.ts";
 import { createRegistry, type RegisteredOperation, type Registry } from "./run/registry.ts";
-import { createKnownCallers, screenBody } from "./run/screening.ts";
+import { callerOfSession, createKnownCallers, screenBody } from "./run/screening.ts";
 import { tracedStore } from "./run/traced.ts";
 import { Turns } from "./run/turns.ts";
 import { readInstants, timeZoneOf } from "./run/typed-instants.ts";
@@ -294,7 +294,14 @@ export async function openKernel(given: KernelDependencies): Promise<Kernel> {
   const live = createLive({ ...dependencies, restoredCopy, clusterStatus, readCache }, registry, callQueue);
   const bus = dependencies.bus ?? createMemoryBus();
   const streams = createOpenStreams(clock, bus);
-  const rooms = createRooms({ ...dependencies, restoredCopy, bus, leadership, canOwn: isMain });
+  const rooms = createRooms({
+    ...dependencies,
+    restoredCopy,
+    bus,
+    leadership,
+    canOwn: isMain,
+    callerOf: (claims) => callerOfSession(callDependencies, claims),
+  });
 
   const kernel: Kernel = {
     registry,

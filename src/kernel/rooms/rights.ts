@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { Clock } from "#base/clock.ts";
 import type { Dependency } from "#engines/store/change-history.ts";
 import type { Store } from "#engines/store/port.ts";
-import type { Authenticator } from "../access/authenticator.ts";
+import type { Authenticator, SessionClaims } from "../access/authenticator.ts";
 import { isMuted } from "../access/posting.ts";
 import { privateTablesOf } from "../access/private-tables.ts";
 import type { RestoredCopy } from "../access/restored-copy.ts";
@@ -18,8 +18,8 @@ import { Check, Checks } from "../live/checks.ts";
 import { recheckMsMax } from "../live/subscriptions.ts";
 import { Tracer } from "../reads/dependency-tracer.ts";
 
-/** In all rooms together, in one process. */
-const sessionConnectionsMax = 50;
+/** For one person in all rooms together, in one process. */
+export const personConnectionsMax = 50;
 
 export interface RightsDependencies {
   readonly store: Store;
@@ -27,6 +27,8 @@ export interface RightsDependencies {
   readonly slices: readonly Slice[];
   readonly authenticator: Authenticator;
   readonly restoredCopy: RestoredCopy;
+  /** The person behind a session, as a `callerKey`. */
+  callerOf(claims: SessionClaims): Promise<string>;
 }
 
 /** Hears what happens to a person's rights after they were admitted. */
@@ -75,12 +77,11 @@ export class Rights {
 
   /** Returns the member, or throws the policy's refusal. Call `release` when they have left. */
   async watch(request: Request): Promise<{ readonly member: Member; readonly release: () => void }> {
-    const { store, clock, authenticator } = this.#dependencies;
-    const { sessionId, expiresAt } =
-      request.session === null
-        ? { sessionId: request.id, expiresAt: Infinity }
-        : await authenticator.verify(request.session, clock.now());
-    if (this.#checks.countOf(sessionId) >= sessionConnectionsMax)
+    const { store, clock, authenticator, callerOf } = this.#dependencies;
+    const claims = request.session === null ? null : await authenticator.verify(request.session, clock.now());
+    const owner = claims === null ? request.id : await callerOf(claims);
+    const expiresAt = claims?.expiresAt ?? Infinity;
+    if (this.#checks.countOf(owner) >= personConnectionsMax)
       throw new Refusal("rate_limited", "You have too many rooms open. Close some tabs.", {
         retryAfterMs: 5_000,
       });
@@ -88,7 +89,7 @@ export class Rights {
     const first = Promise.withResolvers<Member>();
     const { listener } = request;
     let last: Member | null = null;
-    const check: RightsCheck = new RightsCheck(sessionId, async (found) => {
+    const check: RightsCheck = new RightsCheck(owner, async (found) => {
       const member = await this.#decide(request, found);
       if (last === null) first.resolve(member);
       else if (!isDeepStrictEqual(member, last)) listener.changed(member);

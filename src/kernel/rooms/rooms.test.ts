@@ -1,4 +1,5 @@
 /** Rooms on one node, on both engines. */
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { InMemorySpanExporter, SimpleSpanProcessor, TracerProvider } from "@opentelemetry/sdk-trace";
@@ -9,12 +10,13 @@ import { tracerOn } from "#engines/telemetry/tracer.ts";
 import { Refusal } from "../declare/errors.ts";
 import type { Room } from "../declare/room.ts";
 import { migrationsOf } from "../tables.ts";
-import { actorAuthenticator, openTestKernel, personToken } from "../testing.ts";
+import { actorAuthenticator, openTestKernel, personToken, tokenOf } from "../testing.ts";
 import { guestTokenLifetimeMs } from "./admission.ts";
 import { wrongCodes } from "./guesses.ts";
 import { type RoomTables, trimRooms } from "./leases.ts";
 import { memberConnectionsMax } from "./machine.ts";
 import { idleMsMax, recoveryMs, restMs } from "./owned-room.ts";
+import { personConnectionsMax } from "./rights.ts";
 import { requestRate } from "./shares.ts";
 import { connectMember, restartRooms, TestMember } from "./testing/members.ts";
 import { pollRoom, pollSlice } from "./testing/poll-slice.ts";
@@ -256,6 +258,15 @@ test("invalid messages change nothing, and floods end the connection", async (t)
   for (let sent = 0; sent < requestRate.burst; sent++) player.connection.receive({ type: "ping" });
   await pass(0);
   assert.equal(player.ended?.code, "rate_limited");
+});
+
+test("more sessions don't give a person more connections", async (t) => {
+  const { as } = await openPoll(t);
+  const sessions = Array.from({ length: personConnectionsMax + 5 }, (_, at) =>
+    tokenOf({ kind: "person", personId: "ada", sessionId: `${at}`, roles: ["student"], scope: "full" }),
+  );
+  const members = await Promise.all(sessions.map((session) => as(session)));
+  assert(members.some(({ ended }) => ended?.message.includes("too many rooms")));
 });
 
 test("a bug in a step or in saving only costs its sender's connection, and the state is loaded again", async (t) => {

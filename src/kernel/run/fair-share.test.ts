@@ -1,14 +1,18 @@
 /** One caller's requests, however many and however slow, leave room for everyone else's. */
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { sql } from "kysely";
 import { z } from "zod";
 import { ManualClock } from "#base/clock.ts";
-import { currentCaller } from "#engines/caller.ts";
+import { asCaller, currentCaller } from "#engines/caller.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { operationFor } from "../declare/operation.ts";
 import { signedIn } from "../declare/policy.ts";
 import { openTestKernel, tokenOf } from "../testing.ts";
-import { burstMs, inStoreMax } from "./fair-share.ts";
+import { burstMs, createFairShare, inStoreMax, writingMax } from "./fair-share.ts";
 
 /** A clock whose thread is only busy when an operation says so. */
 class WorkClock extends ManualClock {
@@ -96,4 +100,20 @@ test("pools know whom a stream works for, also after its first chunk", async (t)
   const { kernel, request } = await open(t);
   const { chunks } = await kernel.stream(request("ada", "work.stream", 0));
   assert.deepEqual(await Array.fromAsync(chunks), [{ caller: "person:ada" }, { caller: "person:ada" }]);
+});
+
+eachEngine("one person's commands", (engine) => {
+  test("leave most connections to others", async (t) => {
+    const store = await engine.open(t);
+    const shared = createFairShare(store, new ManualClock(), { track: (_access, work) => work() }).store;
+    let [running, most] = [0, 0];
+    const write = () =>
+      shared.write(async ({ database }) => {
+        most = Math.max(most, ++running);
+        await sql`select 1`.execute(tablesOf(database));
+        running--;
+      });
+    await asCaller("person:ada", () => Promise.all(Array.from({ length: 24 }, write)));
+    assert(most <= writingMax, `${most} ran at once`);
+  });
 });

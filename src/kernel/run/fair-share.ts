@@ -21,6 +21,8 @@ const payOffFactor = 2;
 export const burstMs = 300;
 /** How many of a caller's reads and commands are in the store at a time. PostgreSQL has only a few connections. */
 export const inStoreMax = { sqlite: 64, postgres: 8 } as const;
+/** How many of those are one person's commands. PostgreSQL has 8 connections for all commands, and those on one row wait for each other. */
+export const writingMax = 2;
 /** How many calls of one operation a caller prepares at a time. A whole school can sign in from one address. */
 export const preparingMax = { person: 2, address: 512 } as const;
 /** How many more can wait. */
@@ -133,7 +135,12 @@ export function createFairShare(store: Store, clock: Clock, queue: Pick<CallQueu
   const own: Pick<Store, "read" | "write"> = {
     read: (work, options) =>
       shared((each: typeof work) => queue.track("read", () => store.read(each, options)), work),
-    write: (work) => shared((each: typeof work) => queue.track("write", () => store.write(each)), work),
+    write(work) {
+      const caller = currentCaller();
+      const write = () => shared((each: typeof work) => queue.track("write", () => store.write(each)), work);
+      const hasOwnLine = store.engine === "postgres" && caller.startsWith("person:");
+      return hasOwnLine ? inLine(`${caller} commands`, writingMax, write) : write();
+    },
   };
   return {
     store: withAccess(store, own),

@@ -126,7 +126,7 @@ export async function authenticate(
   return { ...asker, caller };
 }
 
-/** The person behind a session, because anyone can open more sessions. Refuses a session that it sees has ended. */
+/** Whose share a request uses. */
 export async function callerOf(
   dependencies: CallDependencies,
   claims: SessionClaims | null,
@@ -135,6 +135,15 @@ export async function callerOf(
   // Calls from within Lyceum are part of whatever started them.
   if (origin.transport === "internal") return currentCaller();
   if (claims === null) return callerKey(anonymous, origin.address);
+  return callerOfSession(dependencies, claims, signal);
+}
+
+/** The person behind a session, because anyone can open more sessions. Refuses a session that it sees has ended. */
+export async function callerOfSession(
+  dependencies: CallDependencies,
+  claims: SessionClaims,
+  signal?: AbortSignal,
+): Promise<string> {
   const known = dependencies.knownCallers.get(claims.sessionId);
   if (known !== undefined) return known;
   const session = `session:${claims.sessionId}`;
@@ -147,7 +156,7 @@ export async function callerOf(
         ),
       ),
     );
-    const caller = callerKey(actor, origin.address);
+    const caller = callerKey(actor, null);
     dependencies.knownCallers.set(claims.sessionId, caller);
     return caller;
   } catch (error) {

@@ -1,11 +1,12 @@
 /** Runs a transaction again if that can help: after a conflict or a migration, and while the database is gone for a moment. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { Unavailable } from "#engines/errors.ts";
-import { isConflict, isUnreachable, toStoreError } from "./failures.ts";
+import { hasCode, isConflict, isUnreachable, toStoreError } from "./failures.ts";
 import { isOutdatedStatement } from "./prepared-statements.ts";
 
 /** A command that has conflicted this often is refused as unavailable. */
 export const commandAttemptsMax = 12;
+const duplicatesMax = 3;
 const backoffMsMax = 250;
 /** Requests wait for the database during this much of an outage. Later ones are refused after one attempt. */
 const outageMsMax = 3_000;
@@ -18,6 +19,7 @@ export class Retries {
   /** Throws `Unavailable` for every temporary error. */
   async run<T>(attempt: () => Promise<T>): Promise<T> {
     let conflicts = 0;
+    let duplicates = 0;
     let lostAt: number | null = null;
     for (let attempts = 1; ; attempts++) {
       try {
@@ -26,7 +28,10 @@ export class Retries {
         return value;
       } catch (error) {
         const failure = toStoreError(error);
-        if (isConflict(error) || isOutdatedStatement(error)) {
+        // Two transactions that both found a key free can end in a unique violation (PostgreSQL's documentation, 13.5).
+        // If it keeps coming, it's a bug.
+        const isRace = hasCode(error, /^23505$/) && ++duplicates <= duplicatesMax;
+        if (isRace || isConflict(error) || isOutdatedStatement(error)) {
           if (++conflicts === commandAttemptsMax)
             throw new Unavailable("Too many people are changing the same data at the same time.", {
               cause: error,
