@@ -15,7 +15,8 @@ import type { SessionCookies } from "./session-cookie.ts";
 /** The SDK validates a tool's input before its policy is asked, so a message must be cheap to validate. */
 const inputLimits: InputLimits = { bytesMax: 256 * 1024, depthMax: 16, valuesMax: 3_000 };
 
-const ToolCall = z.object({ method: z.literal("tools/call") });
+/** Their answers can take minutes. */
+const LongRequest = z.object({ method: z.enum(["tools/call", "subscriptions/listen"]) });
 
 interface McpDependencies {
   readonly kernel: Kernel;
@@ -66,8 +67,8 @@ export function addMcp(app: FastifyInstance, dependencies: McpDependencies): voi
     const asked = new Request(new URL(mcpPath, tools.publicUrl), { method: "POST", headers, signal: left });
     const response = await kernel.inShareOf(actor, async () => {
       const begun = await handler.fetch(asked, { parsedBody: request.body });
-      // The SDK can go on working after the headers. A tool may take minutes, and its operation is charged anyway.
-      if (!ToolCall.safeParse(request.body).success) await begun.clone().arrayBuffer();
+      // The SDK can go on working after the headers. A tool's operation is charged by itself.
+      if (!LongRequest.safeParse(request.body).success) await begun.clone().arrayBuffer();
       return begun;
     });
     return reply.send(response);

@@ -86,6 +86,7 @@ export {
 } from "./grade-changes/scopes.ts";
 export { setMaximum } from "./grade-changes/set-maximum.ts";
 export { instructorSettings } from "./guards/assistant-limits.ts";
+export { awaitedWork } from "./guards/awaited-work.ts";
 export { workContents } from "./guards/work-contents.ts";
 export { dropKeptGrades, loadKeptGrades } from "./kept-grades/kept-grades.ts";
 export {

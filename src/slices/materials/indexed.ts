@@ -51,8 +51,8 @@ export const indexedMaterials = searchable({
     });
   },
   idsAfter: idsOf<MaterialsTables>()("materials", { kept: true }),
-  async readable({ database, actor, now }, sourceIds) {
-    const open = await openMaterials(database, actor, { materialIds: sourceIds, now });
+  async readable({ database, actor, now, slices }, sourceIds) {
+    const open = await openMaterials(database, actor, { materialIds: sourceIds, now, slices });
     const captions = await firstCaptions(
       database,
       [...open.values()]

@@ -83,7 +83,7 @@ function ofMaterial(
   decide: (access: CourseAccess, facts: MaterialFacts) => Decision,
   { heedsLocks = false } = {},
 ) {
-  return materialRows.policy(claim, async ({ row, access }, { actor, database, now }) => {
+  return materialRows.policy(claim, async ({ row, access }, { actor, database, now, slices }) => {
     const state = stateAt(datesOf(row), now);
     const isInDraft = !(await isInSeenModule(database, row));
     const facts = {
@@ -98,7 +98,8 @@ function ofMaterial(
       removed: facts.removed,
     });
     if (!heedsLocks || !decision.allowed || teaches(access)) return decision;
-    const locks = (await loadLocks(database, viewerOf(actor, access), [row], now)).get(row.id) ?? [];
+    const locks =
+      (await loadLocks(database, { ...viewerOf(actor, access), slices }, [row], now)).get(row.id) ?? [];
     const lockedBecause = locks.length === 0 ? null : locks.map(({ reason }) => reason).join(" ");
     return both(
       decision,

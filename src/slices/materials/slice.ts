@@ -27,7 +27,7 @@ import { materialsThatWait } from "./contents/portable-release.ts";
 import { publishMaterials } from "./contents/publish-materials.ts";
 import { releaseDue } from "./contents/release-due.ts";
 import { removeMaterial } from "./contents/remove-material.ts";
-import { setMaterialRelease } from "./contents/set-material-release.ts";
+import { setMaterialRelease, workAwaitedByMaterials } from "./contents/set-material-release.ts";
 import { materialsLife, materialsOfGroupSet } from "./course-life.ts";
 import { datedMaterials } from "./dated.ts";
 import { convertSlides, keepSlides } from "./documents/convert-slides.ts";
@@ -217,6 +217,7 @@ export const materialsSlice = {
   person: materialsPerson,
   contributes: [
     materialsOfWork,
+    workAwaitedByMaterials,
     materialsWebhooks,
     materialParts,
     ...portableMaterials,

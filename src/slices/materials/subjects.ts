@@ -6,5 +6,6 @@ export const materialSubject: Subject = {
   kind: "material",
   keepsTitle: true,
   path: ({ courseId, id }) => `/courses/${courseId}/materials/${id}`,
-  seenBy: ({ database, actor, now }, ids) => openMaterials(database, actor, { materialIds: ids, now }),
+  seenBy: ({ database, actor, now, slices }, ids) =>
+    openMaterials(database, actor, { materialIds: ids, now, slices }),
 };

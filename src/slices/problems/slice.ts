@@ -21,6 +21,7 @@ import { problemsTables } from "./tables.ts";
 import { findSlide } from "./work/find-slide.ts";
 import { getProblem } from "./work/get-problem.ts";
 import { listStuckParts } from "./work/list-stuck-parts.ts";
+import { workAwaitedBySheets } from "./work/withheld.ts";
 import { answerPart, ratePart, restartProblem, revealSteps, takeHint } from "./work/work-on-part.ts";
 
 export const problemsSlice = {
@@ -83,6 +84,7 @@ export const problemsSlice = {
     problemEvidence,
     problemsForTutor,
     lastSolved,
+    workAwaitedBySheets,
     coachTrial,
     coachingForTutor,
     sheetsOfWork,

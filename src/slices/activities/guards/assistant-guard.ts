@@ -5,6 +5,7 @@ import { manages, permittedCourses, teaches } from "#slices/courses/api.ts";
 import { allActivitiesIn } from "../activity/rows.ts";
 import { watchSettings } from "./assistant-limits.ts";
 import { watchRecords } from "./assistant-records.ts";
+import { watchAwaitedWork } from "./awaited-work.ts";
 import { loadWasStarted } from "./started-work.ts";
 import { watchExtensions } from "./used-extensions.ts";
 
@@ -28,6 +29,8 @@ export const assistantGuard = changeGuards(
     const checks = [watchExtensions(command, watchRows)];
     if (!leavesWorkAlone)
       for (const courseId of courseIds) checks.push(await watchSettings(command, courseId));
+    if (!leavesWorkAlone || assistantsMay === "give extensions")
+      for (const courseId of courseIds) checks.push(await watchAwaitedWork(command, courseId));
     if (assistantsMay !== "give grades" && assistantsMay !== "give extensions")
       checks.push(await watchRecords(command, watchRows, { sortsPapers: assistantsMay === "sort papers" }));
     return checks;

@@ -10,7 +10,7 @@ import type { Activity } from "../activity/course-work.ts";
 import { workInCourse } from "../activity/course-work.ts";
 import { loadVisibility } from "../activity/visibility.ts";
 import { hundredthsMaxOf } from "../kind.ts";
-import { commonDates, shownDates } from "../standing/dates.ts";
+import { closingDates, commonDates, shownDates } from "../standing/dates.ts";
 import { loadOver } from "../standing/over.ts";
 import type { ActivityRow } from "../tables.ts";
 import { type AssistantCommand, startedWork } from "./started-work.ts";
@@ -95,7 +95,10 @@ function needsInstructor(
 ): boolean {
   if (before === undefined || after === undefined)
     return [before, after].some((work) => work && hundredthsMaxOf(work) !== 0);
-  const isOver = ({ ended_at, closes_at }: ActivityRow) => (ended_at ?? closes_at ?? Infinity) <= now;
+  const isOver = (work: ComparedWork) =>
+    closingDates(work.assigned.allDates(work.id, commonDates(work))).every(
+      (at) => (work.ended_at ?? at) <= now,
+    );
   return (
     hundredthsMaxOf(before) !== hundredthsMaxOf(after) ||
     before.graded !== after.graded ||

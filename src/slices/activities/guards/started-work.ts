@@ -4,9 +4,11 @@ import { gradebookFacts } from "#contributions/gradebook.ts";
 import type { School } from "#contributions/subject.ts";
 import type { GuardedQuestion } from "#kernel/access/guards.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { loadAssigned } from "#slices/courses/api.ts";
 import { originalIdOf } from "../activity/replacements.ts";
 import { kindsOf } from "../kind.ts";
 import { isStarted } from "../standing/facts.ts";
+import { isDuplicate, isForOthers } from "../standing/over.ts";
 import type { ActivityRow } from "../tables.ts";
 
 /** A teaching assistant's command, with the work of their courses as it was before the handler. */
@@ -39,11 +41,18 @@ export async function loadWasStarted(question: GuardedQuestion, work: ReadonlyMa
   }
   for (const named of Object.values(question.input ?? {}).flatMap((id) => work.get(String(id)) ?? []))
     await hadWork(named);
+  const duplicates = [...work.values()].filter((row) => row.published && row.first_id !== null);
+  const courseIds = [...new Set(duplicates.map((row) => row.course_id))];
+  const assigned = courseIds.length === 0 ? null : await loadAssigned(question.database, courseIds);
+  // Closing a make-up, or another section's version, would open the keys of the work that it repeats.
+  const repeats = (activity: ActivityRow, other: ActivityRow) =>
+    originalIdOf(activity.replaces ?? undefined) === other.id ||
+    (assigned !== null && isDuplicate(other, activity) && isForOthers(assigned, other, activity));
   return async (activity: ActivityRow) => {
     if (await hadWork(activity)) return true;
-    // Closing a make-up would open the keys of its original.
-    const original = work.get(originalIdOf(activity.replaces ?? undefined) ?? "");
-    return activity.published && original !== undefined && hadWork(original);
+    if (!activity.published && !work.get(activity.id)?.published) return false;
+    for (const other of work.values()) if (repeats(activity, other) && (await hadWork(other))) return true;
+    return false;
   };
 }
 

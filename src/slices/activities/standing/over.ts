@@ -4,7 +4,7 @@
  */
 
 import { hasCome } from "#base/time.ts";
-import type { Dates } from "#contributions/assigned.ts";
+import type { Assigned, Dates } from "#contributions/assigned.ts";
 import { taskFiles } from "#contributions/grades.ts";
 import type { Looking, School, Viewing } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
@@ -45,7 +45,7 @@ const anyTiming: Timing = { dates: ["closesAt"], isTimed: true };
 /**
  * Returns a function that finds when work of these courses is over, along with its make-ups and duplicates. `last` is the one
  * that ends last. `asksSame` is for a kind that can tell which work has the same answers. Other graded work then counts too,
- * once it has opened.
+ * once it has opened or if it's for other students.
  */
 export async function loadOver(
   { database, slices, now }: Omit<Viewing, "actor">,
@@ -73,12 +73,13 @@ export async function loadOver(
 
   /** Until when `other` would hold the solutions of `work`, if it asked the same. The trash can be restored, but holds nothing for good. */
   async function heldUntil(work: ActivityRow, other: ActivityRow): Promise<number> {
-    const isRepeat = isMakeUp(work, other) || (work.first_id ?? work.id) === (other.first_id ?? other.id);
+    const isRepeat = isMakeUp(work, other) || isDuplicate(work, other);
     if (isRepeat && other.deleted_at === null) return endOf(other);
     if (!isRepeat && (asksSame === undefined || !other.published)) return 0;
     const end = overAt(anyTiming, { ...other, deleted_at: null }, allDates(other));
     if (isRepeat) return end === Infinity ? 0 : end;
-    if ((end === Infinity && !other.is_exam) || hasCome(end, now) || !hasCome(opensAt(other), now)) return 0;
+    if ((end === Infinity && !other.is_exam) || hasCome(end, now)) return 0;
+    if (!hasCome(opensAt(other), now) && !isForOthers(assigned, work, other)) return 0;
     return (await isVisibleToStudents(database, other)) ? end : 0;
   }
 
@@ -86,12 +87,11 @@ export async function loadOver(
     if (asksSame !== undefined) return asksSame(work, other);
     if (isMakeUp(work, other) || slices === undefined) return true;
     // Another section's version that runs alongside may only differ in a date or a corrected file.
-    const isForOthers =
-      [work, other].every(({ id }) => assigned.ids.has(id)) &&
-      [everyoneElse, ...assigned.ownerIds()].some(
-        (id) => assigned.isFor(other.id, id) && !assigned.isFor(work.id, id),
-      );
-    if (isForOthers && Math.max(opensAt(other), other.copied_at ?? 0) < (await endOf(work))) return true;
+    if (
+      isForOthers(assigned, work, other) &&
+      Math.max(opensAt(other), other.copied_at ?? 0) < (await endOf(work))
+    )
+      return true;
     return hasSameTask({ database, slices }, work, other);
   }
 
@@ -106,6 +106,17 @@ export async function loadOver(
     return over;
   };
 }
+
+/** Whether one was made from the other, or both from the same work. */
+export const isDuplicate = (work: ActivityRow, other: ActivityRow) =>
+  (work.first_id ?? work.id) === (other.first_id ?? other.id);
+
+/** Whether both are for parts of the class, and `other` is for a student that `work` isn't for. */
+export const isForOthers = (assigned: Assigned, work: ActivityRow, other: ActivityRow) =>
+  [work, other].every(({ id }) => assigned.ids.has(id)) &&
+  [everyoneElse, ...assigned.ownerIds()].some(
+    (id) => assigned.isFor(other.id, id) && !assigned.isFor(work.id, id),
+  );
 
 const madeUpIdOf = ({ id, replaces }: ActivityRow) => originalIdOf(replaces ?? undefined) ?? id;
 const isMakeUp = (work: ActivityRow, other: ActivityRow) => madeUpIdOf(work) === madeUpIdOf(other);
@@ -149,5 +160,7 @@ async function isReturnedToAll(looking: Looking, work: ActivityRow): Promise<boo
   const studentIds = students.studentIds.filter(students.isEnrolled);
   const standings = await loadStandings(looking, [work], { studentIds, reader: "counter" });
   const all = studentIds.map((id) => standings(work, id)).filter((own) => own.isAssigned && !own.isExcused);
-  return all.length > 0 && all.every((own) => own.isReleased && hasCome(own.dueAt ?? 0, looking.now));
+  // A package or a tool can raise a score at any time, so only a due date ends it.
+  const undated = kindOf(looking.slices, work).dates.includes("dueAt") ? Infinity : 0;
+  return all.length > 0 && all.every((own) => own.isReleased && hasCome(own.dueAt ?? undated, looking.now));
 }

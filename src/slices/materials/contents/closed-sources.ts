@@ -46,9 +46,13 @@ export async function materialsWithFiles(database: Database, courseId: string, {
  * Returns a function that lists the closed materials among some of these sources: for staff, those that any student can't open.
  * A missing one is closed. A material that only has the same file counts if it's published or scheduled, or has dates, prerequisites or groups.
  */
-export async function loadClosedSources({ database, actor, now }: Viewing, courseId: string, all: Sources) {
+export async function loadClosedSources(
+  { database, actor, now, slices }: Viewing,
+  courseId: string,
+  all: Sources,
+) {
   const rows = await materialsWithFiles(database, courseId, all);
-  const question = { materialIds: rows.map(({ id }) => id), now };
+  const question = { materialIds: rows.map(({ id }) => id), now, slices };
   const open = teaches(await loadCourseAccess(database, actor, courseId))
     ? await openToAllStudents(database, courseId, question)
     : await openMaterials(database, actor, question);

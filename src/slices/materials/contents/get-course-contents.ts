@@ -58,7 +58,8 @@ export const getCourseContents = operation({
   policy: seesAsStudent(seesContents),
   examples: [{ summary: "By code and term", input: { code: "ASTRO-101", term: "Autumn 2026" } }],
   async handle({ input, found: { courseId, access }, actor, db, now, slices }) {
-    const viewer = input.asPersonId === undefined ? viewerOf(actor, access) : studentViewer(input.asPersonId);
+    const reader = input.asPersonId === undefined ? viewerOf(actor, access) : studentViewer(input.asPersonId);
+    const viewer = { ...reader, slices };
     let select = db
       .selectFrom("materials")
       .selectAll()

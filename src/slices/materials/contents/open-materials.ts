@@ -7,6 +7,8 @@ import { materialsAsSeen, seenModuleIds, type Viewer, viewerOf } from "../readin
 import type { Material } from "../schema.ts";
 import type { MaterialsTable, MaterialsTables } from "../tables.ts";
 
+type Question = Pick<Viewer, "slices"> & { readonly materialIds: readonly string[]; readonly now: Time };
+
 /**
  * The materials, from any course, that `actor` can open at `now`, by id. For search results, whose access hasn't been
  * checked yet.
@@ -14,7 +16,7 @@ import type { MaterialsTable, MaterialsTables } from "../tables.ts";
 export async function openMaterials(
   database: Database,
   actor: Actor,
-  { materialIds, now }: { readonly materialIds: readonly string[]; readonly now: Time },
+  { materialIds, now, slices }: Question,
 ): Promise<ReadonlyMap<string, Material>> {
   if (materialIds.length === 0) return new Map();
   const rows = await tablesOf<MaterialsTables>(database)
@@ -23,7 +25,7 @@ export async function openMaterials(
     .where("id", "in", materialIds)
     .where("removed_at", "is", null)
     .execute();
-  const open = (await seenOf(database, actor, rows, now)).filter(({ locks }) => locks.length === 0);
+  const open = (await seenOf(database, actor, rows, now, slices)).filter(({ locks }) => locks.length === 0);
   return new Map(open.map((material) => [material.materialId, material]));
 }
 
@@ -33,6 +35,7 @@ export async function seenOf(
   actor: Actor,
   rows: readonly MaterialsTable[],
   now: Time,
+  slices?: Viewer["slices"],
 ): Promise<Material[]> {
   const courses = Map.groupBy(rows, (row) => row.course_id);
   const courseIds = [...courses.keys()];
@@ -50,7 +53,7 @@ export async function seenOf(
   }
   const seen: Material[] = [];
   for (const { viewer, shown } of views.values())
-    seen.push(...(await materialsAsSeen(database, viewer, shown, now)));
+    seen.push(...(await materialsAsSeen(database, { ...viewer, slices }, shown, now)));
   return seen.sort((one, other) => courseIds.indexOf(one.courseId) - courseIds.indexOf(other.courseId));
 }
 
@@ -58,7 +61,7 @@ export async function seenOf(
 export async function openToAllStudents(
   database: Database,
   courseId: string,
-  { materialIds, now }: { readonly materialIds: readonly string[]; readonly now: Time },
+  { materialIds, now, slices }: Question,
 ): Promise<ReadonlySet<string>> {
   if (materialIds.length === 0) return new Set();
   const rows = await tablesOf<MaterialsTables>(database)
@@ -69,7 +72,13 @@ export async function openToAllStudents(
     .execute();
   const modules = new Set(await seenModuleIds(database, courseId));
   const asked = rows.filter((row) => materialIds.includes(row.id) && modules.has(row.module_id));
-  const newcomer = { seesAll: false, personId: null, boundBy: "all rules", isForGraders: true } as const;
+  const newcomer = {
+    seesAll: false,
+    personId: null,
+    boundBy: "all rules",
+    isForGraders: true,
+    slices,
+  } as const;
   const seen = await materialsAsSeen(database, newcomer, asked, now);
   return new Set(seen.filter(({ locks }) => locks.length === 0).map(({ materialId }) => materialId));
 }

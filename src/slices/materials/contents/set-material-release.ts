@@ -1,8 +1,9 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { tablesOf } from "#engines/store/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
-import { allActivitiesIn } from "#slices/activities/api.ts";
+import { allActivitiesIn, awaitedWork } from "#slices/activities/api.ts";
 import { groupNamesOf, versionField } from "#slices/courses/api.ts";
 import { materialUpdated } from "../events.ts";
 import { datesOf, requireThere } from "../material/materials.ts";
@@ -159,3 +160,17 @@ async function isOfCourse(
       : (await allActivitiesIn(tx, [courseId])).find((activity) => activity.id === id);
   return found !== undefined;
 }
+
+/** The work whose end opens a material. */
+export const workAwaitedByMaterials = awaitedWork(async (database, courseId) => {
+  const rows = await tablesOf<MaterialsTables>(database)
+    .selectFrom("material_prerequisites as rule")
+    .innerJoin("materials", "materials.id", "rule.material_id")
+    .select("rule.required_id")
+    .where("rule.course_id", "=", courseId)
+    .where("materials.course_id", "=", courseId)
+    .where("rule.kind", "=", "work_over")
+    .where("materials.removed_at", "is", null)
+    .execute();
+  return rows.map((row) => row.required_id);
+});

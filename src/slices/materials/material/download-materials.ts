@@ -28,9 +28,9 @@ export const downloadMaterials = operation({
   }),
   output: Archive,
   policy: belongsToCourse,
-  async handle({ input, found: { access }, actor, db, now }) {
+  async handle({ input, found: { access }, actor, db, now, slices }) {
     const { courseId } = input;
-    const viewer = viewerOf(actor, access);
+    const viewer = { ...viewerOf(actor, access), slices };
     let select = db
       .selectFrom("materials")
       .selectAll()

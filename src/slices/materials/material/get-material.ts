@@ -18,10 +18,10 @@ export const getMaterial = operation({
   }),
   output: Material,
   policy: seesAsStudent(seesMaterial),
-  async handle({ input, found: { row: current, access }, actor, db, now }) {
+  async handle({ input, found: { row: current, access }, actor, db, now, slices }) {
     const viewer = input.asPersonId === undefined ? viewerOf(actor, access) : studentViewer(input.asPersonId);
     const row = await rowAtRevision(db, current, input.revision, viewer);
-    const [seen] = await materialsAsSeen(db, viewer, [row], now);
+    const [seen] = await materialsAsSeen(db, { ...viewer, slices }, [row], now);
     if (seen === undefined)
       throw new Refusal("not_found", "This student can't see the material because it's a draft.");
     return { ...seen, latestRevision: current.revision };

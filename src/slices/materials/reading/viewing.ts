@@ -10,6 +10,7 @@ import type { CourseAccess } from "#contributions/membership.ts";
 import type { MaterialLock } from "#contributions/reading.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { isToldToOthers } from "#kernel/access/view.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { allActivitiesIn, loadOver, submittedActivityIds } from "#slices/activities/api.ts";
 import {
@@ -37,6 +38,8 @@ export interface Viewer {
   readonly boundBy: ReaderFacts["boundBy"];
   /** Whether a grader looks at what this person sees. Then anonymous work must not open anything. */
   readonly isForGraders: boolean;
+  /** Without them, only dates can end the work that a material waits for, so it may stay locked for longer. */
+  readonly slices?: Contributors | undefined;
 }
 
 /** How someone with this role sees a course's contents. */
@@ -240,7 +243,7 @@ function requiredMaterials(db: Db, courseIds: readonly string[]) {
 /** A material that waits for work may be its solution. So a reader who can't submit that work waits until it's over. */
 async function loadRequiredWork(
   db: Db,
-  { personId, isForGraders, boundBy }: Viewer,
+  { personId, isForGraders, boundBy, slices }: Viewer,
   {
     courseIds,
     after,
@@ -258,7 +261,7 @@ async function loadRequiredWork(
   const othersIds = new Set(boundBy === "dates" ? work.map(({ id }) => id) : hiddenIds);
   const waiting = work.filter(({ kind, id }) => kind === "work_over" || othersIds.has(id));
   if (waiting.length > 0) {
-    const overOf = await loadOver({ database: db, now }, courseIds);
+    const overOf = await loadOver({ database: db, now, ...(slices && { slices }) }, courseIds);
     for (const { id } of waiting) if (hasCome((await overOf(id)).at, now)) overIds.add(id);
   }
   return { submittedIds, othersIds, overIds };

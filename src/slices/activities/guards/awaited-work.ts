@@ -1,0 +1,35 @@
+/** A teaching assistant can't end work that a solution waits for, or open it again after students could read that solution. */
+
+import type { Database } from "#engines/store/port.ts";
+import { contributionPoint, gather } from "#kernel/contributions/point.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
+import { loadOver } from "../standing/over.ts";
+import type { AssistantCommand } from "./started-work.ts";
+
+/** The ids of the work that solutions in this course were told to wait for. */
+export const awaitedWork = contributionPoint<(database: Database, courseId: string) => Promise<string[]>>();
+
+/** Returns the check of one course, for after the handler. */
+export async function watchAwaitedWork({ question, work }: AssistantCommand, courseId: string) {
+  const { database, slices, now } = question;
+  const named = await gather(awaitedWork.of(slices), (list) => list(database, courseId));
+  const ids = [...new Set(named)].filter((id) => work.get(id)?.graded);
+  async function loadOverIds(): Promise<Set<string>> {
+    if (ids.length === 0) return new Set();
+    // Only its own dates count, so that next week's work can begin as a duplicate.
+    const overOf = await loadOver({ database, now }, [courseId], async () => false);
+    return new Set(await gather(ids, async (id) => ((await overOf(id)).at <= now ? [id] : [])));
+  }
+  const before = await loadOverIds();
+  return async () => {
+    const [id] = before.symmetricDifference(await loadOverIds());
+    if (id === undefined) return;
+    const title = work.get(id)?.title;
+    throw new Refusal(
+      "forbidden",
+      before.has(id)
+        ? `Students may have read the solution to “${title}”, so only an instructor can open it again.`
+        : `This would open the solution to “${title}”, so only an instructor can do it.`,
+    );
+  };
+}
