@@ -219,6 +219,20 @@ test("nor does it at the same address and in the same browser, and a new tab loc
   await browser.must("quizzes.submitAttempt", { attemptId });
 });
 
+test("a later attempt on another device shows on the monitor, unless it has its own sign-in", async () => {
+  const { quizId, attemptId, browser, options } = await sit({ attemptsMax: 4 });
+  await browser.must("quizzes.submitAttempt", { attemptId });
+  const elsewhere = { ...options, address: "198.51.100.7" };
+  const flags = [];
+  for (const next of [browser, device("spare", elsewhere), device("exam", elsewhere)]) {
+    const later = await next.must("quizzes.startAttempt", { quizId });
+    await next.must("quizzes.submitAttempt", { attemptId: later.attemptId });
+    const { students } = await teach("quizzes.monitorExam", { quizId });
+    flags.push(students.some((each) => each.hasChangedDevice));
+  }
+  assert.deepEqual(flags, [false, false, true]);
+});
+
 test("a second device only gets an answer's file once the proctor knows of it", async () => {
   const item = await buildItem(built, { type: "file_upload", text: "Draw it." });
   const { attemptId, browser, options } = await sit({}, item.itemId);

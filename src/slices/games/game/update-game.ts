@@ -50,6 +50,7 @@ export const updateGame = operation({
     if (isGraded !== row.graded) {
       await setActivity(tx, row.id, { graded: isGraded });
       await recordAllFacts(tx, row.id);
+      await gameRoom.reload(tx, row.id);
     }
     return changeGame(context, row, { title, closesAt });
   },

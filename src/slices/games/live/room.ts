@@ -34,6 +34,7 @@ const entersGame: Policy<{ readonly id: string }, Profile> = {
     const loadExams = () => examsAtRisk(database, { ...game, now, slices });
     // Everyone in the room sees the keys. We can't tell who a guest is, so anyone's attempt keeps guests out.
     if (actor.kind !== "person") {
+      if (!row.published) return denyForbidden("This game isn't published.");
       // Also read in the lobby, so that the check runs again when a quiz changes.
       const { inProgress, upcoming } = await loadExams();
       if (!isInLobby && inProgress.some((title) => upcoming.includes(title)))

@@ -201,7 +201,7 @@ function control(
 function kick(game: LiveGame, name: string, room: Room, isInstructor: boolean): void {
   const player = game.names.get(nameKey(name));
   if (player?.row.removed !== false) throw new Refusal("not_found", "No player has this name.");
-  if (!isInstructor && game.row.graded && game.row.phase !== "lobby" && player.row.person_id !== null)
+  if (!isInstructor && game.row.graded && player.row.person_id !== null)
     throw new Refusal(
       "forbidden",
       "This student would lose their grade, so only an instructor can remove them.",

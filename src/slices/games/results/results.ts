@@ -4,6 +4,7 @@ import { present } from "#base/assert.ts";
 import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { FactSource } from "#slices/activities/api.ts";
+import { courseStaff } from "#slices/courses/api.ts";
 import type { GameHead } from "../game/games.ts";
 import { selectGames } from "../game/games.ts";
 import type { GamesTables } from "../tables.ts";
@@ -65,7 +66,10 @@ export const gameFacts: FactSource = async (database, activity, personIds) => {
     .where("game_id", "=", game.id)
     .where("person_id", "in", personIds)
     .execute();
-  return players.map(({ person_id }) => {
+  // Staff who try a game have no grade in it, and haven't started it for the class.
+  const staff = await courseStaff(database, activity.course_id);
+  const students = players.filter(({ person_id }) => !staff.includes(person_id ?? ""));
+  return students.map(({ person_id }) => {
     const personId = present(person_id, "guests weren't asked for");
     const result = resultOf(game, personId);
     if (result === undefined) return [personId, { is_started: true }];

@@ -1,6 +1,6 @@
 /** The room of a live class: everything that happens in it, except for the chat, audio and video. */
 import type { Policy } from "#kernel/declare/policy.ts";
-import { changedBy, teaches } from "#slices/courses/api.ts";
+import { changedBy, teaches, visibleStudents } from "#slices/courses/api.ts";
 import { personById } from "#slices/identity/api.ts";
 import { seesClass } from "../policy.ts";
 import { room } from "../tables.ts";
@@ -17,7 +17,13 @@ const entersClass: Policy<{ readonly id: string }, Profile> = {
     const decision = await seesClass.decide({ ...question, input: { classId: question.input.id } });
     if (!decision.allowed) return decision;
     const person = await personById(question.database, changedBy(question.actor));
-    return { ...decision, found: { name: person?.name ?? "", isHost: teaches(decision.found.access) } };
+    const visible = await visibleStudents(question.database, decision.found);
+    const found: Profile = {
+      name: person?.name ?? "",
+      isHost: teaches(decision.found.access),
+      ...(visible && { limitedTo: [...visible].sort() }),
+    };
+    return { ...decision, found };
   },
 };
 

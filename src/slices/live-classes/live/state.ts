@@ -7,6 +7,8 @@ import type { AttendanceRow, PollRow, QuestionRow, ShapeRow, StageRow, VoteRow }
 export interface Profile {
   readonly name: string;
   readonly isHost: boolean;
+  /** For a teaching assistant who is limited to their sections: the people in those. */
+  readonly limitedTo?: readonly string[];
 }
 
 /** Someone who is in the class, or has been. */

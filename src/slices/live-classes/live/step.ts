@@ -23,6 +23,11 @@ export function step(
   else if (input.type === "connected")
     connect(state, input.member.id, present(input.member.profile, "classes have no guests"), room);
   else if (input.type === "disconnected") disconnect(state, attendee(input.member), room);
+  else if (
+    input.type === "remove" &&
+    input.member.profile?.limitedTo?.includes(input.data.personId) === false
+  )
+    throw new Refusal("forbidden", "This student isn't in your sections. Ask an instructor.");
   else receive(state, attendee(input.member), input, room);
 }
 

@@ -5,7 +5,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { keyRefusals, requireKeys } from "#slices/question-bank/api.ts";
 import { loadRules, type QuizRules, windowAt } from "../accommodations/rules.ts";
-import { bindDevice } from "../exams/device.ts";
+import { bindDevice, isNewDevice, tellProctor } from "../exams/device.ts";
 import { isInRoom } from "../exams/requirements.ts";
 import { settingsOf } from "../quiz/quizzes.ts";
 import { attemptsMax } from "../quiz/settings-schema.ts";
@@ -15,7 +15,7 @@ import { attemptsOf } from "./attempts.ts";
 import { drawItems, drawRefusals } from "./draw.ts";
 import { recordAttempts } from "./facts.ts";
 import { finishAttempt, gradesOfFinishing } from "./finish.ts";
-import { holderOf, isRunning } from "./holder.ts";
+import { holderOf, isInSession, isRunning } from "./holder.ts";
 import { limitGuesses, passwordRefusals, requirePassword } from "./password.ts";
 import { startsAttempt } from "./policy.ts";
 import { attemptIdField, passwordField, Scoring, tabField } from "./schema.ts";
@@ -103,6 +103,8 @@ export const startAttempt = operation({
       })
       .execute();
     if (isInRoom(quiz)) await bindDevice(context, { id: attemptId, device: null });
+    const elsewhere = earlier.find((attempt) => isInSession(attempt, actor) && isNewDevice(attempt, context));
+    if (elsewhere !== undefined) await tellProctor(tx, elsewhere);
     const blank = {
       ...shared,
       manual_hundredths: null,

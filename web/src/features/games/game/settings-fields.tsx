@@ -119,7 +119,7 @@ export function SettingsFields({
               </Checkbox>
             </>
           )}
-          <GradingFields courseId={courseId} />
+          <GradingFields courseId={courseId} pace={pace} />
           <Checkbox
             isSelected={settings.simulatedPlayers > 0}
             onChange={(isOn) => onChange({ simulatedPlayers: isOn ? simulatedCount : 0 })}
@@ -133,14 +133,21 @@ export function SettingsFields({
   );
 }
 
+interface GradingFieldsProps {
+  readonly courseId: string;
+  readonly pace: Settings["pace"];
+  readonly game?: Game;
+}
+
 /** Also for a game that exists already. */
-export function GradingFields({ courseId, game }: { readonly courseId: string; readonly game?: Game }) {
+export function GradingFields({ courseId, pace, game }: GradingFieldsProps) {
   const [isGraded, setGraded] = useState(game?.isGraded ?? false);
   return (
     <>
       <Checkbox {...form.field("isGraded")} isSelected={isGraded} onChange={setGraded}>
         {text("games.isGraded")}
       </Checkbox>
+      {isGraded && pace === "homework" && <p className="hint">{text("games.gradedShowsAnswers")}</p>}
       {isGraded && (
         <CategoryField {...form.field("categoryId")} courseId={courseId} activityId={game?.gameId} />
       )}

@@ -30,7 +30,7 @@ export function UpdateGame({ game, onClose }: { readonly game: Game; readonly on
           timeZone={timeZone}
         />
       )}
-      {!isPractice && <GradingFields courseId={courseId} game={game} />}
+      {!isPractice && <GradingFields courseId={courseId} pace={game.settings.pace} game={game} />}
     </FormDialog>
   );
 }
