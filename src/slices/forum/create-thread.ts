@@ -1,7 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { cleanLine } from "#base/folding.ts";
-import type { Actor } from "#kernel/declare/actor.ts";
+import type { Viewing } from "#contributions/subject.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { assignmentIdField, assignmentsSeenBy } from "#slices/assignments/api.ts";
@@ -57,7 +57,7 @@ export const createThread = operation({
     const { input, actor, tx, now, newId, emit } = context;
     const { courseId, materialId, page, assignmentId } = input;
     const askerId = personOf(actor).personId;
-    await requireSubject(tx, input, { actor, now });
+    await requireSubject(tx, input, context);
     await requireAllowed(tx, courseId, input);
     await requireRoom(tx, courseId, askerId);
     const row = {
@@ -92,7 +92,7 @@ async function requireSubject(
     readonly page?: number | undefined;
     readonly assignmentId?: string | undefined;
   },
-  { actor, now }: { readonly actor: Actor; readonly now: number },
+  { actor, now, slices }: Omit<Viewing, "database">,
 ): Promise<void> {
   const { courseId, materialId, page, assignmentId } = subject;
   if (materialId !== undefined && assignmentId !== undefined)
@@ -105,7 +105,7 @@ async function requireSubject(
       throw invalidField("assignmentId", "This course doesn't have this assignment, or you can't see it.");
   }
   if (materialId === undefined) return;
-  const open = await openMaterials(tx, actor, { materialIds: [materialId], now });
+  const open = await openMaterials(tx, actor, { materialIds: [materialId], now, slices });
   const material = open.get(materialId);
   if (material === undefined || material.courseId !== courseId)
     throw invalidField("materialId", "This course doesn't have this material, or you can't see it.");

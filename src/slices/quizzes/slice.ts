@@ -26,6 +26,7 @@ import { saveAnswer } from "./attempts/save-answer.ts";
 import { startAttempt } from "./attempts/start-attempt.ts";
 import { submitAttempt } from "./attempts/submit-attempt.ts";
 import { scoreAttemptJob } from "./attempts/unscored-answers.ts";
+import { drawnVersions } from "./contributions/drawn-versions.ts";
 import { quizEvidence } from "./contributions/evidence.ts";
 import { lastAttempts, quizKind } from "./contributions/kind.ts";
 import { quizNotifications } from "./contributions/notifications.ts";
@@ -229,6 +230,7 @@ export const quizzesSlice = {
     quizzesToStudy,
     lastAttempts,
     quizKind,
+    drawnVersions,
     answerPapers,
     quizEvidence,
     copyChoice({

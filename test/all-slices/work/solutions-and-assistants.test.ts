@@ -2,8 +2,10 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { numberQuestion } from "#slices/games/fixtures.ts";
+import { buildGame, numberQuestion } from "#slices/games/fixtures.ts";
+import { buildPaper, buildPaperExam } from "#slices/paper-exams/fixtures.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
+import { addSamplePackage, valuesOf } from "#slices/scorm/fixtures.ts";
 import {
   addMaterial,
   addSheet,
@@ -112,5 +114,80 @@ test("a solution stays open when its work is duplicated for another task", async
     version: 1,
     instructions: "Count the planets.",
   });
+  assert.equal(await isLocked(materialId), false);
+});
+
+test("an assistant submits for a student until the solution opens", async () => {
+  const assignmentId = await addWork();
+  await solutions.material(assignmentId);
+  async function submit(who: "student" | "classmate", as: "assistant" | "instructor") {
+    const uploadId = await built.test.upload(`person:${built.people[as].id}`, "a.txt", Buffer.from("Pi"));
+    const studentId = built.people[who].id;
+    return call(
+      "assignments.submitForStudent",
+      { assignmentId, studentId, uploadId, reason: "By email" },
+      as,
+    );
+  }
+  await submit("student", "assistant");
+  await wait(2);
+  for (const who of ["student", "classmate"] as const)
+    await assert.rejects(submit(who, "assistant"), /may have read the solution/);
+  await submit("classmate", "instructor");
+});
+
+test("after a quiz, an assistant can edit its pool, but not what was drawn from it", async () => {
+  const category = ["Final"];
+  const drawn = await buildItem(built, numberQuestion(7), { category });
+  const slots = [{ draw: { pool: { category }, count: 1 }, points: 1 }];
+  await buildAttempt(built, await buildQuiz(built, slots, { closesAt: inHours(1) }));
+  await wait(2);
+  const edit = ({ itemId }: typeof drawn) =>
+    call("question-bank.updateItem", { itemId, version: 1, content: numberQuestion(9) }, "assistant");
+  await assert.rejects(edit(drawn), { code: "forbidden" });
+  await edit(await buildItem(built, numberQuestion(8), { category }));
+});
+
+test("an assistant can't reopen a graded game through one student's dates", async () => {
+  const { gameId } = await buildGame(built, {
+    isGraded: true,
+    closesAt: inHours(1),
+    settings: { pace: "homework" },
+  });
+  await call("games.startHomework", { gameId, name: "Owl" }, "student");
+  await wait(2);
+  const assignees = [{ kind: "student", id: built.people.classmate.id, closesAt: inHours(3) }];
+  await assert.rejects(
+    call(
+      "activities.updateActivity",
+      { activityId: gameId, assignTo: { everyoneElse: true, assignees } },
+      "assistant",
+    ),
+    { code: "forbidden" },
+  );
+});
+
+test("a solution opens when all papers are returned, and students can ask about it", async () => {
+  const { examId } = await buildPaperExam(built.test, built.people.instructor.token, { courseId });
+  await call("activities.updateActivity", { activityId: examId, assignTo: onlyFor("student") });
+  const materialId = await solutions.material(examId);
+  const { answerId } = await buildPaper(built.test, examId, built.people.student.id);
+  await call("paper-exams.gradePaperAnswer", { answerId, version: 1, points: 7 });
+  assert.equal(await isLocked(materialId), true);
+  await call("paper-exams.returnPapers", { examId });
+  assert.equal(await isLocked(materialId), false);
+  await call("forum.createThread", { courseId, materialId, title: "Step 2", body: "Why pi?" }, "student");
+});
+
+test("everyone's first score doesn't end a package, but its due date does", async () => {
+  const sample = { courseId, title: "Safety", isPublished: true, number: 1 };
+  const packageId = await addSamplePackage(built.test.kernel, sample);
+  const materialId = await solutions.material(packageId);
+  const values = valuesOf({ "core.score.raw": "20" });
+  for (const who of ["student", "classmate"] as const)
+    await call("scorm.saveScormAttempt", { packageId, values }, who);
+  assert.equal(await isLocked(materialId), true);
+  await call("activities.updateActivity", { activityId: packageId, dueAt: inHours(1) });
+  await wait(2);
   assert.equal(await isLocked(materialId), false);
 });

@@ -30,7 +30,7 @@ export const assistantGuard = changeGuards(
     if (!leavesWorkAlone)
       for (const courseId of courseIds) checks.push(await watchSettings(command, courseId));
     if (!leavesWorkAlone || assistantsMay === "give extensions")
-      for (const courseId of courseIds) checks.push(await watchAwaitedWork(command, courseId));
+      for (const courseId of courseIds) checks.push(await watchAwaitedWork(command, courseId, watchRows));
     if (assistantsMay !== "give grades" && assistantsMay !== "give extensions")
       checks.push(await watchRecords(command, watchRows, { sortsPapers: assistantsMay === "sort papers" }));
     return checks;

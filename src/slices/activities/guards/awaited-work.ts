@@ -1,16 +1,22 @@
-/** A teaching assistant can't end work that a solution waits for, or open it again after students could read that solution. */
+/** A teaching assistant can't end work that a solution waits for, or reopen it or submit to it after students could read that solution. */
 
 import type { Database } from "#engines/store/port.ts";
+import type { RowChange, WatchRows } from "#kernel/access/guards.ts";
 import { contributionPoint, gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { loadOver } from "../standing/over.ts";
+import { activitiesTables, type FactsRow } from "../tables.ts";
 import type { AssistantCommand } from "./started-work.ts";
 
 /** The ids of the work that solutions in this course were told to wait for. */
 export const awaitedWork = contributionPoint<(database: Database, courseId: string) => Promise<string[]>>();
 
 /** Returns the check of one course, for after the handler. */
-export async function watchAwaitedWork({ question, work }: AssistantCommand, courseId: string) {
+export async function watchAwaitedWork(
+  { question, work }: AssistantCommand,
+  courseId: string,
+  watchRows: WatchRows,
+) {
   const { database, slices, now } = question;
   const named = await gather(awaitedWork.of(slices), (list) => list(database, courseId));
   const ids = [...new Set(named)].filter((id) => work.get(id)?.graded);
@@ -21,7 +27,16 @@ export async function watchAwaitedWork({ question, work }: AssistantCommand, cou
     return new Set(await gather(ids, async (id) => ((await overOf(id)).at <= now ? [id] : [])));
   }
   const before = await loadOverIds();
+  const changedFacts = watchRows(
+    before.size === 0 ? {} : { activity_facts: activitiesTables.activity_facts },
+  );
   return async () => {
+    for (const { after } of (await changedFacts()).filter(addsAttempt))
+      if (before.has(String(after?.activity_id)))
+        throw new Refusal(
+          "forbidden",
+          "This student may have read the solution, so only an instructor can submit for them.",
+        );
     const [id] = before.symmetricDifference(await loadOverIds());
     if (id === undefined) return;
     const title = work.get(id)?.title;
@@ -32,4 +47,9 @@ export async function watchAwaitedWork({ question, work }: AssistantCommand, cou
         : `This would open the solution to “${title}”, so only an instructor can do it.`,
     );
   };
+}
+
+function addsAttempt({ before, after }: RowChange): boolean {
+  const count = (facts: FactsRow | null) => facts?.attempts?.length ?? Number(facts?.is_submitted ?? false);
+  return count(after as FactsRow | null) > count(before as FactsRow | null);
 }

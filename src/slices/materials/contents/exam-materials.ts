@@ -91,7 +91,7 @@ export const getOpenMaterials = operation({
     const materialIds = (await listMaterialOutline(db, courseId))
       .map(({ materialId }) => materialId)
       .filter((id) => isOpenDuring(row, id));
-    const open = await openMaterials(db, actor, { materialIds, now });
+    const open = await openMaterials(db, actor, { materialIds, now, slices });
     const reasons = (rules: readonly { readonly reason: string }[]) => rules.map(({ reason }) => reason);
     return {
       allMaterials: row.open_materials?.all === true,

@@ -219,6 +219,7 @@ export async function materialsReleasedSince({
   since,
   limit,
   now,
+  slices,
 }: NewsQuestion): Promise<NewThing[]> {
   const courseIds = courses.map(({ courseId }) => courseId);
   const rows = await tablesOf<MaterialsTables>(database)
@@ -230,7 +231,7 @@ export async function materialsReleasedSince({
     .orderBy("released_at", "desc")
     .limit(limit)
     .execute();
-  const open = await openMaterials(database, actor, { materialIds: rows.map(({ id }) => id), now });
+  const open = await openMaterials(database, actor, { materialIds: rows.map(({ id }) => id), now, slices });
   return rows.flatMap(({ id, releasedAt }) => {
     const material = open.get(id);
     return material === undefined || releasedAt === null

@@ -59,11 +59,12 @@ export const indexedTerms = searchable({
     return rows.map(({ course_id, id }) => sourceIdOf(course_id, id));
   },
   /** A term is shown and hidden with its material. */
-  async readable({ database, actor, now }, sourceIds) {
+  async readable({ database, actor, now, slices }, sourceIds) {
     const rows = await rowsOf(database, sourceIds);
     const open = await openMaterials(database, actor, {
       materialIds: rows.map((row) => row.material_id),
       now,
+      slices,
     });
     const readable = new Map<string, ReadableSource>();
     for (const [courseId, terms] of Map.groupBy(rows, (row) => row.course_id)) {

@@ -141,11 +141,11 @@ export function bindTools(
 
 /** Those of the materials that the reader can open, in the order of the course's modules. */
 async function outlineFor(
-  { database, actor, now }: Reading,
+  { database, actor, now, slices }: Reading,
   courseId: string,
   materialIds: readonly string[],
 ): Promise<OutlineEntry[]> {
-  const open = [...(await openMaterials(database, actor, { materialIds, now })).values()];
+  const open = [...(await openMaterials(database, actor, { materialIds, now, slices })).values()];
   const { modules, headings } = await outlineOf(database, courseId, { drafts: false });
   const places = [
     { moduleId: null, within: [] },
