@@ -42,7 +42,7 @@ export async function readableOf(
     const ids = [...new Set(sources.filter((each) => each.kind === kind).map(({ sourceId }) => sourceId))];
     const found: [string, ReadableSource][] = [];
     for (const batch of batchesOf(ids, idsAtOnce))
-      found.push(...(await decide({ database, actor, now }, batch)));
+      found.push(...(await decide({ database, actor, now, slices }, batch)));
     readable.set(kind, new Map(found));
   }
   const all = [...readable.values()].flatMap((ofKind) => [...ofKind.values()]);

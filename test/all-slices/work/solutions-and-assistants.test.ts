@@ -177,6 +177,9 @@ test("a solution opens when all papers are returned, and students can ask about 
   await call("paper-exams.returnPapers", { examId });
   assert.equal(await isLocked(materialId), false);
   await call("forum.createThread", { courseId, materialId, title: "Step 2", body: "Why pi?" }, "student");
+  await built.test.kernel.settle();
+  const { items } = await call("search.search", { courseId, text: "telescope" }, "student");
+  assert.ok(JSON.stringify(items).includes(materialId));
 });
 
 test("everyone's first score doesn't end a package, but its due date does", async () => {
