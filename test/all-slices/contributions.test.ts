@@ -182,6 +182,7 @@ test("the web app has a label for every kind and tab, and declares the same kind
     ),
     ...product.filter((slice) => plansOf(slice).length > 0).map(({ name }) => `data.area.${name}`),
     ...[...inWeb("tabs")].map((name) => `course.${name}`),
+    ...[...inWeb("actions")].map((name) => `action.${name}`),
     ...[...inWeb("pages")].map((name) => `page.${name}`),
     ...notification
       .of(product)

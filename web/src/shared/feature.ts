@@ -48,6 +48,13 @@ interface NewWork {
   readonly needsWholeCourse?: boolean;
 }
 
+interface CourseAction extends Pick<CourseTab, "shownTo"> {
+  /** Follows the course's path. A fragment names a heading, or a dialog (`useLinkedDialog`). */
+  readonly path: string;
+  /** Offers it for each piece of work of this kind. `path` then follows that work's path. */
+  readonly kind?: string;
+}
+
 export interface Feature {
   /** Tabs in the places of a course. Label: `course.<name>`. */
   readonly tabs?: ByName<CourseTab>;
@@ -55,6 +62,8 @@ export interface Feature {
   readonly coursePaths?: ByName<Place>;
   /** Pages outside courses that the command palette offers. Label: `page.<name>`. */
   readonly pages?: ByName<{ readonly path: string; readonly shownTo: "everyone" | "instructors" | "admins" }>;
+  /** What staff do in a course, for the command palette. Label: `action.<name>`, in the words that they would search for. */
+  readonly actions?: ByName<CourseAction>;
   /** Tabs of the admin page "Integrations", with routes below `integrations`. Label: `integration.<name>`. */
   readonly integrations?: ByName<{ readonly path: string; readonly order: number }>;
   /** Its entries in the New menu of Work. Label: `new.<name>`. */

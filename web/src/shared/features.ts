@@ -1,5 +1,6 @@
 /** What all features add to shared pages. The build finds their files, so there is no list to keep. */
 
+import type { Course } from "../client/contract.ts";
 import type { IconName } from "../ui/icon.tsx";
 import type { Feature } from "./feature.ts";
 
@@ -25,6 +26,7 @@ function inOrder<Value extends { readonly order: number }>(entries: readonly [st
 
 export const courseTabs = inOrder(all(({ tabs }) => tabs));
 export const coursePaths = all((feature) => feature.coursePaths);
+export const courseActions = all(({ actions }) => actions).map(([name, action]) => ({ ...action, name }));
 export const schoolPages = all(({ pages }) => pages).map(([name, page]) => ({ ...page, name }));
 export const integrationPages = inOrder(all((feature) => feature.integrations));
 export const copyChoices = inOrder(all((feature) => feature.copyChoices));
@@ -47,4 +49,9 @@ export const tokenAreas = labels
 
 export function iconOf(kind: string): IconName {
   return things.get(kind)?.icon ?? "file";
+}
+
+/** What staff can create in this course. */
+export function newWorkIn({ isLimited }: Pick<Course, "isLimited">) {
+  return newWork.filter(({ needsWholeCourse }) => !(isLimited && needsWholeCourse));
 }

@@ -86,24 +86,56 @@ test("an admin sees what is left to set up, and gives the school a logo and a co
   assert.deepEqual(await findings(page), []);
 });
 
+async function choose(page: Page, typed: string, name: RegExp) {
+  const palette = page.getByRole("dialog", { name: say("palette.label") });
+  await page.keyboard.press("Control+k");
+  await palette.getByRole("combobox").fill(typed);
+  await palette.getByRole("option", { name, selected: true }).waitFor();
+  await page.keyboard.press("Enter");
+  await palette.waitFor({ state: "detached" });
+}
+
 test("the palette reaches tabs, things and pages by name, and only those that one may open", async () => {
   const page = await demo.tabOf("ines");
   await openSettled(page, "/");
-  const open = async (typed: string, name: RegExp) => {
-    await page.keyboard.press("Control+k");
-    await page.getByRole("combobox").fill(typed);
-    await page.getByRole("option", { name, selected: true }).waitFor();
-    await page.keyboard.press("Enter");
-    await page.getByRole("dialog").waitFor({ state: "detached" });
-  };
-  await open("sky question bank", /Question bank/);
+  await choose(page, "sky question bank", /Question bank/);
   await page.waitForURL(`**/courses/${demo.courseId}/question-bank`);
-  await open("how far is the thu", /^How far is the thumb/);
+  await choose(page, "how far is the thu", /^How far is the thumb/);
   await page.getByRole("heading", { level: 1, name: "How far is the thumb?" }).waitFor();
-  await open("audit", /^Search everything/);
+  await choose(page, "audit", /^Search everything/);
   await page.waitForURL("**/search?*");
   await soon(async () => assert.equal(await page.locator("#search-field").inputValue(), "audit"));
   await page.keyboard.press("Control+k");
   await page.getByRole("listbox").waitFor();
   assert.deepEqual(await findings(page), []);
+});
+
+test("staff reach actions and students from the palette, and students don't", async () => {
+  const home = `/courses/${demo.courseId}/home`;
+  const page = await demo.tabOf("ines");
+  await openSettled(page, home);
+  for (const [typed, name, title] of [
+    ["curve", /^Curve/, say("curve.title")],
+    ["attendance", /^Take attendance/, /roll call/i],
+    ["new quiz", /› Quiz/, /quiz/i],
+  ] as const) {
+    await choose(page, typed, name);
+    const dialog = page.getByRole("dialog", { name: title });
+    await dialog.press("Escape");
+    await dialog.waitFor({ state: "detached" });
+    assert.equal(new URL(page.url()).hash, "");
+  }
+  for (const [typed, name, heading] of [
+    ["extension", /^Extensions/, say("course.moreTime")],
+    ["late days", /^Late days/, say("scheme.late")],
+    ["final grades", /^Final grades/, say("final.title")],
+    ["autograder thumb", /^Autograder/, say("tests.title")],
+    ["mira", /^Mira Osei/, "Mira Osei"],
+  ] as const) {
+    await choose(page, typed, name);
+    await page.getByRole("heading", { name: heading }).first().waitFor();
+  }
+  const student = await demo.tabOf("mira");
+  await openSettled(student, home);
+  await choose(student, "extension", /^Search everything/);
 });

@@ -12,4 +12,7 @@ export const feature: Feature = {
   },
   coursePaths: { "/activities": "work" },
   notifications: { activity_due_soon: { icon: "clock", role: "student" } },
+  actions: {
+    extensions: { path: "/work/more-time", shownTo: "staff" },
+  },
 };

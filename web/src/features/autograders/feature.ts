@@ -5,4 +5,7 @@ export const feature: Feature = {
   integrations: { runner: { path: "/integrations/test-runner", order: 60 } },
   pages: { runner: { path: "/integrations/test-runner", shownTo: "admins" } },
   notifications: { tests_failed: { icon: "warn", role: "teacher" } },
+  actions: {
+    autograder: { path: "/tests", shownTo: "staff", kind: "assignment" },
+  },
 };

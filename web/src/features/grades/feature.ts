@@ -15,4 +15,11 @@ export const feature: Feature = {
   },
   things: { grade_column: { icon: "grade" } },
   news: { grade: { tone: "good" } },
+  actions: {
+    curve: { path: "/grades/final#curve", shownTo: "managers" },
+    finalGrades: { path: "/grades/final", shownTo: "managers" },
+    gradebook: { path: "/grades", shownTo: "staff" },
+    weights: { path: "/grades/scheme", shownTo: "wholeCourse" },
+    lateDays: { path: "/grades/scheme#late-days", shownTo: "wholeCourse" },
+  },
 };

@@ -24,4 +24,8 @@ export const feature: Feature = {
     live_class: { icon: "camera", searchOrder: 55, beforeId: "/live-classes/" },
   },
   notifications: { class_started: { icon: "camera", role: "student" } },
+  actions: {
+    takeAttendance: { path: "/work#roll_call", shownTo: "staff" },
+    attendance: { path: "/live-classes", shownTo: "staff" },
+  },
 };

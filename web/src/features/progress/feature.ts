@@ -14,4 +14,7 @@ export const feature: Feature = {
   coursePaths: { "/messages": "home" },
   things: { message: { icon: "send" } },
   notifications: { message_received: { icon: "send", role: "student" } },
+  actions: {
+    regradeRequests: { path: "/home", shownTo: "staff" },
+  },
 };

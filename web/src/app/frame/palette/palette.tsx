@@ -7,7 +7,8 @@ import { IconButton } from "../../../ui/button.tsx";
 import { limitOf } from "../../../ui/forms/form-for.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { text } from "../../../ui/text.ts";
-import { type Destination, useDestinations } from "./destinations.ts";
+import type { Destination } from "./destination.ts";
+import { useDestinations } from "./destinations.ts";
 import "./palette.css";
 
 const openEvent = "lyceum-open-palette";

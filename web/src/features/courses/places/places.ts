@@ -4,16 +4,12 @@ import type { CourseTab, Place } from "../../../shared/feature.ts";
 
 export const mainPlaces: readonly Place[] = ["home", "content", "work", "study", "discuss", "grades"];
 
-export interface NamedTab extends CourseTab {
-  readonly name: string;
-}
-
-/** The tabs that someone sees. `filled` names the parts of the course that have something for students. */
-export function visibleTabs(
-  tabs: readonly NamedTab[],
+/** The tabs or actions that someone sees. `filled` names the parts of the course that have something for students. */
+export function visibleTabs<Tab extends Pick<CourseTab, "shownTo" | "needs">>(
+  tabs: readonly Tab[],
   { mayTeach, mayManage, myRole, isLimited }: Pick<Course, "isLimited" | "mayTeach" | "mayManage" | "myRole">,
   filled: readonly string[],
-): NamedTab[] {
+): Tab[] {
   const isOneOf = {
     everyone: true,
     participants: mayTeach || myRole === "student",

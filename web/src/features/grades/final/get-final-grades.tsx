@@ -9,6 +9,7 @@ import { useCommand, useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { hasStopped, JobProgress, useJob } from "../../../shared/job.tsx";
+import { useLinkedDialog } from "../../../shared/links/linked-dialog.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { dateTimeText, EmptyState, Skeleton } from "../../../ui/elements.tsx";
@@ -71,7 +72,7 @@ function Steps(props: Props) {
   const { book, rows, final } = props;
   const { letters } = book.scheme;
   const check = useRead("grades.checkFinalGrades", { courseId: book.course.courseId });
-  const [open, setOpen] = useState<"curve" | "letters" | null>(null);
+  const [open, setOpen] = useLinkedDialog(["curve", "letters"]);
   const curved = book.columns.filter(({ curve }) => curve !== null).map(({ title }) => title);
   return (
     <>
