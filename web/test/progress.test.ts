@@ -201,6 +201,12 @@ test("a grade changed in the gradebook is the same on the assignment's page", as
   await book.keyboard.press("Space");
   await book.getByText(say("cell.overriddenWith", { points: "3.25" })).waitFor();
   await book.getByText(say("cell.seenRightAway")).waitFor();
+
+  for (const posted of [false, true]) {
+    await demo.call("ines", "grades.updateGradeColumn", { courseId, columnId, posted });
+    await page.reload();
+    await page.getByText(say(posted ? "grade.changedInGradebook" : "work.hiddenGrade")).waitFor();
+  }
 });
 
 test("on a phone the gradebook shows one student at a time", async () => {

@@ -7,7 +7,7 @@ import { createHash } from "node:crypto";
 import type { Time } from "#base/time.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { SourceChange } from "#engines/text-index/port.ts";
-import { contributionPoint } from "../contributions/point.ts";
+import { type Contributors, contributionPoint } from "../contributions/point.ts";
 import type { Actor } from "./actor.ts";
 import type { EventRule } from "./event.ts";
 
@@ -60,7 +60,12 @@ export interface IndexedKind {
   ): Promise<readonly string[]>;
   /** The things in `sourceIds` that `actor` can read, by id. */
   readonly readable: (
-    question: { readonly database: Database; readonly actor: Actor; readonly now: Time },
+    question: {
+      readonly database: Database;
+      readonly actor: Actor;
+      readonly now: Time;
+      readonly slices?: Contributors;
+    },
     sourceIds: readonly string[],
   ) => Promise<ReadonlyMap<string, ReadableSource>>;
   /** The ids of the people whose words these things have. For a kind that the tutor reads and students can write. */

@@ -135,7 +135,14 @@ export {
 } from "./standing/late-cost.ts";
 export { latePolicyOf, startedDaysLate } from "./standing/lateness.ts";
 export { loadStandings, ownReader, ownStandings, type StandingsQuestion } from "./standing/load-standings.ts";
-export { type EndingActivity, loadOver, loadTask, overAt, rememberTaskFiles } from "./standing/over.ts";
+export {
+  type EndingActivity,
+  isOtherSitting,
+  loadOver,
+  loadTask,
+  overAt,
+  rememberTaskFiles,
+} from "./standing/over.ts";
 export { isOverriddenField, loadIsOverridden } from "./standing/overrides.ts";
 export { dueFor, dueSoon } from "./standing/reminders.ts";
 export { lateDeductionIn, type Reader, type Standing } from "./standing/standing.ts";

@@ -113,6 +113,13 @@ const MaterialRelease = z
   .meta({ id: "MaterialRelease" });
 export type MaterialRelease = z.output<typeof MaterialRelease>;
 
+const AwaitedWork = z
+  .object({
+    title: z.string(),
+    until: z.int().nullable().meta({ description: "Milliseconds UTC. Null if no date is known." }),
+  })
+  .meta({ id: "AwaitedWork" });
+
 export const Caption = z
   .object({
     captionId: z.string(),
@@ -161,6 +168,9 @@ export const Material = z
     }),
     release: MaterialRelease.nullable().meta({
       description: "When and for whom it opens. Null for students.",
+    }),
+    waitsFor: z.array(AwaitedWork).optional().meta({
+      description: "For staff, in a course's contents: the work that has yet to end before it opens.",
     }),
     myReading: Reading.nullable().meta({
       description: "What you've read of it. Null if you haven't opened it.",

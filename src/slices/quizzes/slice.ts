@@ -49,6 +49,7 @@ import { createQuiz } from "./quiz/create-quiz.ts";
 import { deleteQuiz } from "./quiz/delete-quiz.ts";
 import { getQuiz } from "./quiz/get-quiz.ts";
 import { getQuizParts } from "./quiz/get-quiz-parts.ts";
+import { heldKeysGuard } from "./quiz/held-keys.ts";
 import { listQuizzes } from "./quiz/list-quizzes.ts";
 import { setQuizParts } from "./quiz/set-quiz-parts.ts";
 import { updateQuiz } from "./quiz/update-quiz.ts";
@@ -231,6 +232,7 @@ export const quizzesSlice = {
     lastAttempts,
     quizKind,
     drawnVersions,
+    heldKeysGuard,
     answerPapers,
     quizEvidence,
     copyChoice({

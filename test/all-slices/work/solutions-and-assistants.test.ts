@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { JsonObject } from "#base/json.ts";
 import { buildGame, numberQuestion } from "#slices/games/fixtures.ts";
 import { buildPaper, buildPaperExam } from "#slices/paper-exams/fixtures.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
@@ -193,4 +194,46 @@ test("everyone's first score doesn't end a package, but its due date does", asyn
   await call("activities.updateActivity", { activityId: packageId, dueAt: inHours(1) });
   await wait(2);
   assert.equal(await isLocked(materialId), false);
+});
+
+test("staff see until when a solution is locked, and are told when an extension locks it again", async () => {
+  const activityId = await addWork();
+  await solutions.material(activityId);
+  const waits = async (as: "instructor" | "student" = "instructor") =>
+    (await call("materials.getCourseContents", { courseId }, as)).items[0]?.waitsFor;
+  assert.deepEqual(await waits(), [{ title: "Homework", until: inHours(1) + 1 }]);
+  assert.equal(await waits("student"), undefined);
+  await wait(2);
+  assert.equal(await waits(), undefined);
+  const { warnings } = await call("activities.setExtension", extension(activityId, "student"));
+  assert.match(warnings.join(), /already have read the solution/);
+});
+
+for (const isDraft of [false, true])
+  test(`an assistant can't open keys through ${isDraft ? "a draft duplicate" : "a separate quiz"} for another section`, async () => {
+    const { itemId, quizId } = await takenQuiz();
+    const activityId = isDraft
+      ? (await call("activities.duplicateActivity", { activityId: quizId })).activityId
+      : await buildQuiz(built, [{ itemId }]);
+    await call("activities.updateActivity", { activityId, ...laterSitting(), published: !isDraft });
+    await wait(2);
+    const update = (change: JsonObject) =>
+      call("activities.updateActivity", { activityId, ...change }, "assistant");
+    await assert.rejects(update({ published: isDraft }), /correct answers/);
+    await assert.rejects(
+      update({ published: true, opensAt: null, closesAt: inHours(0.1) }),
+      /correct answers/,
+    );
+    await update({ closesAt: inHours(9) });
+  });
+
+test("after a quiz for everyone, keys wait for a later one for an absent student", async () => {
+  const { itemId, quizId, attemptId } = await takenQuiz();
+  await call("activities.updateActivity", {
+    activityId: quizId,
+    assignTo: { everyoneElse: true, assignees: [] },
+  });
+  await buildQuiz(built, [{ itemId }], laterSitting());
+  await wait(2);
+  assert.equal((await call("quizzes.reviewAttempt", { attemptId }, "student")).showsSolutions, false);
 });

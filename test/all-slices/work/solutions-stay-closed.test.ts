@@ -39,12 +39,12 @@ async function takenQuiz(settings: JsonObject = {}) {
   return { quizId, review: () => call("quizzes.reviewAttempt", { attemptId }, "student") };
 }
 
-const laterQuiz = () =>
+const laterQuiz = (assignTo = onlyFor("classmate")) =>
   buildQuiz(built, [{ draw: { count: 1, pool: {} } }], {
     title: "Later",
     opensAt: inHours(3),
     closesAt: inHours(5),
-    assignTo: onlyFor("classmate"),
+    assignTo,
   });
 const makeUpFor = async (id: string) => {
   const activityId = await laterQuiz();
@@ -54,7 +54,7 @@ const makeUpFor = async (id: string) => {
 
 test("keys wait for other work that can draw their questions, but only while it's open", async () => {
   const { quizId, review } = await takenQuiz();
-  await laterQuiz();
+  await laterQuiz({ everyoneElse: true, assignees: [] });
   for (const title of [undefined, "Later", undefined]) {
     await wait(2);
     assert.equal((await review()).showsSolutions, title === undefined);

@@ -241,6 +241,8 @@ test("a material waits until required work has closed, unless the instructor cho
     await button(dialog, say("save")).click();
     await dialog.waitFor({ state: "hidden" });
     await page.getByText(say("release.afterFact", { count: 1 })).waitFor();
+    const state = kind === "work_over" ? "visible" : "hidden";
+    await page.getByText(say("release.lockedWithoutEnd", { title: "Essay" })).waitFor({ state });
     const material = await demo.call("ines", "materials.getMaterial", { materialId });
     assert.partialDeepStrictEqual(material, { release: { after: [{ kind }] } });
   }

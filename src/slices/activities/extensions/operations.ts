@@ -20,6 +20,7 @@ import { namesForStaff } from "#slices/identity/api.ts";
 import { activitiesByIds, activitiesIn } from "../activity/rows.ts";
 import { extensionParts } from "../activity/shown-activities.ts";
 import { gradesOfExtension, gradesOfFoundExtension, hasLateDays } from "../grade-changes/scopes.ts";
+import { loadAwaited } from "../guards/awaited-work.ts";
 import { activityKind, kindOf } from "../kind.ts";
 import { activityIdField, ExtensionPart } from "../schema.ts";
 import { assignedDates, minutesMax } from "../standing/dates.ts";
@@ -180,12 +181,12 @@ export const setExtension = operation({
   }),
   output: z.object({
     extensionId: z.string(),
-    warnings: z.array(serverText).meta({ description: "Where it has no effect." }),
+    warnings: z.array(serverText).meta({ description: "Where it has no effect, or locks a solution again." }),
   }),
   policy: isCourseStaff,
   changesGrades: ({ input, ...school }) => gradesOfExtension(school, { ...input, ownerId: input.studentId }),
   async handle(context) {
-    const { input, tx, slices } = context;
+    const { input, tx, slices, now } = context;
     const { courseId, activityId } = input;
     const [activity] = await activitiesByIds(tx, activityId === null ? [] : [activityId]);
     if (activityId !== null && activity?.course_id !== courseId)
@@ -212,8 +213,15 @@ export const setExtension = operation({
       extra_late_days: input.extraLateDays,
       reason: input.reason,
     };
+    const loadOverIds = await loadAwaited({ database: tx, slices, now }, courseId, (id) => id === activityId);
+    const wereOver = await loadOverIds();
     const { id, warnings } = await rules.set(context, { activity: activity ?? null, ownerId, extras });
-    return { extensionId: id, warnings: [...warnings] };
+    const reopened = wereOver.isSubsetOf(await loadOverIds())
+      ? []
+      : [
+          "Students may already have read the solution. It's now locked for everyone until this extension ends.",
+        ];
+    return { extensionId: id, warnings: [...warnings, ...reopened] };
   },
 });
 

@@ -45,7 +45,7 @@ const anyTiming: Timing = { dates: ["closesAt"], isTimed: true };
 /**
  * Returns a function that finds when work of these courses is over, along with its make-ups and duplicates. `last` is the one
  * that ends last. `asksSame` is for a kind that can tell which work has the same answers. Other graded work then counts too,
- * once it has opened or if it's for other students.
+ * once it has opened or if it's for other or fewer students.
  */
 export async function loadOver(
   { database, slices, now }: Omit<Viewing, "actor">,
@@ -79,7 +79,7 @@ export async function loadOver(
     const end = overAt(anyTiming, { ...other, deleted_at: null }, allDates(other));
     if (isRepeat) return end === Infinity ? 0 : end;
     if ((end === Infinity && !other.is_exam) || hasCome(end, now)) return 0;
-    if (!hasCome(opensAt(other), now) && !isForOthers(assigned, work, other)) return 0;
+    if (!hasCome(opensAt(other), now) && !isOtherSitting(assigned, work, other)) return 0;
     return (await isVisibleToStudents(database, other)) ? end : 0;
   }
 
@@ -117,6 +117,12 @@ export const isForOthers = (assigned: Assigned, work: ActivityRow, other: Activi
   [everyoneElse, ...assigned.ownerIds()].some(
     (id) => assigned.isFor(other.id, id) && !assigned.isFor(work.id, id),
   );
+
+/** Whether `other` is a make-up for `work`, is for other students, or is for some of the class while `work` is for all. */
+export const isOtherSitting = (assigned: Assigned, work: ActivityRow, other: ActivityRow) =>
+  (other.replaces !== null && other.id !== work.id && isMakeUp(work, other)) ||
+  isForOthers(assigned, work, other) ||
+  (assigned.isFor(work.id, everyoneElse) && !assigned.isFor(other.id, everyoneElse));
 
 const madeUpIdOf = ({ id, replaces }: ActivityRow) => originalIdOf(replaces ?? undefined) ?? id;
 const isMakeUp = (work: ActivityRow, other: ActivityRow) => madeUpIdOf(work) === madeUpIdOf(other);

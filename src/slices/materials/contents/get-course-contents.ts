@@ -4,6 +4,7 @@ import { hasCome, type Time } from "#base/time.ts";
 import { cutPage, decodeCursor, pageFields, stableLimit } from "#kernel/declare/paging.ts";
 import { courseIdField, courseName, studies } from "#slices/courses/api.ts";
 import { seesAsStudent, seesContents } from "../policy.ts";
+import { withAwaitedWork } from "../reading/awaited-work.ts";
 import { materialsAsSeen, seenModuleIds, studentViewer, viewerOf } from "../reading/viewing.ts";
 import { asPersonField, CourseContents } from "../schema.ts";
 import { type MaterialsTables, operation } from "../tables.ts";
@@ -92,7 +93,8 @@ export const getCourseContents = operation({
       (row) => [row.module_id, row.place, row.id],
       (row) => row,
     );
-    const items = await materialsAsSeen(db, viewer, page.items, now);
+    const seen = await materialsAsSeen(db, viewer, page.items, now);
+    const items = await withAwaitedWork({ database: db, slices, now }, seen);
     return {
       course: await courseName(db, courseId),
       items: studies(access)

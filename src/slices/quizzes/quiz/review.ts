@@ -58,7 +58,11 @@ const answersWaitForEnd = (quiz: ReviewedQuiz, rules: ClassRules) =>
   [quiz.grade_release, quiz.review_answers].includes("after_close") || heldUntil(quiz, rules) > 0;
 
 /** Other work only counts while it asks or can draw one of the questions that this quiz has or has drawn. */
-async function overWithRepeats(looking: Looking, quiz: ReviewedQuiz) {
+export async function overWithRepeats(
+  looking: Looking,
+  quiz: Pick<ReviewedQuiz, "id" | "course_id">,
+  among?: ReadonlySet<string>,
+) {
   const { database, now } = looking;
   const db = tablesOf<QuizzesTables>(database);
   async function loadUses() {
@@ -77,6 +81,7 @@ async function overWithRepeats(looking: Looking, quiz: ReviewedQuiz) {
   }
   let uses: ReturnType<typeof loadUses> | undefined;
   const overOf = await loadOver({ database, now }, [quiz.course_id], async (_quiz, other) => {
+    if (among?.has(other.id) === false) return false;
     uses ??= loadUses();
     return (await uses).some(({ id }) => id === other.id);
   });

@@ -74,10 +74,7 @@ export function ActivityHead(props: ActivityHeadProps) {
             <MakeUpOffer activityId={activityId} original={activity.suggestedOriginal} />
           </IfOpen>
         )}
-        {/* An assignment says this next to its grade. */}
-        {activity?.mine?.state === "graded" && activity.kind !== "assignment" && (
-          <ChangedGrade courseId={courseId} activity={activity} />
-        )}
+        {activity?.mine?.state === "graded" && <ChangedGrade courseId={courseId} activity={activity} />}
         {activity?.isPublished && activity.isInHiddenModule && (
           <Notice tone="warm">{text("work.hiddenHint")}</Notice>
         )}
@@ -89,7 +86,12 @@ export function ActivityHead(props: ActivityHeadProps) {
 /** Tells a student which grade counts, because the page below shows the points of the work itself. */
 function ChangedGrade({ courseId, activity }: { readonly courseId: string; readonly activity: Activity }) {
   const points = useOverrides(courseId).get(activity.activityId);
-  if (points === undefined) return null;
+  const columns = useRead("grades.getStudentGrades", { courseId }).data?.columns;
+  // Everyone gets this notice, so it doesn't reveal whose grade was changed.
+  if (activity.isGraded && columns?.every(({ columnId }) => columnId !== activity.activityId))
+    return <Notice tone="warm">{text("work.hiddenGrade")}</Notice>;
+  // An assignment says this next to its grade.
+  if (points === undefined || activity.kind === "assignment") return null;
   return (
     <Notice>
       {text("work.changedGrade", { points: pointsText(points), max: pointsText(activity.pointsMax) })}

@@ -147,7 +147,7 @@ export function GradingFields({ courseId, pace, game }: GradingFieldsProps) {
       <Checkbox {...form.field("isGraded")} isSelected={isGraded} onChange={setGraded}>
         {text("games.isGraded")}
       </Checkbox>
-      {isGraded && pace === "homework" && <p className="hint">{text("games.gradedShowsAnswers")}</p>}
+      {isGraded && pace === "homework" && <p className="field-hint">{text("games.gradedShowsAnswers")}</p>}
       {isGraded && (
         <CategoryField {...form.field("categoryId")} courseId={courseId} activityId={game?.gameId} />
       )}

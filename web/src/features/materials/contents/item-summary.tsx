@@ -75,9 +75,16 @@ export function ItemSummary(props: ItemSummaryProps) {
             <UnsavedBadge id={props.id} kind={kind} material={material} />
           </p>
         )}
-        {material?.release?.after.some(({ kind }) => kind === "assignment") && (
+        {material?.release?.after.some(({ kind }) => kind !== "material") && (
           <DeletedWork material={material} />
         )}
+        {material?.waitsFor?.map(({ title, until }) => (
+          <p key={`${title} ${until}`} className="faint">
+            {until === null
+              ? text("release.lockedWithoutEnd", { title })
+              : text("release.lockedUntil", { title, date: dateTimeText(until) })}
+          </p>
+        ))}
         {indexingProblem !== undefined && <IndexingProblem problem={indexingProblem} />}
       </div>
       {isStudying && isRead(props) && (
@@ -134,7 +141,7 @@ function stoppedAt({ myReading, pages }: Material): string | false {
 function DeletedWork({ material: { courseId, release } }: { readonly material: Material }) {
   const work = useRead("materials.listActivities", { courseId }).data?.items;
   const isLocked = release?.after.some(
-    ({ kind, id }) => kind === "assignment" && work?.every((each) => each.id !== id),
+    ({ kind, id }) => kind !== "material" && work?.every((each) => each.id !== id),
   );
   return (
     isLocked && (
