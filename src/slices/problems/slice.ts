@@ -21,7 +21,7 @@ import { problemsTables } from "./tables.ts";
 import { findSlide } from "./work/find-slide.ts";
 import { getProblem } from "./work/get-problem.ts";
 import { listStuckParts } from "./work/list-stuck-parts.ts";
-import { workAwaitedBySheets } from "./work/withheld.ts";
+import { workAwaitedBySheets } from "./work/open-problems.ts";
 import { answerPart, ratePart, restartProblem, revealSteps, takeHint } from "./work/work-on-part.ts";
 
 export const problemsSlice = {

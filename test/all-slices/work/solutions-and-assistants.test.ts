@@ -18,6 +18,7 @@ import {
   inNewCourses,
   isLocked,
   onlyFor,
+  question,
   wait,
 } from "./solutions-course.ts";
 
@@ -32,11 +33,12 @@ const extension = (activityId: string, who: "student" | "classmate") => ({
 const solutions = {
   material: (id: string) => addMaterial({ after: [{ kind: "work_over", id }] }),
   sheet: (activityId: string) => addSheet({ activityId }),
+  "sheet with the same problem": () => addSheet(),
 };
 
 for (const [kind, addSolution] of Object.entries(solutions))
   test(`an assistant extends work until its ${kind} opens, and can't open that by taking the extension back`, async () => {
-    const activityId = await addWork();
+    const activityId = await addWork({ instructions: question });
     await addSolution(activityId);
     const extend = () => call("activities.setExtension", extension(activityId, "student"), "assistant");
     const { extensionId } = await extend();
@@ -52,6 +54,8 @@ for (const [kind, addSolution] of Object.entries(solutions))
       /may have read the solution/,
     );
     await call("activities.duplicateActivity", { activityId }, "assistant");
+    await call("activities.setExtension", extension(activityId, "classmate"));
+    await assert.rejects(extend(), /may have read the solution/);
   });
 
 async function takenQuiz() {
@@ -90,19 +94,21 @@ test("an assistant can't close or delete another section's duplicate of started 
   await assert.rejects(call("activities.deleteActivity", { activityId }, "assistant"), { code: "forbidden" });
 });
 
-test("an instructor's late extension doesn't let an assistant give attempts to students who saw the keys", async () => {
-  const { quizId } = await takenQuiz();
-  await call("activities.updateActivity", {
-    activityId: quizId,
-    assignTo: { everyoneElse: true, assignees: [] },
+for (const way of ["an extension", "a date"])
+  test(`after an instructor reopens a quiz with ${way}, an assistant can't let in students who saw the keys`, async () => {
+    const { quizId: activityId } = await takenQuiz();
+    const assign = (assignees: JsonObject[]) =>
+      call("activities.updateActivity", { activityId, assignTo: { everyoneElse: true, assignees } });
+    await assign([]);
+    await wait(2);
+    if (way === "an extension") await call("activities.setExtension", extension(activityId, "classmate"));
+    else await assign([{ kind: "student", id: built.people.classmate.id, closesAt: inHours(3) }]);
+    for (const extraAttempts of [0, 1])
+      await assert.rejects(
+        call("activities.setExtension", { ...extension(activityId, "student"), extraAttempts }, "assistant"),
+        /may have seen the correct answers/,
+      );
   });
-  await wait(2);
-  await call("activities.setExtension", extension(quizId, "classmate"));
-  await assert.rejects(
-    call("activities.setExtension", { ...extension(quizId, "student"), extraAttempts: 1 }, "assistant"),
-    /may have seen the correct answers/,
-  );
-});
 
 test("a solution stays open when its work is duplicated for another task", async () => {
   const id = await addWork({ instructions: "Explain water." });
@@ -120,7 +126,7 @@ test("a solution stays open when its work is duplicated for another task", async
 
 test("an assistant submits for a student until the solution opens", async () => {
   const assignmentId = await addWork();
-  await solutions.material(assignmentId);
+  const materialId = await solutions.material(assignmentId);
   async function submit(who: "student" | "classmate", as: "assistant" | "instructor") {
     const uploadId = await built.test.upload(`person:${built.people[as].id}`, "a.txt", Buffer.from("Pi"));
     const studentId = built.people[who].id;
@@ -132,6 +138,7 @@ test("an assistant submits for a student until the solution opens", async () => 
   }
   await submit("student", "assistant");
   await wait(2);
+  await call("materials.removeMaterial", { materialId });
   for (const who of ["student", "classmate"] as const)
     await assert.rejects(submit(who, "assistant"), /may have read the solution/);
   await submit("classmate", "instructor");

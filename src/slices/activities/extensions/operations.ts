@@ -20,7 +20,7 @@ import { namesForStaff } from "#slices/identity/api.ts";
 import { activitiesByIds, activitiesIn } from "../activity/rows.ts";
 import { extensionParts } from "../activity/shown-activities.ts";
 import { gradesOfExtension, gradesOfFoundExtension, hasLateDays } from "../grade-changes/scopes.ts";
-import { loadAwaited } from "../guards/awaited-work.ts";
+import { firstAwaited, loadEnded } from "../guards/awaited-work.ts";
 import { activityKind, kindOf } from "../kind.ts";
 import { activityIdField, ExtensionPart } from "../schema.ts";
 import { assignedDates, minutesMax } from "../standing/dates.ts";
@@ -213,14 +213,16 @@ export const setExtension = operation({
       extra_late_days: input.extraLateDays,
       reason: input.reason,
     };
-    const loadOverIds = await loadAwaited({ database: tx, slices, now }, courseId, (id) => id === activityId);
-    const wereOver = await loadOverIds();
+    const school = { database: tx, slices, now };
+    const before = await loadEnded(school, courseId);
     const { id, warnings } = await rules.set(context, { activity: activity ?? null, ownerId, extras });
-    const reopened = wereOver.isSubsetOf(await loadOverIds())
-      ? []
-      : [
-          "Students may already have read the solution. It's now locked for everyone until this extension ends.",
-        ];
+    const reopenedIds = before.over.difference((await loadEnded(school, courseId)).over);
+    const reopened =
+      (await firstAwaited(school, courseId, reopenedIds)) === undefined
+        ? []
+        : [
+            "Students may already have read the solution. It's now locked for everyone until this extension ends.",
+          ];
     return { extensionId: id, warnings: [...warnings, ...reopened] };
   },
 });

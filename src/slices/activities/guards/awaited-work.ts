@@ -1,31 +1,51 @@
 /** A teaching assistant can't end work that a solution waits for, or reopen it or submit to it after students could read that solution. */
 
 import type { School } from "#contributions/subject.ts";
-import type { Database } from "#engines/store/port.ts";
 import type { RowChange, WatchRows } from "#kernel/access/guards.ts";
 import { contributionPoint, gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { loadOver } from "../standing/over.ts";
+import { loadAssigned } from "#slices/courses/api.ts";
+import { allActivitiesIn } from "../activity/rows.ts";
+import { extensionsIn } from "../extensions/extensions.ts";
+import { endWith } from "../standing/over.ts";
 import { activitiesTables, type FactsRow } from "../tables.ts";
 import type { AssistantCommand } from "./started-work.ts";
 
-/** The ids of the work that solutions in this course were told to wait for. */
-export const awaitedWork = contributionPoint<(database: Database, courseId: string) => Promise<string[]>>();
+/** The ids of the work that solutions in this course wait for. It can be costly, so it's only asked when something has changed. */
+export const awaitedWork = contributionPoint<(school: School, courseId: string) => Promise<string[]>>();
 
-/** Returns a function that finds which of the `isWanted` work that solutions wait for is over. */
-export async function loadAwaited(
-  { database, slices, now }: School & { readonly now: number },
-  courseId: string,
-  isWanted: (id: string) => boolean,
-) {
-  const named = await gather(awaitedWork.of(slices), (list) => list(database, courseId));
-  const ids = [...new Set(named)].filter(isWanted);
-  return async (): Promise<Set<string>> => {
-    if (ids.length === 0) return new Set();
-    // Only its own dates count, so that next week's work can begin as a duplicate.
-    const overOf = await loadOver({ database, now }, [courseId], async () => false);
-    return new Set(await gather(ids, async (id) => ((await overOf(id)).at <= now ? [id] : [])));
-  };
+/** The first of `ids` that a solution waits for. */
+export async function firstAwaited(school: School, courseId: string, ids: Iterable<string>) {
+  const asked = [...ids];
+  if (asked.length === 0) return undefined;
+  const awaited = await gather(awaitedWork.of(school.slices), (list) => list(school, courseId));
+  return asked.find((id) => awaited.includes(id));
+}
+
+/**
+ * The graded work that is `over`, and the work that `wasOver` at some time, even if an extension has reopened it since.
+ * Only its own dates count, so that next week's work can begin as a duplicate.
+ */
+export async function loadEnded({ database, now }: School & { readonly now: number }, courseId: string) {
+  const assigned = await loadAssigned(database, [courseId]);
+  const extensions = await extensionsIn(database, [courseId]);
+  const ended = { over: new Set<string>(), wasOver: new Set<string>() };
+  for (const work of await allActivitiesIn(database, [courseId])) {
+    const usualEnd = work.graded ? endWith(work, assigned, []) : Infinity;
+    if (usualEnd > now) continue;
+    const own = extensions.filter(({ scope_id }) => scope_id === work.id || scope_id === courseId);
+    const hadEnded = (at: number) =>
+      endWith(
+        work,
+        assigned,
+        own.filter((row) => row.updated_at < at),
+      ) <= at;
+    const isOver = endWith(work, assigned, own) <= now;
+    if (isOver) ended.over.add(work.id);
+    if (isOver || own.some(({ updated_at }) => updated_at >= usualEnd && hadEnded(updated_at)))
+      ended.wasOver.add(work.id);
+  }
+  return ended;
 }
 
 /** Returns the check of one course, for after the handler. */
@@ -34,26 +54,29 @@ export async function watchAwaitedWork(
   courseId: string,
   watchRows: WatchRows,
 ) {
-  const loadOverIds = await loadAwaited(question, courseId, (id) => work.get(id)?.graded === true);
-  const before = await loadOverIds();
-  const changedFacts = watchRows(
-    before.size === 0 ? {} : { activity_facts: activitiesTables.activity_facts },
-  );
+  const before = await loadEnded(question, courseId);
+  const { activity_facts, extensions } = activitiesTables;
+  const [changedFacts, changedExtensions] = [watchRows({ activity_facts }), watchRows({ extensions })];
+  async function refuse(ids: Iterable<string>, why: (title: string) => string) {
+    const id = await firstAwaited(question, courseId, ids);
+    if (id !== undefined) throw new Refusal("forbidden", why(work.get(id)?.title ?? ""));
+  }
+  const endedAmong = (changes: readonly RowChange[], column: string) =>
+    changes.map(({ after }) => String(after?.[column])).filter((id) => before.wasOver.has(id));
   return async () => {
-    for (const { after } of (await changedFacts()).filter(addsAttempt))
-      if (before.has(String(after?.activity_id)))
-        throw new Refusal(
-          "forbidden",
-          "This student may have read the solution, so only an instructor can submit for them.",
-        );
-    const [id] = before.symmetricDifference(await loadOverIds());
-    if (id === undefined) return;
-    const title = work.get(id)?.title;
-    throw new Refusal(
-      "forbidden",
-      before.has(id)
-        ? `Students may have read the solution to “${title}”, so only an instructor can open it again.`
-        : `This would open the solution to “${title}”, so only an instructor can do it.`,
+    const { over } = await loadEnded(question, courseId);
+    await refuse(
+      over.difference(before.over),
+      (title) => `This would open the solution to “${title}”, so only an instructor can do it.`,
+    );
+    await refuse(
+      [...before.over.difference(over), ...endedAmong(await changedExtensions(), "scope_id")],
+      (title) =>
+        `Students may have read the solution to “${title}”, so only an instructor can open it again.`,
+    );
+    await refuse(
+      endedAmong((await changedFacts()).filter(addsAttempt), "activity_id"),
+      () => "This student may have read the solution, so only an instructor can submit for them.",
     );
   };
 }

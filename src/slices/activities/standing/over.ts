@@ -15,7 +15,7 @@ import { allActivitiesIn, anyActivitiesById, setActivity } from "../activity/row
 import { isVisibleToStudents } from "../activity/visibility.ts";
 import { extensionsIn } from "../extensions/extensions.ts";
 import { kindOf } from "../kind.ts";
-import type { ActivityRow } from "../tables.ts";
+import type { ActivityRow, ExtensionRow } from "../tables.ts";
 import { closingDates, datesOfAll, type Timing } from "./dates.ts";
 import { loadClass } from "./former-students.ts";
 import { loadStandings } from "./load-standings.ts";
@@ -41,6 +41,12 @@ export function overAt(kind: Timing, activity: EndingActivity, all: readonly Dat
 
 /** For callers without the slices. Accommodations then count for every kind, which can only make it later. */
 const anyTiming: Timing = { dates: ["closesAt"], isTimed: true };
+
+/** When it's over by its own dates, with these extensions. */
+export function endWith(work: ActivityRow, assigned: Assigned, extensions: readonly ExtensionRow[]): number {
+  const byOwner = Map.groupBy(extensions, (row) => row.owner_id);
+  return overAt(anyTiming, { ...work, released_at: null }, datesOfAll(anyTiming, work, assigned, byOwner));
+}
 
 /**
  * Returns a function that finds when work of these courses is over, along with its make-ups and duplicates. `last` is the one

@@ -161,16 +161,13 @@ async function isOfCourse(
   return found !== undefined;
 }
 
-/** The work whose end opens a material. */
-export const workAwaitedByMaterials = awaitedWork(async (database, courseId) => {
+/** The work whose end opens a material. One in the trash may have been read already. */
+export const workAwaitedByMaterials = awaitedWork(async ({ database }, courseId) => {
   const rows = await tablesOf<MaterialsTables>(database)
-    .selectFrom("material_prerequisites as rule")
-    .innerJoin("materials", "materials.id", "rule.material_id")
-    .select("rule.required_id")
-    .where("rule.course_id", "=", courseId)
-    .where("materials.course_id", "=", courseId)
-    .where("rule.kind", "=", "work_over")
-    .where("materials.removed_at", "is", null)
+    .selectFrom("material_prerequisites")
+    .select("required_id")
+    .where("course_id", "=", courseId)
+    .where("kind", "=", "work_over")
     .execute();
   return rows.map((row) => row.required_id);
 });

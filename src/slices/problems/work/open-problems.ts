@@ -5,10 +5,11 @@ import type { Asking } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
+import { awaitedWork } from "#slices/activities/api.ts";
 import { loadCourseAccess, teaches } from "#slices/courses/api.ts";
 import { moduleTitles } from "#slices/skills/api.ts";
 import type { ProblemSheetsTable, ProblemsTables } from "../tables.ts";
-import { withWaits } from "./withheld.ts";
+import { withNoticed, withWaits } from "./withheld.ts";
 
 /** Without their marks, oldest first. */
 export function sheetsIn(
@@ -83,3 +84,21 @@ export async function requireOpenProblem(
     .executeTakeFirstOrThrow();
   return { row, sheet: listed.sheet, all };
 }
+
+/** The work that instructors have chosen for their sheets, and the work that has their files or problems. */
+export const workAwaitedBySheets = awaitedWork(async (school, courseId) => {
+  const sheets = await tablesOf<ProblemsTables>(school.database)
+    .selectFrom("problem_sheets")
+    .selectAll()
+    .where("course_id", "=", courseId)
+    .execute();
+  const waiting = sheets.filter((sheet) => !sheet.is_released);
+  if (waiting.length === 0) return [];
+  const noticed = await withNoticed(
+    school,
+    courseId,
+    waiting,
+    await confirmedProblems(school.database, courseId),
+  );
+  return noticed.flatMap(({ activity_id, askedIn }) => askedIn.concat(activity_id ?? []));
+});

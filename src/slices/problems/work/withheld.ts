@@ -6,14 +6,7 @@ import type { Asking, School } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { sharedCount, shinglesOf } from "#engines/text-analysis/wording.ts";
 import { gather } from "#kernel/contributions/point.ts";
-import {
-  allActivitiesIn,
-  awaitedWork,
-  kindOf,
-  loadOver,
-  loadTask,
-  workOpenTo,
-} from "#slices/activities/api.ts";
+import { allActivitiesIn, kindOf, loadOver, loadTask, workOpenTo } from "#slices/activities/api.ts";
 import { loadClosedSources, materialsWithFiles } from "#slices/materials/api.ts";
 import type { SheetWait } from "../schema.ts";
 import { sheetFiles } from "../sheets/files.ts";
@@ -151,13 +144,3 @@ export async function withWaits<Problem extends Listed>(
     return { ...problem, waits: is_released ? [] : waits };
   });
 }
-
-/** The work that instructors have chosen for their sheets. */
-export const workAwaitedBySheets = awaitedWork(async (database, courseId) => {
-  const sheets = await tablesOf<ProblemsTables>(database)
-    .selectFrom("problem_sheets")
-    .select(["activity_id", "is_released"])
-    .where("course_id", "=", courseId)
-    .execute();
-  return sheets.flatMap((sheet) => (sheet.is_released ? [] : (sheet.activity_id ?? [])));
-});

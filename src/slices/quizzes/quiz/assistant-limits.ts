@@ -55,19 +55,13 @@ function whyInstructorOnly(
     return `Students would see their results of “${title}” sooner, so only an instructor can do this.`;
   if (graded && Math.max(...shownFrom) <= now && (isReopened || addsChance(before, after, now)))
     return `Students can see the correct answers to “${title}”, so only an instructor can give them another chance.`;
-  // An extension after the end hides the keys again, but they have been seen.
-  const wereShown = before.rules.reopenedAt(before.quiz) > 0 && Math.max(...shownFrom) < Infinity;
-  if (graded && wereShown && (isReopened || addsAttempts(before, after)))
+  // An extension or a new date after the end hides the keys again, but they have been seen.
+  const wasReopened =
+    before.rules.reopenedAt(before.quiz) > 0 || before.quiz.updated_at >= (before.quiz.closes_at ?? Infinity);
+  const wereShown = wasReopened && Math.max(...shownFrom) < Infinity;
+  if (graded && wereShown && (isReopened || addsChance(before, after, now)))
     return `Students may have seen the correct answers to “${title}”, so only an instructor can give them another attempt.`;
   return null;
-}
-
-function addsAttempts(before: State, after: State): boolean {
-  const allowed = ({ quiz, rules }: State, studentId: string) =>
-    rules.of(quiz, studentId).attemptsMax ?? Infinity;
-  return [everyoneElse, ...after.rules.accommodatedIds].some(
-    (id) => allowed(after, id) > allowed(before, id),
-  );
 }
 
 /** Whether anyone is allowed more attempts from now on. A closed quiz allows none. */
