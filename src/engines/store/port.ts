@@ -124,6 +124,11 @@ export interface Store {
    * another node runs commands, and with `OutcomeUnknown` if the leader or the database was lost on the way.
    */
   write<T>(work: (tx: WriteTransaction) => Promise<T>): Promise<Answer<T>>;
+  /**
+   * Where commands run in parallel, call it before each of a person's. If they are sending very many, it waits up to 3 seconds
+   * while another command keeps losing conflicts.
+   */
+  giveWay?(): Promise<void>;
   /** Runs `work` on one snapshot of committed data. `work` may only await `database`. */
   read<T>(work: (database: Database) => Promise<T>, options?: ReadOptions): Promise<Answer<T>>;
   /** Updates the schema to `migrations`. Refuses a data folder with a migration that is not in the list. */

@@ -146,7 +146,7 @@ async function runOnce(
 }
 
 /** Runs a command's transaction, which only looks for an earlier answer if it `mayBeRetry`. */
-function commit<T>(
+async function commit<T>(
   { store, turns }: CallDependencies,
   { queue }: RegisteredOperation,
   hasKey: boolean,
@@ -154,6 +154,8 @@ function commit<T>(
 ): Promise<Answer<T>> {
   const write = (mayBeRetry: boolean) => store.write((tx) => transact(tx, mayBeRetry));
   if (store.engine === "sqlite") return write(hasKey);
+  // Before taking a turn, so that no classmate waits along.
+  if (currentCaller().startsWith("person:")) await store.giveWay?.();
   // On PostgreSQL, looking for a key locks a page of the index, where other people's commands add theirs. Few commands are
   // retries, so we only look if the command fails, as it does when its key is taken.
   const run = () =>

@@ -190,7 +190,7 @@ test("a solution opens when all papers are returned, and students can ask about 
   assert.ok(JSON.stringify(items).includes(materialId));
 });
 
-test("everyone's first score doesn't end a package, but its due date does", async () => {
+test("neither everyone's first score nor its due date ends a package, which accepts better scores", async () => {
   const sample = { courseId, title: "Safety", isPublished: true, number: 1 };
   const packageId = await addSamplePackage(built.test.kernel, sample);
   const materialId = await solutions.material(packageId);
@@ -200,7 +200,7 @@ test("everyone's first score doesn't end a package, but its due date does", asyn
   assert.equal(await isLocked(materialId), true);
   await call("activities.updateActivity", { activityId: packageId, dueAt: inHours(1) });
   await wait(2);
-  assert.equal(await isLocked(materialId), false);
+  assert.equal(await isLocked(materialId), true);
 });
 
 test("staff see until when a solution is locked, and are told when an extension locks it again", async () => {

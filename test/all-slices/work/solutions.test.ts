@@ -29,7 +29,7 @@ import {
 
 inNewCourses();
 
-test("a trial kind of work keeps a sheet closed until the last student has a grade", async () => {
+test("a trial kind of work keeps a sheet closed while it accepts late work, until an instructor shows it", async () => {
   const id = "01900000-0000-7000-8000-000000000001";
   await built.test.must(built.people.instructor.token, "posters.setPoster", {
     courseId,
@@ -38,7 +38,7 @@ test("a trial kind of work keeps a sheet closed until the last student has a gra
     points: 5,
   });
   await call("activities.updateActivity", { activityId: id, dueAt: inHours(1) });
-  await addSheet({ activityId: id });
+  const sheetId = await addSheet({ activityId: id });
   await wait(2);
   for (const who of ["student", "classmate"] as const) {
     assert.equal(await isOpen(), false);
@@ -47,6 +47,8 @@ test("a trial kind of work keeps a sheet closed until the last student has a gra
       cells: [{ columnId: id, studentId: built.people[who].id, points: 3, excused: false, version: 1 }],
     });
   }
+  assert.equal(await isOpen(), false);
+  await confirm(sheetId, { activityId: id, isReleased: true });
   assert.equal(await isOpen(), true);
 });
 

@@ -3,3 +3,4 @@
 export const lockSpace = 0x4c594345; // "LYCE"
 export const migrationLock = 1;
 export const eventLogLock = 2;
+export const starvationLock = 3;

@@ -1,8 +1,10 @@
 /** What only PostgreSQL does: commands in parallel, the order of the event log, migrations, restored copies. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
 import { ManualClock } from "#base/clock.ts";
+import { asCaller } from "#engines/caller.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { eventLogCompleteTo, type Migration } from "../port.ts";
 import { eventsNamed, loggedEvents } from "../testing/event-table.ts";
@@ -21,6 +23,7 @@ import { takeTurn } from "./event-sequencer.ts";
 import { openPostgresStore } from "./open.ts";
 import { pollMs } from "./primary-watch.ts";
 import { commandAttemptsMax } from "./retries.ts";
+import { flood } from "./starvation.ts";
 
 const timeout = 30_000;
 
@@ -134,6 +137,28 @@ test("a conflict is retried even when the command answers with another error, an
   await assert.rejects(losing, (error) => error instanceof Unavailable && error.retryAfterMs > 0);
   assert.equal(runs, commandAttemptsMax);
   assert.deepEqual(await positions(store), [commandAttemptsMax]);
+});
+
+test("a stream of short commands on another node doesn't starve a long one", { timeout }, async (t) => {
+  const { store, database } = await openOne(t);
+  const { store: other } = await openStore(t, database);
+  await database.query("insert into marks (name, position) values ('a', 0)");
+  let [sent, isDone] = [0, false];
+  const stream = asCaller("person:eve", async () => {
+    while (!isDone) {
+      await other.giveWay?.();
+      await other.write((tx) => marks(tx.database).updateTable("marks").set({ position: ++sent }).execute());
+    }
+  });
+  await until(() => sent > flood.commands);
+  const long = asCaller("person:ada", () =>
+    store.write(async (tx) => {
+      await marks(tx.database).selectFrom("marks").selectAll().execute();
+      await sleep(100);
+      await marks(tx.database).updateTable("marks").set({ position: -1 }).execute();
+    }),
+  );
+  await assert.doesNotReject(Promise.all([stream, long.finally(() => (isDone = true))]));
 });
 
 test("what waits for a database that is too busy is bounded", async (t) => {

@@ -21,6 +21,7 @@ import { leaveToPrimary, Replicas } from "./replicas.ts";
 import { Retries } from "./retries.ts";
 import { identifyServer, replayPosition } from "./server.ts";
 import { sharingSnapshots } from "./shared-snapshots.ts";
+import { Starvation } from "./starvation.ts";
 import { readStatementMsMax, runCommand, runRead } from "./transactions.ts";
 
 type LogLine = (fields: object, message: string) => void;
@@ -74,6 +75,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
   const replicas = new Replicas({ urls, readersMax, answerMsMax, clock, primary: () => server });
   const watch = new PrimaryWatch(upkeep, clock);
   const retries = new Retries();
+  const starvation = new Starvation(readers);
   const commitListeners = new Set<(position: number) => void>();
   const changeListeners = new Set<(changes: Changes) => void>();
   const underWay = new Set<Promise<unknown>>();
@@ -145,8 +147,13 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
         position: server.sql.position,
       });
     };
-    const outcome = await retries
-      .run(() => withWriter(attempt))
+    const outcome = await starvation
+      .watch((onAttempt) =>
+        retries.run(() => {
+          onAttempt();
+          return withWriter(attempt);
+        }),
+      )
       .catch((error: unknown) => {
         if (error instanceof OutcomeUnknown) inDoubt.add(changed.changes);
         if (error instanceof Unavailable && hasCode(error, /^(53100|25006)$/))
@@ -282,6 +289,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
     get history() {
       return primary?.history ?? server.history;
     },
+    giveWay: () => starvation.giveWay(),
     write: (work) => counted("writes", () => write(work)),
     read: (work, wanted = {}) =>
       counted("reads", () =>

@@ -71,8 +71,11 @@ export async function loadOver(
   async function endOf(work: ActivityRow): Promise<number> {
     if (!(await isVisibleToStudents(database, work))) return Infinity;
     const kind = slices === undefined ? anyTiming : kindOf(slices, work);
+    // Work that is due but never closes, such as a package, accepts a better score at any time.
     if (slices !== undefined && !kind.dates.includes("closesAt"))
-      return (await isReturnedToAll({ database, slices, now }, work)) ? 0 : Infinity;
+      return !kind.dates.includes("dueAt") && (await isReturnedToAll({ database, slices, now }, work))
+        ? 0
+        : Infinity;
     // A release only shows results to students who have taken it. The others still can.
     return overAt(kind, { ...work, released_at: null }, allDates(work, kind));
   }
@@ -166,13 +169,11 @@ async function hasSameTask(school: School, work: ActivityRow, duplicate: Activit
     : other.text.includes(one.text);
 }
 
-/** For kinds that can't close, such as an exam on paper: anyone without a grade or an excuse may still take it. */
+/** For kinds without dates, such as an exam on paper: anyone without a grade or an excuse may still take it. */
 async function isReturnedToAll(looking: Looking, work: ActivityRow): Promise<boolean> {
   const students = await loadClass(looking.database, work.course_id);
   const studentIds = students.studentIds.filter(students.isEnrolled);
   const standings = await loadStandings(looking, [work], { studentIds, reader: "counter" });
   const all = studentIds.map((id) => standings(work, id)).filter((own) => own.isAssigned && !own.isExcused);
-  // A package or a tool can raise a score at any time, so only a due date ends it.
-  const undated = kindOf(looking.slices, work).dates.includes("dueAt") ? Infinity : 0;
-  return all.length > 0 && all.every((own) => own.isReleased && hasCome(own.dueAt ?? undated, looking.now));
+  return all.length > 0 && all.every((own) => own.isReleased);
 }
