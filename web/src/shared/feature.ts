@@ -7,7 +7,7 @@
  * its data when a person is erased.
  */
 
-import type { ComponentType } from "react";
+import type { ComponentType, ReactNode } from "react";
 import type { Tone } from "../ui/elements.tsx";
 import type { IconName } from "../ui/icon.tsx";
 
@@ -48,6 +48,13 @@ interface NewWork {
   readonly needsWholeCourse?: boolean;
 }
 
+export interface ReleaseProps {
+  readonly activityId: string;
+  /** What to show instead if there is nothing to release. */
+  readonly fallback: ReactNode;
+  readonly onClose: () => void;
+}
+
 export interface Feature {
   /** Tabs in the places of a course. Label: `course.<name>`. */
   readonly tabs?: ByName<CourseTab>;
@@ -72,6 +79,8 @@ export interface Feature {
     readonly beforeId?: string;
     /** For an activity that the list of work shows in its parent's row. */
     readonly isPartOfParent?: boolean;
+    /** The dialog that releases its grades from the gradebook. */
+    readonly release?: () => Promise<ComponentType<ReleaseProps>>;
   }>;
   /** `role` is its section in the settings. Labels: `notifications.kind.<name>`, `notifications.reason.<name>`. */
   readonly notifications?: ByName<{

@@ -5,7 +5,12 @@ export const feature: Feature = {
   coursePaths: { "/assignments": "work" },
   newWork: { assignment: { order: 10, icon: "task", opens: "/assignments/new" } },
   things: {
-    assignment: { icon: "task", searchOrder: 30, beforeId: "/assignments/" },
+    assignment: {
+      icon: "task",
+      searchOrder: 30,
+      beforeId: "/assignments/",
+      release: async () => (await import("./release/release-grades.tsx")).ReleaseAssignment,
+    },
     submission: { beforeId: "submission=" },
   },
   copyChoices: { assignments: { order: 30, isDefault: true } },

@@ -6,7 +6,14 @@ import { text } from "../../ui/text.ts";
 import type { Book, Column } from "./book.ts";
 import { replacesText } from "./grade-text.ts";
 
-export function ColumnFacts({ book, column }: { readonly book: Book; readonly column: Column }) {
+interface ColumnFactsProps {
+  readonly book: Book;
+  readonly column: Column;
+  /** The band already names the category. */
+  readonly isUnderBand?: boolean;
+}
+
+export function ColumnFacts({ book, column, isUnderBand = false }: ColumnFactsProps) {
   const { pointsMax, posted, counts, hidesNames } = column;
   const category = book.scheme.categories.find(({ categoryId }) => categoryId === column.categoryId);
   const isCounted = counts && (book.scheme.method !== "weighted" || (category?.weight ?? 0) > 0);
@@ -17,7 +24,7 @@ export function ColumnFacts({ book, column }: { readonly book: Book; readonly co
           pointsMax === 0
             ? text("gradebook.extra")
             : text("gradebook.outOf", { points: pointsText(pointsMax) }),
-          category?.title ?? "",
+          !isUnderBand && (category?.title ?? ""),
           replacesText(column, book.columns),
           column.curve !== null && text("gradebook.curved"),
           !posted && text("gradebook.notPosted"),

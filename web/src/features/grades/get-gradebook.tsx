@@ -21,6 +21,9 @@ const GradeColumnDialog = lazyPart(async () => (await import("./update-grade-col
 const StudentGrades = lazyPart(async () => (await import("./get-student-grades.tsx")).StudentGrades);
 const CsvDialog = lazyPart(async () => (await import("./imports/csv-dialog.tsx")).CsvDialog);
 
+/** With more columns than fit a normal page, the gradebook fills the screen. */
+const columnsInPageMax = 9;
+
 export function GradesPage() {
   const course = useCourse();
   return course.mayTeach ? (
@@ -35,8 +38,9 @@ function Gradebook({ courseId }: { readonly courseId: string }) {
   const isOpenCourse = useIsOpen();
   const { mayManage } = useCourse();
   const [open, setOpen] = useState<"column" | "csv" | null>(null);
+  const isWide = (book.data?.columns.length ?? 0) > columnsInPageMax;
   return (
-    <section className="stack" aria-labelledby="gradebook">
+    <section className={isWide ? "stack gradebook-wide" : "stack"} aria-labelledby="gradebook">
       <div className="row row-apart">
         <h2 id="gradebook">{text("gradebook.title")}</h2>
         <div className="row">

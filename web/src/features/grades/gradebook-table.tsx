@@ -1,21 +1,19 @@
 /** The students and their grades, with filters and the dialogs that open from them. */
-import { useRouter } from "@tanstack/react-router";
 import { useCallback, useDeferredValue, useMemo, useState } from "react";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { everyGroup, GroupFilter } from "../../shared/course/group-filter.tsx";
-import { useIsLimited, useIsOpen } from "../../shared/course/if-open.tsx";
+import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { SectionFilter, useSectionFilter } from "../../shared/course/section-filter.tsx";
 import { lazyPart } from "../../shared/lazy-part.ts";
 import { EmptyState } from "../../ui/elements.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { useMedia } from "../../ui/media.ts";
-import type { MenuAction } from "../../ui/menu.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import { type Book, type Column, cellIn, type Row } from "./book.ts";
-import type { Figure } from "./figures.ts";
+import { type MenuChoice, useColumnMenu } from "./columns/use-column-menu.ts";
 import { GradebookGrid } from "./grid/gradebook-grid.tsx";
 import { OneStudent } from "./one-student.tsx";
 import type { OpenCell } from "./set-grade-cells.tsx";
@@ -26,7 +24,7 @@ import { filters, useView } from "./use-view.ts";
 
 const TotalDialog = lazyPart(async () => (await import("./total-dialog.tsx")).TotalDialog);
 const SetGradeCellDialog = lazyPart(async () => (await import("./set-grade-cells.tsx")).SetGradeCellDialog);
-const GradeColumnDialog = lazyPart(async () => (await import("./update-grade-column.tsx")).GradeColumnDialog);
+const ColumnDialog = lazyPart(async () => (await import("./columns/column-dialog.tsx")).ColumnDialog);
 const EarlierMaximums = lazyPart(async () => (await import("./earlier-maximums.tsx")).EarlierMaximums);
 const FigureDialog = lazyPart(async () => (await import("./figure-dialog.tsx")).FigureDialog);
 
@@ -34,11 +32,7 @@ const FigureDialog = lazyPart(async () => (await import("./figure-dialog.tsx")).
 const narrow = "(width < 40rem)";
 const noRows: readonly Row[] = [];
 
-type Open =
-  | { readonly column: Column }
-  | { readonly cell: OpenCell }
-  | { readonly figure: Figure }
-  | { readonly studentId: string };
+type Open = MenuChoice | { readonly cell: OpenCell } | { readonly studentId: string };
 
 export function GradebookTable({ book }: { readonly book: Book }) {
   const { courseId } = book.course;
@@ -61,9 +55,7 @@ export function GradebookTable({ book }: { readonly book: Book }) {
   const saver = useCellSaver(book, all.length);
   const isNarrow = useMedia(narrow);
   const isOpenCourse = useIsOpen();
-  const mayEdit = !useIsLimited() && isOpenCourse;
   const { mayManage } = useCourse();
-  const { history } = useRouter();
   const [open, setOpen] = useState<Open | null>(null);
   const close = () => setOpen(null);
   const isFiltered =
@@ -74,48 +66,7 @@ export function GradebookTable({ book }: { readonly book: Book }) {
     if (cell !== undefined) setOpen({ cell: { cell, column, student: row.student } });
   }
   const onTotal = useCallback((studentId: string) => setOpen({ studentId }), []);
-  const actionsOf = useCallback(
-    (figure: Figure | null): MenuAction[] => {
-      const column = book.columns.find(({ columnId }) => columnId === figure?.id);
-      const path = column?.work?.gradingPath;
-      const by = figure === null ? "name" : "number";
-      const actions: (MenuAction | false)[] = [
-        {
-          id: "up",
-          icon: "up",
-          label: text(`grid.sort.${by}.up`),
-          run: () => sortBy({ figure, isDescending: false }),
-        },
-        {
-          id: "down",
-          icon: "down",
-          label: text(`grid.sort.${by}.down`),
-          run: () => sortBy({ figure, isDescending: true }),
-        },
-        figure !== null && {
-          id: "figure",
-          icon: "poll",
-          label: text("gradeStats.open"),
-          run: () => setOpen({ figure }),
-        },
-        path !== undefined && {
-          id: "work",
-          icon: "task",
-          label: text("cell.open"),
-          run: () => history.push(path),
-        },
-        column !== undefined &&
-          mayEdit && {
-            id: "edit",
-            icon: "edit",
-            label: text("gradebook.changeColumn"),
-            run: () => setOpen({ column }),
-          },
-      ];
-      return actions.filter((action) => action !== false);
-    },
-    [book, mayEdit, sortBy, history],
-  );
+  const actionsOf = useColumnMenu(book, sortBy, setOpen);
   const opened =
     open !== null && "studentId" in open
       ? all.find(({ student }) => student.personId === open.studentId)
@@ -147,11 +98,7 @@ export function GradebookTable({ book }: { readonly book: Book }) {
         {() => (
           <>
             {rows.length > 0 && isNarrow && (
-              <OneStudent
-                {...{ book, rows, onDetails, onTotal }}
-                columns={layout.columns}
-                onFigure={(figure) => setOpen({ figure })}
-              />
+              <OneStudent {...{ book, rows, actionsOf, onDetails, onTotal }} columns={layout.columns} />
             )}
             {rows.length > 0 && !isNarrow && (
               <GradebookGrid
@@ -179,7 +126,7 @@ export function GradebookTable({ book }: { readonly book: Book }) {
         )}
       </Loaded>
       {open !== null && "column" in open && (
-        <GradeColumnDialog courseId={courseId} column={open.column} onClose={close} />
+        <ColumnDialog {...open} {...{ book, rows, saver }} isWhole={loaded.isWhole} onClose={close} />
       )}
       {open !== null && "cell" in open && (
         <SetGradeCellDialog courseId={courseId} open={open.cell} onClose={close} />

@@ -1,7 +1,9 @@
 /** The gradebook on a phone: one student at a time. */
 
 import { useState } from "react";
+import { Button as AriaButton } from "react-aria-components/Button";
 import { Button, IconButton } from "../../ui/button.tsx";
+import { Menu, type MenuAction } from "../../ui/menu.tsx";
 import { text } from "../../ui/text.ts";
 import { type Book, type Column, cellIn, type Row } from "./book.ts";
 import { ColumnFacts } from "./column-facts.tsx";
@@ -15,13 +17,13 @@ export function OneStudent({
   rows,
   onDetails,
   onTotal,
-  onFigure,
+  actionsOf,
 }: {
   readonly book: Book;
   readonly columns: readonly Column[];
   readonly rows: readonly Row[];
   readonly onTotal: (studentId: string) => void;
-  readonly onFigure: (figure: Figure) => void;
+  readonly actionsOf: (figure: Figure) => readonly MenuAction[];
   readonly onDetails: (row: Row, column: Column) => void;
 }) {
   const idAt = (at: number) => rows[at]?.student.personId;
@@ -72,13 +74,11 @@ export function OneStudent({
             <li key={column.columnId}>
               <div className="grow">
                 <p>
-                  <button
-                    type="button"
-                    className="gradebook-link item-title"
-                    onClick={() => onFigure(columnFigure(column))}
-                  >
-                    {column.title}
-                  </button>
+                  <Menu
+                    label={column.title}
+                    actions={actionsOf(columnFigure(column))}
+                    trigger={<AriaButton className="gradebook-link item-title">{column.title}</AriaButton>}
+                  />
                 </p>
                 <ColumnFacts book={book} column={column} />
                 {words.notes.length > 0 && <p className="gradebook-notes">{words.notes.join(", ")}</p>}

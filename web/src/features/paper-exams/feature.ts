@@ -2,6 +2,7 @@
 import type { Feature } from "../../shared/feature.ts";
 
 const opens = async () => (await import("./exam/create-paper-exam.tsx")).CreateExam;
+const release = async () => (await import("./exam/return-papers.tsx")).ReleasePapers;
 const forStudents = { icon: "grade", role: "student" } as const;
 
 export const feature: Feature = {
@@ -10,7 +11,7 @@ export const feature: Feature = {
     paper_exam: { order: 24, icon: "file", needsWholeCourse: true, opens },
     handwritten_homework: { order: 25, icon: "camera", needsWholeCourse: true, opens },
   },
-  things: { paper_exam: { icon: "file" }, handwritten_homework: { icon: "camera" } },
+  things: { paper_exam: { icon: "file", release }, handwritten_homework: { icon: "camera", release } },
   notifications: {
     paper_exam_returned: forStudents,
     paper_exam_regraded: forStudents,

@@ -13,7 +13,14 @@ export const feature: Feature = {
   workNotices: {
     rereadings: { load: async () => (await import("./results/list-rereadings.tsx")).Rereadings },
   },
-  things: { quiz: { icon: "check", searchOrder: 35, beforeId: "/quizzes/" } },
+  things: {
+    quiz: {
+      icon: "check",
+      searchOrder: 35,
+      beforeId: "/quizzes/",
+      release: async () => (await import("./results/release-results.tsx")).ReleaseQuiz,
+    },
+  },
   copyChoices: { quizzes: { order: 36, isDefault: true } },
   notifications: {
     quiz_published: { icon: "task", role: "student" },

@@ -1,9 +1,10 @@
 /** The dialog that releases grades. It says how many students will see theirs, and how to undo it. */
 
 import type { ReadOutput } from "../../../client/contract.ts";
-import { useCommand } from "../../../client/data.ts";
+import { useCommand, useRead } from "../../../client/data.ts";
+import type { ReleaseProps } from "../../../shared/feature.ts";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
-import { Notice } from "../../../ui/notice.tsx";
+import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../../../shared/grading/grading-messages.ts";
@@ -12,6 +13,14 @@ export interface ReleaseGradesDialogProps {
   readonly assignmentId: string;
   readonly counts: ReadOutput<"assignments.listSubmissions">["counts"];
   readonly onClose: () => void;
+}
+
+/** For the gradebook, which only knows the assignment's id. */
+export function ReleaseAssignment({ activityId: assignmentId, fallback, onClose }: ReleaseProps) {
+  const { data, error } = useRead("assignments.listSubmissions", { assignmentId, limit: 1 });
+  if (data === undefined) return <ErrorNotice error={error} />;
+  if (data.counts.graded + data.counts.partlyGraded === 0) return fallback;
+  return <ReleaseGradesDialog assignmentId={assignmentId} counts={data.counts} onClose={onClose} />;
 }
 
 export function ReleaseGradesDialog({ assignmentId, counts, onClose }: ReleaseGradesDialogProps) {

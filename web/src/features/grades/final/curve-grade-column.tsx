@@ -1,6 +1,7 @@
 /** Curves a column, with its grades and the course's before and after. */
 import { useDeferredValue, useMemo, useState } from "react";
 import { numberIn } from "../../../../../src/shared/text/typed-number.ts";
+import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
@@ -12,6 +13,7 @@ import { toast } from "../../../ui/toast.tsx";
 import { type Book, type Column, type Row, recalculated } from "../book.ts";
 import { Histogram } from "../distribution.tsx";
 import { columnFigure, valuesOf } from "../figures.ts";
+import { useRows } from "../use-rows.ts";
 import { CourseGrades } from "./preview.tsx";
 import "../settings-messages.ts";
 
@@ -42,6 +44,18 @@ export function CurveDialog(props: Props) {
   );
 }
 
+/** For one column. The preview has the whole class, however the gradebook is filtered. */
+export function ColumnCurveDialog(props: Omit<Props, "rows"> & { readonly column: Column }) {
+  const loaded = useRows({ courseId: props.book.course.courseId, search: "" });
+  return (
+    <Dialog title={text("curve.titleOf", { column: props.column.title })} isOpen onClose={props.onClose}>
+      <Loaded of={{ ...loaded, data: loaded.isWhole ? loaded.data : undefined }}>
+        {(rows) => <Curve {...props} rows={rows} />}
+      </Loaded>
+    </Dialog>
+  );
+}
+
 const methods = ["none", "add", "multiply"] as const;
 
 function Curve({ book, rows, column, onClose }: Props & { readonly column: Column }) {
@@ -59,7 +73,9 @@ function Curve({ book, rows, column, onClose }: Props & { readonly column: Colum
     () =>
       recalculated(rows, {
         ...book,
-        columns: book.columns.map((each) => (each === column ? { ...each, curve: previewed } : each)),
+        columns: book.columns.map((each) =>
+          each.columnId === column.columnId ? { ...each, curve: previewed } : each,
+        ),
       }),
     [book, rows, column, previewed],
   );

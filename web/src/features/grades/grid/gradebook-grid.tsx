@@ -26,13 +26,14 @@ import { GridFoot, GridHead } from "./grid-head.tsx";
 import { GridRow } from "./grid-row.tsx";
 import type { Layout } from "./layout.ts";
 import { spotOf, useSpot } from "./use-spot.ts";
+import "./grid.css";
 
 /** Tells screen readers that the arrow keys move between cells. The rows and cells need no role of their own. */
 const asGrid = { role: "grid" } as const;
 
 /** In pixels, until a row or column has been measured. */
 const rowHeight = 45;
-const columnWidth = 136;
+const columnWidth = 80;
 /** A table of up to this size is drawn whole, so that the browser can search and print it. */
 const drawnWhole = { rows: 60, columns: 20 };
 const nothingPending: readonly CellChange[] = [];
@@ -219,7 +220,7 @@ export function GradebookGrid(props: GridProps) {
         className="gradebook"
         {...asGrid}
         aria-label={text("gradebook.grades")}
-        aria-rowcount={rows.length + 3}
+        aria-rowcount={layout.headRows + rows.length + 2}
       >
         <GridHead
           book={book}

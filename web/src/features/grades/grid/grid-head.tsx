@@ -26,7 +26,20 @@ interface HeadProps {
 
 export const GridHead = memo(({ book, layout, sorting, currentColumnId, actionsOf, measure }: HeadProps) => (
   <thead>
-    <tr aria-rowindex={1}>
+    {layout.bands.length > 0 && (
+      <tr className="gradebook-bands" aria-rowindex={1}>
+        <td />
+        <td />
+        {layout.bands.map(({ id, title, span }) => (
+          <th key={id} scope="col" colSpan={span} title={title}>
+            <div>
+              <span>{title}</span>
+            </div>
+          </th>
+        ))}
+      </tr>
+    )}
+    <tr aria-rowindex={layout.headRows}>
       {[null, ...layout.figures].map((figure, at) => {
         const column = layout.columns.find(({ columnId }) => columnId === figure?.id);
         const category = book.scheme.categories.find(({ categoryId }) => categoryId === figure?.id);
@@ -69,11 +82,11 @@ const Head = memo(
       text("myGrades.weight", { percent: percentText(category?.weight ?? 0) });
     const trigger = (
       <AriaButton className="gradebook-head" excludeFromTabOrder={!isTabStop}>
-        <span>
-          {title}
+        <span className="gradebook-title" title={title}>
           {direction !== undefined && <Icon name={direction === "ascending" ? "up" : "down"} />}
+          {title}
         </span>
-        {column && <ColumnFacts book={book} column={column} />}
+        {column && <ColumnFacts book={book} column={column} isUnderBand />}
         {category && <span className="faint">{inOneLine(text("gradebook.subtotal"), weight)}</span>}
       </AriaButton>
     );
@@ -107,7 +120,7 @@ export const GridFoot = memo(({ layout, rows, from, to }: FootProps) => {
   return (
     <tfoot>
       {(["mean", "median"] as const).map((average, line) => (
-        <tr key={average} aria-rowindex={rows.length + 2 + line}>
+        <tr key={average} aria-rowindex={layout.headRows + rows.length + 1 + line}>
           <th scope="row">{text(`gradeStats.${average}`)}</th>
           {layout.figures.map((figure, at) => (
             <td key={figure.id} className="number">

@@ -7,7 +7,7 @@ import type { CellChange } from "../use-cells.ts";
 import type { Layout } from "./layout.ts";
 
 /** The figures before the first column of grades. */
-const totals = 2;
+const totals = 1;
 
 interface RowProps {
   readonly row: Row;
@@ -37,7 +37,7 @@ export const GridRow = memo(
       return count > 0 && <td colSpan={count} inert />;
     };
     return (
-      <tr ref={measure} data-index={at} aria-rowindex={at + 2}>
+      <tr ref={measure} data-index={at} aria-rowindex={layout.headRows + at + 1}>
         <th scope="row" title={student.name}>
           {student.name}
         </th>
@@ -52,9 +52,6 @@ export const GridRow = memo(
             <bdi>{gradeText(total)}</bdi>
           </button>
           <Notes notes={totalNotes(row)} />
-        </td>
-        <td className="gradebook-total number soft">
-          <bdi>{gradeText(total.ifNothingMore)}</bdi>
         </td>
         {drawn.map(([columnAt, { columnId, title }], nth) => {
           const cell = cellIn(row, columnId);
@@ -82,7 +79,11 @@ export const GridRow = memo(
         {gap(drawn.length)}
         {layout.summaries.map((figure) => (
           <td key={figure.id} className="gradebook-total number">
-            {figureText(figure, figure.valueFor(row))}
+            <bdi>
+              {figure.id === "ifNothingMore"
+                ? gradeText(total.ifNothingMore)
+                : figureText(figure, figure.valueFor(row))}
+            </bdi>
           </td>
         ))}
       </tr>

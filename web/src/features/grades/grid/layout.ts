@@ -1,19 +1,31 @@
 /** What the grid shows from left to right, after the students' names. */
+import { percentText } from "../../../shared/numbers.ts";
+import { inOneLine } from "../../../ui/list-text.ts";
 import { text } from "../../../ui/text.ts";
 import type { Book, Column } from "../book.ts";
 import { categoryFigures, columnFigure, type Figure, percentFigure } from "../figures.ts";
 
-export interface Layout {
-  readonly total: Figure;
-  readonly ifNothingMore: Figure;
-  readonly columns: readonly Column[];
-  /** Subtotals, and late days. */
-  readonly summaries: readonly Figure[];
-  /** All of the above, in order. */
-  readonly figures: readonly Figure[];
+/** A heading above several figures. */
+interface Band {
+  readonly id: string;
+  readonly title: string;
+  readonly span: number;
 }
 
-export function layoutOf(book: Book, columns: readonly Column[]): Layout {
+export interface Layout {
+  /** By category, in the order of the grading scheme. */
+  readonly columns: readonly Column[];
+  /** Subtotals, the total if nothing more is submitted, and late days. */
+  readonly summaries: readonly Figure[];
+  /** The total, and then all of the above. */
+  readonly figures: readonly Figure[];
+  /** Above the columns and summaries. A course without categories has none. */
+  readonly bands: readonly Band[];
+  /** The number of rows above the first student. */
+  readonly headRows: number;
+}
+
+export function layoutOf(book: Book, shown: readonly Column[]): Layout {
   const total = percentFigure("total", text("gradebook.total"), (row) => row.total.percent);
   const ifNothingMore = percentFigure(
     "ifNothingMore",
@@ -28,12 +40,32 @@ export function layoutOf(book: Book, columns: readonly Column[]): Layout {
     max,
     valueFor: (row) => row.lateDaysLeft,
   };
-  const summaries = [...categoryFigures(book), ...(max === 0 ? [] : [lateDays])];
+  const summaries = [...categoryFigures(book), ifNothingMore, ...(max === 0 ? [] : [lateDays])];
+  const groups = byCategory(book, shown);
+  const columns = groups.flatMap((group) => group.columns);
+  const hasBands = book.scheme.categories.length > 0;
   return {
-    total,
-    ifNothingMore,
     columns,
     summaries,
-    figures: [total, ifNothingMore, ...columns.map(columnFigure), ...summaries],
+    figures: [total, ...columns.map(columnFigure), ...summaries],
+    bands: hasBands
+      ? [...groups, { id: "summaries", title: text("grid.totals"), span: summaries.length }]
+      : [],
+    headRows: hasBands ? 2 : 1,
   };
+}
+
+function byCategory({ scheme }: Book, shown: readonly Column[]) {
+  const grouped = Map.groupBy(shown, (column) =>
+    scheme.categories.find(({ categoryId }) => categoryId === column.categoryId),
+  );
+  return [...scheme.categories, undefined].flatMap((category) => {
+    const columns = grouped.get(category);
+    if (columns === undefined) return [];
+    const title = inOneLine(
+      category?.title ?? text("myGrades.other"),
+      scheme.method === "weighted" && percentText(category?.weight ?? 0),
+    );
+    return { id: category?.categoryId ?? "other", title, span: columns.length, columns };
+  });
 }

@@ -11,7 +11,6 @@ import { useUploads } from "../../../shared/files/upload-queue.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Badge } from "../../../ui/elements.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { ProgressBar } from "../../../ui/progress.tsx";
@@ -20,6 +19,7 @@ import { toast } from "../../../ui/toast.tsx";
 import type { Exam } from "../exam-page.tsx";
 import { orToast, useExam } from "../exam-page.tsx";
 import { PrintCopies } from "./print-paper-copies.tsx";
+import { ReturnPapersDialog } from "./return-papers.tsx";
 
 type Progress = NonNullable<Exam["progress"]>;
 type Look = "primary" | "plain";
@@ -244,32 +244,14 @@ function ReturnPapers({
   readonly look: Look;
 }) {
   const [isAsking, setAsking] = useState(false);
-  const left = progress.papers - progress.returned - progress.toReturn;
-  async function confirm(key: string) {
-    let step = await runCommand("paper-exams.returnPapers", { examId }, key);
-    while (step.left > 0) step = await runCommand("paper-exams.returnPapers", { examId });
-    toast(text("paper.returned"));
-  }
   return (
     <>
       <Button look={look} onPress={() => setAsking(true)}>
         {text("paper.return")}
       </Button>
-      <ConfirmDialog
-        title={text("paper.returnTitle")}
-        isOpen={isAsking}
-        isLive
-        onClose={() => setAsking(false)}
-        confirmLabel={text("paper.return")}
-        cancelLabel={text("cancel")}
-        onConfirm={confirm}
-      >
-        <p>{text("paper.returnText", { count: progress.toReturn })}</p>
-        {left > 0 && <p>{text("paper.returnLeft", { count: left })}</p>}
-        {progress.unplacedPages > 0 && (
-          <Notice tone="warm">{text("paper.returnUnplaced", { count: progress.unplacedPages })}</Notice>
-        )}
-      </ConfirmDialog>
+      {isAsking && (
+        <ReturnPapersDialog examId={examId} progress={progress} onClose={() => setAsking(false)} />
+      )}
     </>
   );
 }

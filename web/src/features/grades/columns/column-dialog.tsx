@@ -1,0 +1,117 @@
+/** The dialogs that a column's menu opens. */
+import type { ReactNode } from "react";
+import { useCommand } from "../../../client/data.ts";
+import { things } from "../../../shared/features.ts";
+import { lazyPart } from "../../../shared/lazy-part.ts";
+import { Button } from "../../../ui/button.tsx";
+import { ConfirmDialog, Dialog } from "../../../ui/dialog.tsx";
+import { Skeleton } from "../../../ui/elements.tsx";
+import { listText } from "../../../ui/list-text.ts";
+import { text } from "../../../ui/text.ts";
+import { toast } from "../../../ui/toast.tsx";
+import { type Book, type Column, cellIn, type Row } from "../book.ts";
+import { ColumnCurveDialog } from "../final/curve-grade-column.tsx";
+import { GradeColumnDialog } from "../update-grade-column.tsx";
+import type { CellSaver } from "../use-cells.ts";
+import type { ColumnAction } from "./use-column-menu.ts";
+import "../settings-messages.ts";
+
+const releaseDialogs = new Map(
+  [...things].map(([kind, { release }]) => [kind, release && lazyPart(release)]),
+);
+const namesMax = 20;
+
+interface Props {
+  readonly book: Book;
+  readonly column: Column;
+  /** The students that the gradebook shows. */
+  readonly rows: readonly Row[];
+  /** False while more students are loading. */
+  readonly isWhole: boolean;
+  readonly saver: CellSaver;
+  readonly onClose: () => void;
+}
+
+export function ColumnDialog({ action, ...props }: Props & { readonly action: ColumnAction }) {
+  const { book, column, onClose } = props;
+  if (action === "curve") return <ColumnCurveDialog book={book} column={column} onClose={onClose} />;
+  if (action === "release") return <Release {...props} />;
+  if (action === "zeros") return <GiveZeros {...props} />;
+  return <GradeColumnDialog courseId={book.course.courseId} column={column} onClose={onClose} />;
+}
+
+/** Asks what the work's own page would ask. If nothing waits there, the column itself may still be hidden. */
+function Release(props: Props) {
+  const { column, onClose } = props;
+  const OwnDialog = releaseDialogs.get(column.work?.kind ?? "");
+  const fallback = column.posted ? (
+    <Note {...props}>
+      <p>{text("column.nothingToRelease")}</p>
+    </Note>
+  ) : (
+    <ShowColumn {...props} />
+  );
+  return OwnDialog ? (
+    <OwnDialog activityId={column.columnId} fallback={fallback} onClose={onClose} />
+  ) : (
+    fallback
+  );
+}
+
+function ShowColumn({ book, column: { columnId, title }, onClose }: Props) {
+  const update = useCommand("grades.updateGradeColumn");
+  return (
+    <ConfirmDialog
+      title={text("column.releaseTitle", { column: title })}
+      isOpen
+      onClose={onClose}
+      confirmLabel={text("grid.release")}
+      cancelLabel={text("cancel")}
+      onConfirm={async (key) => {
+        await update.run({ courseId: book.course.courseId, columnId, posted: true }, key);
+        toast(text("column.saved"));
+      }}
+    >
+      <p>{text("column.releaseText")}</p>
+    </ConfirmDialog>
+  );
+}
+
+/** The zeros are saved like pasted grades, so they can be undone. */
+function GiveZeros(props: Props) {
+  const { column, rows, isWhole, saver, onClose } = props;
+  const zeros = rows.flatMap((row) => {
+    const cell = cellIn(row, column.columnId);
+    return cell?.isMissing ? { column, student: row.student, cell, points: 0, excused: false } : [];
+  });
+  if (!isWhole || zeros.length === 0)
+    return <Note {...props}>{isWhole ? <p>{text("zeros.none")}</p> : <Skeleton />}</Note>;
+  return (
+    <ConfirmDialog
+      title={text("zeros.title", { count: zeros.length, column: column.title })}
+      isOpen
+      // Someone who submits in the meantime must drop off the list.
+      isLive
+      onClose={onClose}
+      confirmLabel={text("zeros.confirm")}
+      cancelLabel={text("cancel")}
+      onConfirm={async () => void saver.save(zeros)}
+    >
+      {zeros.length <= namesMax && <p>{listText(zeros.map(({ student }) => student.name))}</p>}
+      {column.posted && <p className="soft">{text("zeros.seen")}</p>}
+      <p className="soft">{text("zeros.hint")}</p>
+      {column.curve?.method === "add" && <p className="soft">{text("zeros.curved")}</p>}
+    </ConfirmDialog>
+  );
+}
+
+function Note({ column, onClose, children }: Props & { readonly children: ReactNode }) {
+  return (
+    <Dialog title={column.title} isOpen isLive onClose={onClose}>
+      {children}
+      <div className="dialog-actions">
+        <Button onPress={onClose}>{text("close")}</Button>
+      </div>
+    </Dialog>
+  );
+}
