@@ -211,6 +211,11 @@ test("the dialogs that release grades and results count what happens meanwhile",
     courseId,
   });
   const quizId = quizzes.items[0]?.quizId;
+  // The gradebook asks the same question as the quiz's own page.
+  await page.goto(`/courses/${courseId}/grades?column=${quizId}`);
+  await page.locator("th[data-current] button").click();
+  await page.getByRole("menuitem", { name: say("grid.release") }).click();
+  await page.getByText(say("results.notDone", { count: 2 })).waitFor();
   await page.goto(`/courses/${courseId}/quizzes/${quizId}/results`);
   await page.getByRole("button", { name: say("results.release") }).click();
   await page.getByText(say("results.notDone", { count: 2 })).waitFor();

@@ -1,5 +1,6 @@
 /** The home page, progress and the gradebook, as students and instructors use them every day. */
 import assert from "node:assert/strict";
+import { findings } from "./axe.ts";
 import { readFile } from "node:fs/promises";
 import { after, afterEach, before, test } from "node:test";
 import { parse } from "csv-parse/sync";
@@ -69,15 +70,19 @@ test("instructors see who may need help, with the reasons, and open one student"
     .nth(1)
     .getByText(say("progress.reason.missing", { count: 1, of: 1 }))
     .waitFor();
-  await rows.nth(1).getByRole("link", { name: "Lena Fischer" }).click();
+  await rows.nth(1).getByRole("button", { name: "Lena Fischer" }).click();
+  await page
+    .getByRole("dialog")
+    .getByRole("link", { name: say("studentPanel.progress") })
+    .click();
   await page.getByRole("heading", { name: say("progress.of", { name: "Lena Fischer" }) }).waitFor();
   await page
     .getByText(say("progress.counted", { read: 0, materials: 8, submitted: 0, assignments: 3 }))
     .waitFor();
   await page.getByRole("link", { name: say("progress.back") }).click();
   await page.getByLabel(say("progress.search")).fill("jonas");
-  await page.getByRole("link", { name: "Jonas Weber" }).waitFor();
-  await page.getByRole("link", { name: "Lena Fischer" }).waitFor({ state: "detached" });
+  await page.getByRole("button", { name: "Jonas Weber" }).waitFor();
+  await page.getByRole("button", { name: "Lena Fischer" }).waitFor({ state: "detached" });
 });
 
 test("grades can be typed, pasted and undone, and conflicting edits are shown", async () => {
@@ -297,4 +302,129 @@ test("an instructor sees what is open, curves, overrides and finalizes, and a la
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: say("final.export") }).click();
   assert.match(await readFile(await (await download).path(), "utf8"), /Lena.*,I\r\n/);
+});
+
+async function chooseInColumn(page: Page, column: string, key: string) {
+  await page.getByRole("columnheader").getByRole("button", { name: column }).click();
+  await page.getByRole("menuitem", { name: say(key), exact: true }).click();
+}
+
+test("a student's name opens their panel, with missing work, more time and a message", async () => {
+  const page = await demo.openAs("ines", `${at}/grades`);
+  const name = page.getByRole("button", { name: "Lena Fischer", exact: true });
+  const panel = page.getByRole("dialog", { name: "Lena Fischer", exact: true });
+  await name.click();
+  await page.waitForURL(/student=/);
+  await page.reload();
+  await panel
+    .getByRole("region", { name: say("studentPanel.missing") })
+    .getByText("Measure the Earth")
+    .waitFor();
+  await panel.getByRole("button", { name: say("extensions.add") }).click();
+  await page.getByRole("menuitem", { name: say("extensions.wholeCourse") }).click();
+  await page.getByLabel(say("extensions.timeFactor")).fill("1.5");
+  await page.getByRole("button", { name: say("save"), exact: true }).click();
+  await panel.getByText(say("extensions.factorOf", { factor: "1.5" })).waitFor();
+  await soon(async () => assert.deepEqual(await findings(page), []));
+
+  await page.goto(`${at}/people`);
+  await name.click();
+  await panel.getByRole("button", { name: say("studentPanel.message") }).click();
+  await page.getByRole("button", { name: say("contact.submit.message", { count: 1 }) }).click();
+  await page.getByText(say("contact.done.message", { count: 1 })).waitFor();
+});
+
+test("a list of submissions opens no panel while names are hidden", async () => {
+  const { assignmentId } = await demo.call<{ assignmentId: string }>("ines", "assignments.createAssignment", {
+    courseId,
+    title: "Blind essay",
+    pointsMax: 10,
+    acceptsText: true,
+    published: true,
+    isAnonymous: true,
+  });
+  const { version } = await demo.call<{ version: number }>("mira", "assignments.saveDraft", {
+    assignmentId,
+    text: "Stars twinkle.",
+    version: 0,
+  });
+  await demo.call("mira", "assignments.submitDraft", { assignmentId, version });
+  const page = await demo.openAs("ines", `${at}/assignments/${assignmentId}/submissions`);
+  await page
+    .getByRole("table")
+    .getByRole("link", { name: say("grading.openSubmission") })
+    .waitFor();
+  assert.equal(await page.getByRole("table").getByRole("button").count(), 0);
+});
+
+test("a column's menu lets instructors release, give missing work 0 and curve", async () => {
+  await demo.call("ines", "grades.addGradeColumn", {
+    courseId,
+    title: "Poster",
+    pointsMax: 5,
+    posted: false,
+  });
+  const page = await demo.openAs("ines", `${at}/grades`);
+  const confirm = (key: string) =>
+    page
+      .getByRole("alertdialog")
+      .getByRole("button", { name: say(key) })
+      .click();
+  await chooseInColumn(page, "Poster", "grid.release");
+  await confirm("grid.release");
+  await page
+    .getByRole("columnheader", { name: "Poster" })
+    .getByText(say("gradebook.notPosted"))
+    .waitFor({ state: "detached" });
+
+  await chooseInColumn(page, "Measure the Earth", "grid.release");
+  await confirm("grading.releaseConfirm");
+  await page.getByText(say("grading.releaseDone", { count: 1 })).waitFor();
+
+  await chooseInColumn(page, "Measure the Earth", "grid.zeros");
+  await confirm("zeros.confirm");
+  await cell(page, /^Lena Fischer, Measure the Earth: 0.*overridden/).waitFor();
+  await cell(page, /^Mira Osei, Measure the Earth: 3.25/).waitFor();
+
+  await chooseInColumn(page, "Oral exam", "grid.curve");
+  await page.getByLabel(say("curve.amount.add")).fill("2");
+  await page.getByRole("button", { name: say("save"), exact: true }).click();
+  await confirm("gradeChanges.accept");
+  await cell(page, /^Jonas Weber, Oral exam: 12, curved to 14/).waitFor();
+
+  const assistant = await demo.openAs("tomas", `${at}/grades`);
+  await assistant.getByRole("button", { name: "Measure the Earth" }).click();
+  await assistant.getByRole("menuitem", { name: say("cell.open") }).waitFor();
+  for (const key of ["grid.curve", "grid.release", "grid.zeros"])
+    assert.equal(await assistant.getByRole("menuitem", { name: say(key) }).count(), 0, key);
+});
+
+test("a laptop shows twelve columns, under a band for each category", async () => {
+  const { scheme } = await demo.call<ReadOutput<"grades.getGradebook">>("ines", "grades.getGradebook", {
+    courseId,
+  });
+  const { categories } = await demo.call<typeof scheme>("ines", "grades.updateGradingScheme", {
+    courseId,
+    version: scheme.version,
+    method: "points",
+    missing: "ignored",
+    letters: [],
+    showsTotal: true,
+    categories: [{ title: "Nights", weight: 0, dropLowest: 0 }],
+  });
+  const categoryId = categories[0]?.categoryId;
+  for (let week = 1; week <= 12; week++)
+    await demo.call("ines", "grades.addGradeColumn", {
+      courseId,
+      categoryId,
+      title: `Astrophotography ${week}`,
+      pointsMax: 100,
+    });
+  const page = await demo.openAs("ines", `${at}/grades`, { width: 1360, height: 800 });
+  const band = page.getByRole("columnheader", { name: "Nights", exact: true });
+  assert.equal(await band.getAttribute("colspan"), "12");
+  const last = await cell(page, /^Jonas Weber, Astrophotography 12/).boundingBox();
+  const frame = await page.locator(".gradebook-frame").boundingBox();
+  assert(last && frame && last.x + last.width <= frame.x + frame.width, "the twelfth column is in sight");
+  await soon(async () => assert.deepEqual(await findings(page), []));
 });

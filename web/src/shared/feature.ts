@@ -55,6 +55,12 @@ export interface ReleaseProps {
   readonly onClose: () => void;
 }
 
+export interface StudentPanelProps {
+  readonly courseId: string;
+  readonly studentId: string;
+  readonly onClose: () => void;
+}
+
 export interface Feature {
   /** Tabs in the places of a course. Label: `course.<name>`. */
   readonly tabs?: ByName<CourseTab>;
@@ -70,6 +76,8 @@ export interface Feature {
   readonly workNotices?: ByName<{
     readonly load: () => Promise<ComponentType<{ readonly courseId: string }>>;
   }>;
+  /** What a student's name opens on pages for staff. Only one feature has it. */
+  readonly studentPanel?: () => Promise<ComponentType<StudentPanelProps>>;
   /** Its kinds of things. Label: `kind.<name>`. */
   readonly things?: ByName<{
     readonly icon?: IconName;

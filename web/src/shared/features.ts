@@ -31,6 +31,7 @@ export const copyChoices = inOrder(all((feature) => feature.copyChoices));
 export const newWork = inOrder(all((feature) => feature.newWork));
 export const things = new Map(all((feature) => feature.things));
 export const workNotices = new Map(all((feature) => feature.workNotices));
+export const studentPanel = features.find((feature) => feature.studentPanel)?.studentPanel;
 export const notificationKinds = new Map(all(({ notifications }) => notifications));
 export const newsKinds = new Map(all(({ news }) => news));
 export const searchKinds = [...things]

@@ -7,14 +7,15 @@ import { openDemo } from "../demo.ts";
 import { soon } from "../soon.ts";
 import { builderOf } from "./paper-exam-pages.ts";
 
-test("the blank exam downloads without leaving the page, and an answer takes one key, or two with a deduction", async (t) => {
+test("the blank exam downloads without leaving the page, an answer takes one key, or two with a deduction, and the gradebook returns papers", async (t) => {
   const demo = await openDemo();
   t.after(() => demo.close());
   const { courseId } = demo;
   const { examId, questionId } = await buildPaperExam(builderOf(demo), await demo.tokenOf("ines"), {
     courseId,
   });
-  for (let count = 0; count < 3; count++) await buildPaper(builderOf(demo), examId, null);
+  const { person } = await demo.call<{ person: { id: string } }>("mira", "identity.whoAmI", {});
+  for (const studentId of [person.id, null, null]) await buildPaper(builderOf(demo), examId, studentId);
   await demo.call("ines", "assignments.addDeduction", {
     activityId: examId,
     partId: questionId,
@@ -45,4 +46,11 @@ test("the blank exam downloads without leaving the page, and an answer takes one
       [10, 8, 3],
     );
   });
+
+  await page.goto(`/courses/${courseId}/grades?column=${examId}`);
+  await page.getByRole("button", { name: "Midterm" }).click();
+  await page.getByRole("menuitem", { name: say("grid.release") }).click();
+  await page.getByText(say("paper.returnLeft", { count: 2 })).waitFor();
+  await page.getByRole("button", { name: say("paper.return") }).click();
+  await page.getByText(say("paper.returned")).waitFor();
 });

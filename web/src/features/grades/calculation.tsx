@@ -23,6 +23,8 @@ interface CalculationProps {
   readonly hasLinks?: boolean;
   /** Replaces a cell's points, with a field for example. */
   readonly pointsOf?: ((cell: Cell, column: Column) => ReactNode) | undefined;
+  /** Shown below the total. */
+  readonly children?: ReactNode;
 }
 
 export function Calculation(props: CalculationProps) {
@@ -39,6 +41,7 @@ export function Calculation(props: CalculationProps) {
   return (
     <>
       <TotalCard grades={props.grades} />
+      {props.children}
       {groups.map((group) => (
         <Group key={group.category?.categoryId ?? "none"} {...props} {...group} />
       ))}

@@ -13,6 +13,7 @@ export const feature: Feature = {
       opens: async () => (await import("./update-grade-column.tsx")).GradeColumnDialog,
     },
   },
+  studentPanel: async () => (await import("./student/student-panel.tsx")).StudentPanel,
   things: { grade_column: { icon: "grade" } },
   news: { grade: { tone: "good" } },
 };

@@ -1,7 +1,7 @@
 /** The grades of a course. Instructors see the gradebook; students see their own grades. */
 
-import { Link } from "@tanstack/react-router";
-import { useState } from "react";
+import { Link, useNavigate, useSearch } from "@tanstack/react-router";
+import { useCallback, useState } from "react";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import { useRead } from "../../client/data.ts";
 import { useCourse } from "../../shared/course/course-context.ts";
@@ -19,6 +19,7 @@ import "./messages.ts";
 const GradeColumnDialog = lazyPart(async () => (await import("./update-grade-column.tsx")).GradeColumnDialog);
 
 const StudentGrades = lazyPart(async () => (await import("./get-student-grades.tsx")).StudentGrades);
+const StudentPanel = lazyPart(async () => (await import("./student/student-panel.tsx")).StudentPanel);
 const CsvDialog = lazyPart(async () => (await import("./imports/csv-dialog.tsx")).CsvDialog);
 
 /** With more columns than fit a normal page, the gradebook fills the screen. */
@@ -38,6 +39,19 @@ function Gradebook({ courseId }: { readonly courseId: string }) {
   const isOpenCourse = useIsOpen();
   const { mayManage } = useCourse();
   const [open, setOpen] = useState<"column" | "csv" | null>(null);
+  const { student: studentId } = useSearch({ strict: false });
+  const navigate = useNavigate();
+  const showStudent = useCallback(
+    (student?: string) =>
+      void navigate({
+        to: "/courses/$courseId/grades",
+        params: { courseId },
+        search: (others) => ({ ...others, student }),
+        replace: true,
+        resetScroll: false,
+      }),
+    [navigate, courseId],
+  );
   const isWide = (book.data?.columns.length ?? 0) > columnsInPageMax;
   return (
     <section className={isWide ? "stack gradebook-wide" : "stack"} aria-labelledby="gradebook">
@@ -86,12 +100,20 @@ function Gradebook({ courseId }: { readonly courseId: string }) {
               hint={text("gradebook.noColumnsText")}
             />
           ) : (
-            <GradebookTable book={data} />
+            <GradebookTable book={data} onStudent={showStudent} />
           )
         }
       </Loaded>
       {open === "column" && <GradeColumnDialog courseId={courseId} onClose={() => setOpen(null)} />}
       {open === "csv" && <CsvDialog courseId={courseId} onClose={() => setOpen(null)} />}
+      {studentId && (
+        <StudentPanel
+          key={studentId}
+          courseId={courseId}
+          studentId={studentId}
+          onClose={() => showStudent()}
+        />
+      )}
     </section>
   );
 }

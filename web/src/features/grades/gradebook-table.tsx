@@ -1,5 +1,5 @@
 /** The students and their grades, with filters and the dialogs that open from them. */
-import { useCallback, useDeferredValue, useMemo, useState } from "react";
+import { useDeferredValue, useMemo, useState } from "react";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { everyGroup, GroupFilter } from "../../shared/course/group-filter.tsx";
@@ -22,7 +22,6 @@ import { placeOf, useCellSaver } from "./use-cells.ts";
 import { useRows } from "./use-rows.ts";
 import { filters, useView } from "./use-view.ts";
 
-const TotalDialog = lazyPart(async () => (await import("./total-dialog.tsx")).TotalDialog);
 const SetGradeCellDialog = lazyPart(async () => (await import("./set-grade-cells.tsx")).SetGradeCellDialog);
 const ColumnDialog = lazyPart(async () => (await import("./columns/column-dialog.tsx")).ColumnDialog);
 const EarlierMaximums = lazyPart(async () => (await import("./earlier-maximums.tsx")).EarlierMaximums);
@@ -32,9 +31,15 @@ const FigureDialog = lazyPart(async () => (await import("./figure-dialog.tsx")).
 const narrow = "(width < 40rem)";
 const noRows: readonly Row[] = [];
 
-type Open = MenuChoice | { readonly cell: OpenCell } | { readonly studentId: string };
+type Open = MenuChoice | { readonly cell: OpenCell };
 
-export function GradebookTable({ book }: { readonly book: Book }) {
+export function GradebookTable({
+  book,
+  onStudent,
+}: {
+  readonly book: Book;
+  readonly onStudent: (studentId: string) => void;
+}) {
   const { courseId } = book.course;
   const [group, setGroup] = useState(everyGroup);
   const [typed, setTyped] = useState("");
@@ -65,12 +70,7 @@ export function GradebookTable({ book }: { readonly book: Book }) {
     const cell = cellIn(row, column.columnId);
     if (cell !== undefined) setOpen({ cell: { cell, column, student: row.student } });
   }
-  const onTotal = useCallback((studentId: string) => setOpen({ studentId }), []);
   const actionsOf = useColumnMenu(book, sortBy, setOpen);
-  const opened =
-    open !== null && "studentId" in open
-      ? all.find(({ student }) => student.personId === open.studentId)
-      : undefined;
 
   return (
     <>
@@ -98,11 +98,11 @@ export function GradebookTable({ book }: { readonly book: Book }) {
         {() => (
           <>
             {rows.length > 0 && isNarrow && (
-              <OneStudent {...{ book, rows, actionsOf, onDetails, onTotal }} columns={layout.columns} />
+              <OneStudent {...{ book, rows, actionsOf, onDetails, onStudent }} columns={layout.columns} />
             )}
             {rows.length > 0 && !isNarrow && (
               <GradebookGrid
-                {...{ book, layout, rows, sorting, saver, actionsOf, onDetails, onTotal }}
+                {...{ book, layout, rows, sorting, saver, actionsOf, onDetails, onStudent }}
                 isWhole={loaded.isWhole}
                 isReadOnly={!isOpenCourse}
               />
@@ -134,7 +134,6 @@ export function GradebookTable({ book }: { readonly book: Book }) {
       {open !== null && "figure" in open && (
         <FigureDialog courseId={courseId} figure={open.figure} rows={rows} onClose={close} />
       )}
-      {opened !== undefined && <TotalDialog book={book} row={opened} onClose={close} />}
     </>
   );
 }

@@ -16,13 +16,13 @@ export function OneStudent({
   columns,
   rows,
   onDetails,
-  onTotal,
+  onStudent,
   actionsOf,
 }: {
   readonly book: Book;
   readonly columns: readonly Column[];
   readonly rows: readonly Row[];
-  readonly onTotal: (studentId: string) => void;
+  readonly onStudent: (studentId: string) => void;
   readonly actionsOf: (figure: Figure) => readonly MenuAction[];
   readonly onDetails: (row: Row, column: Column) => void;
 }) {
@@ -45,11 +45,20 @@ export function OneStudent({
           onPress={() => setWantedId(idAt(at - 1))}
         />
         <div className="one-student">
-          <h3>{row.student.name}</h3>
+          <h3>
+            <button
+              type="button"
+              className="gradebook-link"
+              aria-haspopup="dialog"
+              onClick={() => onStudent(row.student.personId)}
+            >
+              {row.student.name}
+            </button>
+          </h3>
           <Button
             look="link"
             aria-label={text("calculation.open", { student: row.student.name, grade: gradeText(row.total) })}
-            onPress={() => onTotal(row.student.personId)}
+            onPress={() => onStudent(row.student.personId)}
           >
             <bdi>{gradeText(row.total)}</bdi>
           </Button>

@@ -6,6 +6,8 @@ export const gradesRoutes = [
   createRoute({
     getParentRoute: () => course,
     path: "grades",
+    validateSearch: ({ student }: Readonly<Record<string, unknown>>): { student?: string | undefined } =>
+      typeof student === "string" ? { student } : {},
     component: lazyRouteComponent(() => import("./get-gradebook.tsx"), "GradesPage"),
   }),
   createRoute({

@@ -1,5 +1,5 @@
 /** Everyone's progress in a course. Students who may need help come first. */
-import { Link } from "@tanstack/react-router";
+import { StudentName } from "../../shared/people/student-name.tsx";
 import { useDeferredValue, useState } from "react";
 import { Paged } from "../../app/frame/loaded.tsx";
 import { RefreshButton } from "../../app/frame/refresh-button.tsx";
@@ -71,7 +71,7 @@ export function StudentsProgress({ courseId }: { readonly courseId: string }) {
               hint={text(first?.students === 0 ? "noStudentsHint" : "progress.noneFoundText")}
             />
           ) : (
-            <Rows courseId={courseId} rows={items} />
+            <Rows rows={items} />
           )
         }
       </Paged>
@@ -91,20 +91,12 @@ function Summary({ listed: { behind, students, unnamed } }: { readonly listed: L
   );
 }
 
-function Rows({ courseId, rows }: { readonly courseId: string; readonly rows: readonly Row[] }) {
+function Rows({ rows }: { readonly rows: readonly Row[] }) {
   const columns: readonly Column<Row>[] = [
     {
       title: text("progress.student"),
       isLead: true,
-      cell: ({ student }) => (
-        <Link
-          className="item-title"
-          to="/courses/$courseId/progress/$studentId"
-          params={{ courseId, studentId: student.personId }}
-        >
-          {student.name}
-        </Link>
-      ),
+      cell: ({ student }) => <StudentName {...student} />,
     },
     { title: text("status"), cell: (row) => <Status row={row} /> },
     {

@@ -1,19 +1,15 @@
 /** The one place for more time: who has it, for one activity or for the whole course. */
 import { useNavigate, useSearch } from "@tanstack/react-router";
+import { StudentName } from "../../../shared/people/student-name.tsx";
+import { ExtensionRow } from "./extension-row.tsx";
 import { useState } from "react";
 import { Paged } from "../../../app/frame/loaded.tsx";
-import type { Extension } from "../../../client/contract.ts";
-import { useCommand, usePages } from "../../../client/data.ts";
+import { usePages } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
-import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
-import { pointsText } from "../../../shared/numbers.ts";
 import { Button } from "../../../ui/button.tsx";
-import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { EmptyState } from "../../../ui/elements.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
-import { inOneLine } from "../../../ui/list-text.ts";
-import { Menu } from "../../../ui/menu.tsx";
 import { labelOf, text } from "../../../ui/text.ts";
 import { ChooseOwner, useExtendable } from "./choose-owner.tsx";
 import { ExtensionDialog, type Target } from "./set-extension.tsx";
@@ -58,7 +54,15 @@ export function MoreTimePage() {
           ) : (
             <ul className="list">
               {all.map((each) => (
-                <Row key={each.extensionId} extension={each} onEdit={() => setDialog(each)} />
+                <ExtensionRow key={each.extensionId} extension={each} onEdit={() => setDialog(each)}>
+                  <p className="item-title">
+                    {each.studentId === null ? (
+                      each.name
+                    ) : (
+                      <StudentName personId={each.studentId} name={each.name} />
+                    )}
+                  </p>
+                </ExtensionRow>
               ))}
             </ul>
           )
@@ -70,57 +74,5 @@ export function MoreTimePage() {
         dialog !== null && <ExtensionDialog courseId={courseId} target={dialog} onClose={close} />
       )}
     </section>
-  );
-}
-
-function Row({ extension, onEdit }: { readonly extension: Extension; readonly onEdit: () => void }) {
-  const { timeZone } = useCourse();
-  const remove = useCommand("activities.removeExtension");
-  const [isRemoving, setRemoving] = useState(false);
-  const { extensionId, name, activityId, activityTitle, reason } = extension;
-  return (
-    <li className="work-row">
-      <div className="grow">
-        <p className="item-title">{name}</p>
-        <p>{activityId === null ? text("extensions.wholeCourse") : activityTitle}</p>
-        <p className="faint">{givenText(extension, timeZone) || text("extensions.overtaken")}</p>
-        {reason !== "" && <p className="faint preserve">{reason}</p>}
-      </div>
-      <IfOpen>
-        <Menu
-          label={text("actionsFor", { name })}
-          actions={[
-            { id: "edit", label: text("edit"), run: onEdit },
-            { id: "remove", label: text("remove"), isDangerous: true, run: () => setRemoving(true) },
-          ]}
-        />
-      </IfOpen>
-      <ConfirmDialog
-        title={text("extensions.removeTitle", { name })}
-        isOpen={isRemoving}
-        onClose={() => setRemoving(false)}
-        confirmLabel={text("remove")}
-        cancelLabel={text("cancel")}
-        isDanger
-        onConfirm={async (key) => void (await remove.run({ extensionId }, key))}
-      >
-        <p>{text("extensions.removeHint")}</p>
-      </ConfirmDialog>
-    </li>
-  );
-}
-
-function givenText(extension: Extension, timeZone: string): string {
-  const { timeFactor, extraMinutes, extraAttempts, extraLateDays } = extension;
-  const dates = (["opensAt", "dueAt", "closesAt"] as const).map((name) => {
-    const at = extension[name];
-    return at !== null && text(`work.${name}`, { when: dateTimeIn(at, timeZone) });
-  });
-  return inOneLine(
-    ...dates,
-    timeFactor !== null && text("extensions.factorOf", { factor: pointsText(timeFactor) }),
-    extraMinutes > 0 && text("extensions.minutesOf", { count: extraMinutes }),
-    extraAttempts > 0 && text("extensions.attemptsOf", { count: extraAttempts }),
-    extraLateDays > 0 && text("extensions.lateDaysOf", { count: extraLateDays }),
   );
 }

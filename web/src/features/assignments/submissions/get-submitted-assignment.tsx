@@ -178,7 +178,7 @@ export function SubmissionsPage() {
             caption={text("grading.submissions")}
             columns={[
               ...(mayManage ? [choosing({ chosenIds, onChange: setChosen })] : []),
-              ...columnsOf({ courseId, assignmentId }),
+              ...columnsOf({ courseId, assignmentId, hidesNames: head?.hidesNames ?? true }),
               ...(maySubmit ? [submitting(setSubmitsFor)] : []),
             ]}
             rows={lines}

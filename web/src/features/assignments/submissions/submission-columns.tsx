@@ -1,5 +1,6 @@
 /** The columns of the list of submissions. */
 import type { SubmissionListLine } from "../../../client/contract.ts";
+import { StudentName } from "../../../shared/people/student-name.tsx";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { IconButton } from "../../../ui/button.tsx";
@@ -53,30 +54,39 @@ export function choosing({
 export function columnsOf({
   courseId,
   assignmentId,
+  hidesNames,
 }: {
   readonly courseId: string;
   readonly assignmentId: string;
+  readonly hidesNames: boolean;
 }): readonly Column<SubmissionListLine>[] {
   return [
     {
       title: text("grading.student"),
       isLead: true,
-      cell: ({ studentName, submissionId, isEnrolled, members }) => (
+      cell: ({ studentId, studentName, isEnrolled, members }) => (
         <span className="row student-cell">
           <Avatar name={studentName} />
           <span>
-            {submissionId === null ? (
+            {hidesNames || !isEnrolled ? (
               studentName
             ) : (
-              <PlaceLink className="item-title" href={places.grade(courseId, assignmentId, submissionId)}>
-                {studentName}
-              </PlaceLink>
+              <StudentName personId={studentId} name={studentName} />
             )}
             {members > 1 && <span className="faint"> {text("grading.members", { count: members - 1 })}</span>}
             {!isEnrolled && <span className="faint"> {text("grading.left")}</span>}
           </span>
         </span>
       ),
+    },
+    {
+      title: text("grading.submissionColumn"),
+      cell: ({ submissionId, studentName }) =>
+        submissionId === null ? null : (
+          <PlaceLink look="plain" href={places.grade(courseId, assignmentId, submissionId)}>
+            {text("grading.openSubmission")} <span className="visually-hidden">{studentName}</span>
+          </PlaceLink>
+        ),
     },
     {
       title: text("grading.when"),

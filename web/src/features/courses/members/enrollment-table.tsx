@@ -1,6 +1,7 @@
 /** The people of a course. */
 
 import { useState } from "react";
+import { StudentName } from "../../../shared/people/student-name.tsx";
 import type { Course, Enrollment } from "../../../client/contract.ts";
 import { useSections } from "../../../shared/course/section-filter.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -40,7 +41,7 @@ export function EnrollmentTable({
     {
       title: text("name"),
       isLead: true,
-      cell: ({ personId, name, sortName, email }) => (
+      cell: ({ personId, name, sortName, email, role, endedAt }) => (
         <span className="person">
           {mayMove && (
             <input
@@ -58,7 +59,11 @@ export function EnrollmentTable({
           )}
           <Avatar name={name} />
           <span className="person-lines">
-            <span className="item-title">{name}</span>
+            {course.mayTeach && role === "student" && endedAt === null ? (
+              <StudentName personId={personId} name={name} />
+            ) : (
+              <span className="item-title">{name}</span>
+            )}
             {sortName !== name && <span className="faint">{sortName}</span>}
             <span className="faint">{email}</span>
           </span>

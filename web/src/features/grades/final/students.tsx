@@ -1,5 +1,6 @@
 /** Each student's course grade, with the way to its calculation and to an override. */
 import { useState } from "react";
+import { StudentName } from "../../../shared/people/student-name.tsx";
 import { foldText } from "../../../../../src/base/folding.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -9,7 +10,7 @@ import { Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
 import type { Book, Row } from "../book.ts";
 import { gradeText } from "../grade-text.ts";
-import { TotalDialog } from "../total-dialog.tsx";
+import { StudentPanel } from "../student/student-panel.tsx";
 import { type Override, OverrideDialog } from "./override-total.tsx";
 import "../settings-messages.ts";
 
@@ -96,7 +97,11 @@ export function GradeTable({ book, rows, overrides }: Props & { readonly overrid
         rows={rows.slice(0, count)}
         keyOf={({ student }) => student.personId}
         columns={[
-          { title: text("gradebook.student"), isLead: true, cell: ({ student }) => student.name },
+          {
+            title: text("gradebook.student"),
+            isLead: true,
+            cell: ({ student }) => <StudentName {...student} />,
+          },
           overrides
             ? {
                 title: text("final.calculated"),
@@ -126,7 +131,13 @@ export function GradeTable({ book, rows, overrides }: Props & { readonly overrid
           <Button onPress={() => setCount(count * 5)}>{text("more")}</Button>
         </div>
       )}
-      {open?.dialog === "total" && <TotalDialog book={book} row={open.row} onClose={() => setOpen(null)} />}
+      {open?.dialog === "total" && (
+        <StudentPanel
+          courseId={book.course.courseId}
+          studentId={open.row.student.personId}
+          onClose={() => setOpen(null)}
+        />
+      )}
       {open?.dialog === "override" && (
         <OverrideDialog
           book={book}

@@ -50,11 +50,11 @@ export interface GridProps {
   /** The menu of a title. Null is for the students' names. */
   readonly actionsOf: (figure: Figure | null) => readonly MenuAction[];
   readonly onDetails: (row: Row, column: Column) => void;
-  readonly onTotal: (studentId: string) => void;
+  readonly onStudent: (studentId: string) => void;
 }
 
 export function GradebookGrid(props: GridProps) {
-  const { book, layout, rows, sorting, isWhole, isReadOnly, saver, actionsOf, onDetails, onTotal } = props;
+  const { book, layout, rows, sorting, isWhole, isReadOnly, saver, actionsOf, onDetails, onStudent } = props;
   const { columns } = layout;
   const shown: Table = { columns, rows };
   const { spot, cellId, edit, moveTo, beginEdit, retype } = useSpot(shown);
@@ -232,8 +232,8 @@ export function GradebookGrid(props: GridProps) {
         />
         <tbody
           onKeyDown={(event) => {
-            const isOnTotal = event.target instanceof HTMLButtonElement;
-            if (isOnTotal && keyInReadingOrder(event.key) === "ArrowRight") focusCell();
+            const isOnStudent = event.target instanceof HTMLButtonElement;
+            if (isOnStudent && keyInReadingOrder(event.key) === "ArrowRight") focusCell();
             else inCell(onKey)(event);
           }}
           // A screen reader can put the focus on any cell.
@@ -260,7 +260,7 @@ export function GradebookGrid(props: GridProps) {
                     editor={index === spot.row && editor}
                     pending={pending.get(row.student.personId) ?? nothingPending}
                     measure={virtualizer.measureElement}
-                    onTotal={onTotal}
+                    onStudent={onStudent}
                   />
                 </Fragment>
               )

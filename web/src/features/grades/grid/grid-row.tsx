@@ -22,11 +22,11 @@ interface RowProps {
   readonly editor: ReactNode;
   readonly pending: readonly CellChange[];
   readonly measure: (element: HTMLElement | null) => void;
-  readonly onTotal: (studentId: string) => void;
+  readonly onStudent: (studentId: string) => void;
 }
 
 export const GridRow = memo(
-  ({ row, at, layout, from, to, current, editor, pending, measure, onTotal }: RowProps) => {
+  ({ row, at, layout, from, to, current, editor, pending, measure, onStudent }: RowProps) => {
     const { student, total } = row;
     const drawn = [...layout.columns.entries()].filter(
       ([place]) => (place + totals >= from && place + totals <= to) || place === current,
@@ -39,7 +39,15 @@ export const GridRow = memo(
     return (
       <tr ref={measure} data-index={at} aria-rowindex={layout.headRows + at + 1}>
         <th scope="row" title={student.name}>
-          {student.name}
+          <button
+            type="button"
+            className="gradebook-link"
+            tabIndex={current === null ? -1 : 0}
+            aria-haspopup="dialog"
+            onClick={() => onStudent(student.personId)}
+          >
+            {student.name}
+          </button>
         </th>
         <td className="gradebook-total number">
           <button
@@ -47,7 +55,7 @@ export const GridRow = memo(
             className="gradebook-link"
             tabIndex={current === null ? -1 : 0}
             aria-label={text("calculation.open", { student: student.name, grade: gradeText(total) })}
-            onClick={() => onTotal(student.personId)}
+            onClick={() => onStudent(student.personId)}
           >
             <bdi>{gradeText(total)}</bdi>
           </button>

@@ -1,6 +1,7 @@
 /** How the class did on each question, all papers, and their PDFs. */
 
 import { useState } from "react";
+import { StudentName } from "../../../shared/people/student-name.tsx";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { RefreshButton } from "../../../app/frame/refresh-button.tsx";
 import { read } from "../../../client/client.ts";
@@ -82,9 +83,11 @@ export function ResultsPage() {
                       title: text("grading.student"),
                       cell: ({ student, isLate }) => (
                         <>
-                          <bdi>
-                            {student?.name ?? text(hidesNames ? "paper.nameHidden" : "paper.unmatched")}
-                          </bdi>{" "}
+                          {student ? (
+                            <StudentName {...student} />
+                          ) : (
+                            text(hidesNames ? "paper.nameHidden" : "paper.unmatched")
+                          )}{" "}
                           {isLate && <Badge tone="warm">{text("grading.late")}</Badge>}
                         </>
                       ),

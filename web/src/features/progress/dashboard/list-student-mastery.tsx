@@ -1,5 +1,5 @@
 /** Each student's level in each skill, as a heat map. It's a real table, so screen readers can move through it. */
-import { Link } from "@tanstack/react-router";
+import { StudentName } from "../../../shared/people/student-name.tsx";
 import { useDeferredValue, useState } from "react";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import { RefreshButton } from "../../../app/frame/refresh-button.tsx";
@@ -60,7 +60,7 @@ export function StudentMastery({ courseId }: { readonly courseId: string }) {
               <EmptyState icon="book" title={text("classSkills.none")} hint={text("classSkills.noneHint")} />
             );
           if (items.length === 0) return <EmptyState icon="people" title={text("progress.noneFound")} />;
-          return <HeatMap courseId={courseId} skills={skills} rows={items} />;
+          return <HeatMap skills={skills} rows={items} />;
         }}
       </Paged>
     </section>
@@ -68,12 +68,11 @@ export function StudentMastery({ courseId }: { readonly courseId: string }) {
 }
 
 interface HeatMapProps {
-  readonly courseId: string;
   readonly skills: Listed["skills"];
   readonly rows: readonly Listed["items"][number][];
 }
 
-function HeatMap({ courseId, skills, rows }: HeatMapProps) {
+function HeatMap({ skills, rows }: HeatMapProps) {
   return (
     <>
       <LevelLegend />
@@ -98,12 +97,7 @@ function HeatMap({ courseId, skills, rows }: HeatMapProps) {
             {rows.map(({ student, levels }) => (
               <tr key={student.personId}>
                 <th scope="row">
-                  <Link
-                    to="/courses/$courseId/progress/$studentId"
-                    params={{ courseId, studentId: student.personId }}
-                  >
-                    {student.name}
-                  </Link>
+                  <StudentName {...student} />
                 </th>
                 {skills.map(({ skillId, title }, at) => {
                   const level = levels[at] ?? "not_started";

@@ -1,6 +1,7 @@
 /** Each student's attempts and grade. During an exam, it shows how far everyone is. */
 
 import { useState } from "react";
+import { StudentName } from "../../../shared/people/student-name.tsx";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import { read } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
@@ -53,9 +54,9 @@ export function ResultsPage() {
     {
       title: text("name"),
       isLead: true,
-      cell: ({ name, rules }) => (
+      cell: ({ studentId, name, rules }) => (
         <div>
-          <p className="item-title">{name}</p>
+          <StudentName personId={studentId} name={name} />
           {rules.timeLimitMinutes !== rules.baseMinutes && <p className="faint">{timeLimitText(rules)}</p>}
         </div>
       ),

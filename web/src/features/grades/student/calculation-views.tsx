@@ -1,29 +1,33 @@
 /** One student's calculation for staff: with all grades, as the student sees it, or as it was finalized. */
-import { useState } from "react";
-import { Loaded } from "../../app/frame/loaded.tsx";
-import { useRead } from "../../client/data.ts";
-import { useCourse } from "../../shared/course/course-context.ts";
-import { pointsText } from "../../shared/numbers.ts";
-import { Button } from "../../ui/button.tsx";
-import { Dialog } from "../../ui/dialog.tsx";
-import { Notice } from "../../ui/notice.tsx";
-import { Segments } from "../../ui/segments.tsx";
-import { text } from "../../ui/text.ts";
-import { type Book, type Cell, cellIn, countedPoints, differsFromRecord, type Row } from "./book.ts";
-import { Calculation } from "./calculation.tsx";
-import { gradeText } from "./grade-text.ts";
+import { type ReactNode, useState } from "react";
+import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useRead } from "../../../client/data.ts";
+import { useCourse } from "../../../shared/course/course-context.ts";
+import { pointsText } from "../../../shared/numbers.ts";
+import { Notice } from "../../../ui/notice.tsx";
+import { Segments } from "../../../ui/segments.tsx";
+import { text } from "../../../ui/text.ts";
+import { type Book, type Cell, cellIn, countedPoints, differsFromRecord, type Row } from "../book.ts";
+import { Calculation, type Grades } from "../calculation.tsx";
+import { gradeText } from "../grade-text.ts";
 
 interface Props {
   readonly book: Book;
   readonly row: Row;
 }
 
-export function TotalDialog({ book, row, onClose }: Props & { readonly onClose: () => void }) {
+interface ViewsProps extends Props {
+  readonly asStudent: Grades;
+  /** What comes between the total and the grades. */
+  readonly children: ReactNode;
+}
+
+export function CalculationViews({ book, row, asStudent, children }: ViewsProps) {
   const hasRecord = useCourse().mayManage && row.finalized !== null;
   const [view, setView] = useState<"all" | "student" | "record">("all");
   const views = hasRecord ? (["all", "student", "record"] as const) : (["all", "student"] as const);
   return (
-    <Dialog title={row.student.name} isOpen={true} isLive onClose={onClose}>
+    <>
       <div>
         <Segments
           label={text("show")}
@@ -33,31 +37,18 @@ export function TotalDialog({ book, row, onClose }: Props & { readonly onClose: 
         />
       </div>
       {hasRecord && view !== "student" && <Record book={book} row={row} isShown={view === "record"} />}
-      {view === "all" && <Calculation grades={{ ...book, ...row }} />}
-      {view === "student" && <AsStudent book={book} row={row} />}
-      <div className="dialog-actions">
-        <Button onPress={onClose}>{text("close")}</Button>
-      </div>
-    </Dialog>
-  );
-}
-
-const inputOf = ({ book, row }: Props) => ({
-  courseId: book.course.courseId,
-  studentId: row.student.personId,
-});
-
-function AsStudent(props: Props) {
-  return (
-    <Loaded of={useRead("grades.getStudentGrades", inputOf(props))}>
-      {(grades) => <Calculation grades={grades} />}
-    </Loaded>
+      {view === "all" && <Calculation grades={{ ...asStudent, ...book, ...row }}>{children}</Calculation>}
+      {view === "student" && <Calculation grades={asStudent} />}
+    </>
   );
 }
 
 /** What has changed since the grades were finalized, and the recorded calculation if it `isShown`. */
 function Record({ book, row, isShown }: Props & { readonly isShown: boolean }) {
-  const record = useRead("grades.getFinalCalculation", inputOf({ book, row }));
+  const record = useRead("grades.getFinalCalculation", {
+    courseId: book.course.courseId,
+    studentId: row.student.personId,
+  });
   const shown = (cell: Cell | undefined) => {
     const points = countedPoints(cell);
     return points === null
