@@ -1,12 +1,12 @@
 /** The home page, progress and the gradebook, as students and instructors use them every day. */
 import assert from "node:assert/strict";
-import { findings } from "./axe.ts";
 import { readFile } from "node:fs/promises";
 import { after, afterEach, before, test } from "node:test";
 import { parse } from "csv-parse/sync";
 import type { Page } from "playwright-core";
 import type { ReadOutput } from "../src/client/contract.ts";
 import { beginningOf, say } from "./app-text.ts";
+import { findings } from "./axe.ts";
 import { type Demo, openDemo } from "./demo.ts";
 import { soon } from "./soon.ts";
 

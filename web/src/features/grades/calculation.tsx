@@ -8,6 +8,7 @@ import { Table } from "../../ui/table.tsx";
 import { text } from "../../ui/text.ts";
 import { type Book, type Cell, type Column, type CourseGrade, hasState, type Row } from "./book.ts";
 import { absenceRuleText, ranksText, replacesText } from "./grade-text.ts";
+import "./calculation-messages.ts";
 
 export interface Grades extends Pick<Book, "scheme" | "columns"> {
   readonly cells: readonly Cell[];

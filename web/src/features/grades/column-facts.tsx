@@ -17,20 +17,19 @@ export function ColumnFacts({ book, column, isUnderBand = false }: ColumnFactsPr
   const { pointsMax, posted, counts, hidesNames } = column;
   const category = book.scheme.categories.find(({ categoryId }) => categoryId === column.categoryId);
   const isCounted = counts && (book.scheme.method !== "weighted" || (category?.weight ?? 0) > 0);
+  const facts = inOneLine(
+    pointsMax === 0 ? text("gradebook.extra") : text("gradebook.outOf", { points: pointsText(pointsMax) }),
+    !isUnderBand && (category?.title ?? ""),
+    replacesText(column, book.columns),
+    column.curve !== null && text("gradebook.curved"),
+    !posted && text("gradebook.notPosted"),
+    isCounted && isExtraAlone(book, column) && text("gradebook.extraAlone"),
+    hidesNames && text("gradebook.hidesNames"),
+  );
   return (
     <>
-      <span className="faint">
-        {inOneLine(
-          pointsMax === 0
-            ? text("gradebook.extra")
-            : text("gradebook.outOf", { points: pointsText(pointsMax) }),
-          !isUnderBand && (category?.title ?? ""),
-          replacesText(column, book.columns),
-          column.curve !== null && text("gradebook.curved"),
-          !posted && text("gradebook.notPosted"),
-          isCounted && isExtraAlone(book, column) && text("gradebook.extraAlone"),
-          hidesNames && text("gradebook.hidesNames"),
-        )}
+      <span className="faint" title={facts}>
+        {facts}
       </span>{" "}
       {!isCounted && <Badge tone="warm">{text("gradebook.fate.left_out")}</Badge>}
     </>

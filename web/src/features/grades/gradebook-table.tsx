@@ -15,13 +15,13 @@ import { text } from "../../ui/text.ts";
 import { type Book, type Column, cellIn, type Row } from "./book.ts";
 import { type MenuChoice, useColumnMenu } from "./columns/use-column-menu.ts";
 import { GradebookGrid } from "./grid/gradebook-grid.tsx";
-import { OneStudent } from "./one-student.tsx";
 import type { OpenCell } from "./set-grade-cells.tsx";
 import { UnsavedNotice } from "./unsaved-notice.tsx";
 import { placeOf, useCellSaver } from "./use-cells.ts";
 import { useRows } from "./use-rows.ts";
 import { filters, useView } from "./use-view.ts";
 
+const OneStudent = lazyPart(async () => (await import("./one-student.tsx")).OneStudent);
 const SetGradeCellDialog = lazyPart(async () => (await import("./set-grade-cells.tsx")).SetGradeCellDialog);
 const ColumnDialog = lazyPart(async () => (await import("./columns/column-dialog.tsx")).ColumnDialog);
 const EarlierMaximums = lazyPart(async () => (await import("./earlier-maximums.tsx")).EarlierMaximums);

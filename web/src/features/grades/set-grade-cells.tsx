@@ -18,6 +18,7 @@ import { wordsOf } from "./grade-text.ts";
 import "./messages.ts";
 import { pointsText } from "../../shared/numbers.ts";
 import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
+import "./calculation-messages.ts";
 
 const form = formFor("grades.setGradeCells", ["cells.points", "cells.excused", "reason"]);
 

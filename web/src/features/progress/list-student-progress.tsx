@@ -1,5 +1,5 @@
 /** Everyone's progress in a course. Students who may need help come first. */
-import { StudentName } from "../../shared/people/student-name.tsx";
+
 import { useDeferredValue, useState } from "react";
 import { Paged } from "../../app/frame/loaded.tsx";
 import { RefreshButton } from "../../app/frame/refresh-button.tsx";
@@ -8,6 +8,7 @@ import { usePages } from "../../client/data.ts";
 import { everyGroup, GroupFilter } from "../../shared/course/group-filter.tsx";
 import { useSectionFilter } from "../../shared/course/section-filter.tsx";
 import { percentText } from "../../shared/numbers.ts";
+import { StudentName } from "../../shared/people/student-name.tsx";
 import { Badge, EmptyState, relativeText } from "../../ui/elements.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";

@@ -1,17 +1,17 @@
 /** The one place for more time: who has it, for one activity or for the whole course. */
 import { useNavigate, useSearch } from "@tanstack/react-router";
-import { StudentName } from "../../../shared/people/student-name.tsx";
-import { ExtensionRow } from "./extension-row.tsx";
 import { useState } from "react";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import { usePages } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
+import { StudentName } from "../../../shared/people/student-name.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { EmptyState } from "../../../ui/elements.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { labelOf, text } from "../../../ui/text.ts";
 import { ChooseOwner, useExtendable } from "./choose-owner.tsx";
+import { ExtensionRow } from "./extension-row.tsx";
 import { ExtensionDialog, type Target } from "./set-extension.tsx";
 import "../staff-messages.ts";
 

@@ -1,8 +1,8 @@
 /** The columns of the list of submissions. */
 import type { SubmissionListLine } from "../../../client/contract.ts";
-import { StudentName } from "../../../shared/people/student-name.tsx";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
+import { StudentName } from "../../../shared/people/student-name.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { Avatar, Badge, DateTime, type Tone } from "../../../ui/elements.tsx";
 import type { Column } from "../../../ui/table.tsx";
@@ -83,7 +83,7 @@ export function columnsOf({
       title: text("grading.submissionColumn"),
       cell: ({ submissionId, studentName }) =>
         submissionId === null ? null : (
-          <PlaceLink look="plain" href={places.grade(courseId, assignmentId, submissionId)}>
+          <PlaceLink className="one-line" href={places.grade(courseId, assignmentId, submissionId)}>
             {text("grading.openSubmission")} <span className="visually-hidden">{studentName}</span>
           </PlaceLink>
         ),

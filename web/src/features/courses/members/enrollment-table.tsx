@@ -1,9 +1,9 @@
 /** The people of a course. */
 
 import { useState } from "react";
-import { StudentName } from "../../../shared/people/student-name.tsx";
 import type { Course, Enrollment } from "../../../client/contract.ts";
 import { useSections } from "../../../shared/course/section-filter.tsx";
+import { StudentName } from "../../../shared/people/student-name.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Avatar, Badge, DateTime } from "../../../ui/elements.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";

@@ -29,10 +29,9 @@ export function useColumnMenu(
       const actions: MenuAction[] = [];
       const add = (icon: IconName, label: string, run: () => void) =>
         actions.push({ id: label, icon, label, run });
-      for (const way of ["up", "down"] as const)
-        add(way, text(`grid.sort.${figure === null ? "name" : "number"}.${way}`), () =>
-          sortBy({ figure, isDescending: way === "down" }),
-        );
+      const by = figure === null ? "name" : "number";
+      add("up", text(`grid.sort.${by}.up`), () => sortBy({ figure, isDescending: false }));
+      add("down", text(`grid.sort.${by}.down`), () => sortBy({ figure, isDescending: true }));
       if (figure !== null) add("poll", text("gradeStats.open"), () => open({ figure }));
       const column = book.columns.find(({ columnId }) => columnId === figure?.id);
       if (column === undefined) return actions;

@@ -8,6 +8,7 @@ import { text } from "../../../ui/text.ts";
 import type { Book } from "../book.ts";
 import { absenceRuleText, ranksText, replacesText } from "../grade-text.ts";
 import "../settings-messages.ts";
+import "../calculation-messages.ts";
 
 export type Finding = ReadOutput<"grades.checkFinalGrades">["findings"][number];
 

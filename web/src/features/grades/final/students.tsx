@@ -1,8 +1,8 @@
 /** Each student's course grade, with the way to its calculation and to an override. */
 import { useState } from "react";
-import { StudentName } from "../../../shared/people/student-name.tsx";
 import { foldText } from "../../../../../src/base/folding.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
+import { StudentName } from "../../../shared/people/student-name.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";

@@ -11,6 +11,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { text } from "../../../ui/text.ts";
 import { GradeColumnDialog } from "../update-grade-column.tsx";
+import "../settings-messages.ts";
 
 /** The file of the latest import in this tab. */
 let latest: { readonly importId: string; readonly file: File } | undefined;

@@ -9,6 +9,7 @@ import type { StudentPanelProps } from "../../../shared/feature.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { StudentExtensions } from "../../activities/extensions/student-extensions.tsx";
 import { ContactDialog } from "../../progress/interventions/record-intervention.tsx";
@@ -18,8 +19,6 @@ import { CalculationViews } from "./calculation-views.tsx";
 import "../grades.css";
 import "../messages.ts";
 import "./student-panel.css";
-
-const searchLengthMax = 100;
 
 export function StudentPanel({ courseId, studentId, onClose }: StudentPanelProps) {
   const course = useRead("courses.getCourse", { courseId }).data;
@@ -72,7 +71,7 @@ function Standing({ asStudent }: { readonly asStudent: ReadOutput<"grades.getStu
   const { personId, name } = asStudent.student;
   const gradebook = useRead("grades.getGradebook", { courseId });
   // Only their row has unreleased grades too. Searching for it avoids loading the whole class.
-  const rows = useRows({ courseId, search: name.slice(0, searchLengthMax) });
+  const rows = useRows({ courseId, search: name.slice(0, limitOf("grades.listGradebookRows", "search")) });
   const own = { ...rows, data: rows.data?.find(({ student }) => student.personId === personId) };
   return (
     <Loaded of={gradebook}>

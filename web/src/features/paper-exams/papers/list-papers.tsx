@@ -1,7 +1,6 @@
 /** How the class did on each question, all papers, and their PDFs. */
 
 import { useState } from "react";
-import { StudentName } from "../../../shared/people/student-name.tsx";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { RefreshButton } from "../../../app/frame/refresh-button.tsx";
 import { read } from "../../../client/client.ts";
@@ -13,6 +12,7 @@ import { GradingReport } from "../../../shared/grading/grading-report.tsx";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { hasStopped, JobProgress } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
+import { StudentName } from "../../../shared/people/student-name.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Badge, EmptyState } from "../../../ui/elements.tsx";

@@ -1,11 +1,12 @@
 /** Each student's level in each skill, as a heat map. It's a real table, so screen readers can move through it. */
-import { StudentName } from "../../../shared/people/student-name.tsx";
+
 import { useDeferredValue, useState } from "react";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import { RefreshButton } from "../../../app/frame/refresh-button.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
 import { useSectionFilter } from "../../../shared/course/section-filter.tsx";
+import { StudentName } from "../../../shared/people/student-name.tsx";
 import { EmptyState } from "../../../ui/elements.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";

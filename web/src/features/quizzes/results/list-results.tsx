@@ -1,7 +1,6 @@
 /** Each student's attempts and grade. During an exam, it shows how far everyone is. */
 
 import { useState } from "react";
-import { StudentName } from "../../../shared/people/student-name.tsx";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import { read } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
@@ -10,6 +9,7 @@ import { IfOpen, UnlessLimited } from "../../../shared/course/if-open.tsx";
 import { SectionFilter, useSectionFilter } from "../../../shared/course/section-filter.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
+import { StudentName } from "../../../shared/people/student-name.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { saveCsv } from "../../../ui/csv-chunks.ts";
 import { dateTimeText, EmptyState } from "../../../ui/elements.tsx";
