@@ -8,6 +8,7 @@ import { Table } from "../../ui/table.tsx";
 import { text } from "../../ui/text.ts";
 import { type Book, type Cell, type Column, type CourseGrade, hasState, type Row } from "./book.ts";
 import { absenceRuleText, ranksText, replacesText } from "./grade-text.ts";
+import "./calculation-messages.ts";
 
 export interface Grades extends Pick<Book, "scheme" | "columns"> {
   readonly cells: readonly Cell[];
@@ -23,6 +24,8 @@ interface CalculationProps {
   readonly hasLinks?: boolean;
   /** Replaces a cell's points, with a field for example. */
   readonly pointsOf?: ((cell: Cell, column: Column) => ReactNode) | undefined;
+  /** Shown below the total. */
+  readonly children?: ReactNode;
 }
 
 export function Calculation(props: CalculationProps) {
@@ -39,6 +42,7 @@ export function Calculation(props: CalculationProps) {
   return (
     <>
       <TotalCard grades={props.grades} />
+      {props.children}
       {groups.map((group) => (
         <Group key={group.category?.categoryId ?? "none"} {...props} {...group} />
       ))}

@@ -26,13 +26,14 @@ import { GridFoot, GridHead } from "./grid-head.tsx";
 import { GridRow } from "./grid-row.tsx";
 import type { Layout } from "./layout.ts";
 import { spotOf, useSpot } from "./use-spot.ts";
+import "./grid.css";
 
 /** Tells screen readers that the arrow keys move between cells. The rows and cells need no role of their own. */
 const asGrid = { role: "grid" } as const;
 
 /** In pixels, until a row or column has been measured. */
 const rowHeight = 45;
-const columnWidth = 136;
+const columnWidth = 80;
 /** A table of up to this size is drawn whole, so that the browser can search and print it. */
 const drawnWhole = { rows: 60, columns: 20 };
 const nothingPending: readonly CellChange[] = [];
@@ -49,11 +50,11 @@ export interface GridProps {
   /** The menu of a title. Null is for the students' names. */
   readonly actionsOf: (figure: Figure | null) => readonly MenuAction[];
   readonly onDetails: (row: Row, column: Column) => void;
-  readonly onTotal: (studentId: string) => void;
+  readonly onStudent: (studentId: string) => void;
 }
 
 export function GradebookGrid(props: GridProps) {
-  const { book, layout, rows, sorting, isWhole, isReadOnly, saver, actionsOf, onDetails, onTotal } = props;
+  const { book, layout, rows, sorting, isWhole, isReadOnly, saver, actionsOf, onDetails, onStudent } = props;
   const { columns } = layout;
   const shown: Table = { columns, rows };
   const { spot, cellId, edit, moveTo, beginEdit, retype } = useSpot(shown);
@@ -219,7 +220,7 @@ export function GradebookGrid(props: GridProps) {
         className="gradebook"
         {...asGrid}
         aria-label={text("gradebook.grades")}
-        aria-rowcount={rows.length + 3}
+        aria-rowcount={layout.headRows + rows.length + 2}
       >
         <GridHead
           book={book}
@@ -231,8 +232,8 @@ export function GradebookGrid(props: GridProps) {
         />
         <tbody
           onKeyDown={(event) => {
-            const isOnTotal = event.target instanceof HTMLButtonElement;
-            if (isOnTotal && keyInReadingOrder(event.key) === "ArrowRight") focusCell();
+            const isOnStudent = event.target instanceof HTMLButtonElement;
+            if (isOnStudent && keyInReadingOrder(event.key) === "ArrowRight") focusCell();
             else inCell(onKey)(event);
           }}
           // A screen reader can put the focus on any cell.
@@ -259,7 +260,7 @@ export function GradebookGrid(props: GridProps) {
                     editor={index === spot.row && editor}
                     pending={pending.get(row.student.personId) ?? nothingPending}
                     measure={virtualizer.measureElement}
-                    onTotal={onTotal}
+                    onStudent={onStudent}
                   />
                 </Fragment>
               )

@@ -7,7 +7,7 @@ import type { CellChange } from "../use-cells.ts";
 import type { Layout } from "./layout.ts";
 
 /** The figures before the first column of grades. */
-const totals = 2;
+const totals = 1;
 
 interface RowProps {
   readonly row: Row;
@@ -22,11 +22,11 @@ interface RowProps {
   readonly editor: ReactNode;
   readonly pending: readonly CellChange[];
   readonly measure: (element: HTMLElement | null) => void;
-  readonly onTotal: (studentId: string) => void;
+  readonly onStudent: (studentId: string) => void;
 }
 
 export const GridRow = memo(
-  ({ row, at, layout, from, to, current, editor, pending, measure, onTotal }: RowProps) => {
+  ({ row, at, layout, from, to, current, editor, pending, measure, onStudent }: RowProps) => {
     const { student, total } = row;
     const drawn = [...layout.columns.entries()].filter(
       ([place]) => (place + totals >= from && place + totals <= to) || place === current,
@@ -37,9 +37,17 @@ export const GridRow = memo(
       return count > 0 && <td colSpan={count} inert />;
     };
     return (
-      <tr ref={measure} data-index={at} aria-rowindex={at + 2}>
+      <tr ref={measure} data-index={at} aria-rowindex={layout.headRows + at + 1}>
         <th scope="row" title={student.name}>
-          {student.name}
+          <button
+            type="button"
+            className="gradebook-link"
+            tabIndex={current === null ? -1 : 0}
+            aria-haspopup="dialog"
+            onClick={() => onStudent(student.personId)}
+          >
+            {student.name}
+          </button>
         </th>
         <td className="gradebook-total number">
           <button
@@ -47,14 +55,11 @@ export const GridRow = memo(
             className="gradebook-link"
             tabIndex={current === null ? -1 : 0}
             aria-label={text("calculation.open", { student: student.name, grade: gradeText(total) })}
-            onClick={() => onTotal(student.personId)}
+            onClick={() => onStudent(student.personId)}
           >
             <bdi>{gradeText(total)}</bdi>
           </button>
           <Notes notes={totalNotes(row)} />
-        </td>
-        <td className="gradebook-total number soft">
-          <bdi>{gradeText(total.ifNothingMore)}</bdi>
         </td>
         {drawn.map(([columnAt, { columnId, title }], nth) => {
           const cell = cellIn(row, columnId);
@@ -82,7 +87,11 @@ export const GridRow = memo(
         {gap(drawn.length)}
         {layout.summaries.map((figure) => (
           <td key={figure.id} className="gradebook-total number">
-            {figureText(figure, figure.valueFor(row))}
+            <bdi>
+              {figure.id === "ifNothingMore"
+                ? gradeText(total.ifNothingMore)
+                : figureText(figure, figure.valueFor(row))}
+            </bdi>
           </td>
         ))}
       </tr>

@@ -12,6 +12,7 @@ import { GradingReport } from "../../../shared/grading/grading-report.tsx";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { hasStopped, JobProgress } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
+import { StudentName } from "../../../shared/people/student-name.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Badge, EmptyState } from "../../../ui/elements.tsx";
@@ -82,9 +83,11 @@ export function ResultsPage() {
                       title: text("grading.student"),
                       cell: ({ student, isLate }) => (
                         <>
-                          <bdi>
-                            {student?.name ?? text(hidesNames ? "paper.nameHidden" : "paper.unmatched")}
-                          </bdi>{" "}
+                          {student ? (
+                            <StudentName {...student} />
+                          ) : (
+                            text(hidesNames ? "paper.nameHidden" : "paper.unmatched")
+                          )}{" "}
                           {isLate && <Badge tone="warm">{text("grading.late")}</Badge>}
                         </>
                       ),

@@ -9,6 +9,7 @@ import { IfOpen, UnlessLimited } from "../../../shared/course/if-open.tsx";
 import { SectionFilter, useSectionFilter } from "../../../shared/course/section-filter.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
+import { StudentName } from "../../../shared/people/student-name.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { saveCsv } from "../../../ui/csv-chunks.ts";
 import { dateTimeText, EmptyState } from "../../../ui/elements.tsx";
@@ -53,9 +54,9 @@ export function ResultsPage() {
     {
       title: text("name"),
       isLead: true,
-      cell: ({ name, rules }) => (
+      cell: ({ studentId, name, rules }) => (
         <div>
-          <p className="item-title">{name}</p>
+          <StudentName personId={studentId} name={name} />
           {rules.timeLimitMinutes !== rules.baseMinutes && <p className="faint">{timeLimitText(rules)}</p>}
         </div>
       ),
