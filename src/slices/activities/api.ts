@@ -87,6 +87,7 @@ export {
 export { setMaximum } from "./grade-changes/set-maximum.ts";
 export { instructorSettings } from "./guards/assistant-limits.ts";
 export { awaitedWork } from "./guards/awaited-work.ts";
+export { wasReopened } from "./guards/reopened-work.ts";
 export { workContents } from "./guards/work-contents.ts";
 export { dropKeptGrades, loadKeptGrades } from "./kept-grades/kept-grades.ts";
 export {
@@ -137,6 +138,7 @@ export { latePolicyOf, startedDaysLate } from "./standing/lateness.ts";
 export { loadStandings, ownReader, ownStandings, type StandingsQuestion } from "./standing/load-standings.ts";
 export {
   type EndingActivity,
+  isDuplicate,
   isOtherSitting,
   loadOver,
   loadTask,

@@ -177,4 +177,7 @@ export const migrations = [
   migration("activities/0008-add-earlier-hashes", [
     { addColumn: "earlier_hashes", to: "activities", as: "json" },
   ]),
+  migration("activities/0009-add-reopened-at", [
+    { addColumn: "reopened_at", to: "activities", as: "integer" },
+  ]),
 ];

@@ -16,6 +16,7 @@ import { recordHistoryJob } from "./grade-changes/history.ts";
 import { gradeChangedNotification } from "./grade-changes/notification.ts";
 import { withoutAnonymousWork } from "./guards/anonymous-work.ts";
 import { assistantGuard } from "./guards/assistant-guard.ts";
+import { recordsReopening } from "./guards/reopened-work.ts";
 import { hiddenActivityGuard } from "./guards/hidden-activity.ts";
 import { otherSectionsGuard } from "./guards/other-sections.ts";
 import { keepOldGrades } from "./kept-grades/update.ts";
@@ -75,6 +76,7 @@ export const activitiesSlice = {
   contributes: [
     hiddenActivityGuard,
     assistantGuard,
+    recordsReopening,
     otherSectionsGuard,
     withoutAnonymousWork,
     progressOfWork,

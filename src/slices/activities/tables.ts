@@ -122,6 +122,8 @@ export const activitiesTables = declareTables({
       copied_at: integer.orNull,
       /** The hashes of files that its task had, for kinds that keep no versions. Null until its files first change. */
       earlier_hashes: json(z.array(z.string())).orNull,
+      /** When it last opened again for some students, after it had been over for all. */
+      reopened_at: integer.orNull,
       /** Whether its column is on students' Grades page and in their total. It doesn't take back a release. */
       posted: flag.withDefault(true),
       grade_release: text.as<GradeRelease>().withDefault("after_submit"),

@@ -130,6 +130,7 @@ export function newActivity<Given extends Pick<ActivityRow, Needed> & Partial<Ac
     first_id: null,
     copied_at: null,
     earlier_hashes: null,
+    reopened_at: null,
     posted: true,
     grade_release: "after_submit",
     released_at: null,

@@ -99,6 +99,7 @@ export function activityPartFor<Tables>() {
             first_id: newIdIfCopied(row.first_id),
             copied_at: now,
             earlier_hashes: null,
+            reopened_at: null,
             has_old_rules: false,
             has_kept_grades: false,
             update_cursor: null,

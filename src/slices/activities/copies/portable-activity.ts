@@ -64,6 +64,7 @@ const common = rowSchema(activitiesTables.activities, {
   first_id: reset(null),
   copied_at: reset(null),
   earlier_hashes: reset(null),
+  reopened_at: reset(null),
   released_at: reset(null),
   facts_cursor: reset(null),
   deleted_at: reset(null),

@@ -4,11 +4,8 @@ import type { School } from "#contributions/subject.ts";
 import type { RowChange, WatchRows } from "#kernel/access/guards.ts";
 import { contributionPoint, gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { loadAssigned } from "#slices/courses/api.ts";
-import { allActivitiesIn } from "../activity/rows.ts";
-import { extensionsIn } from "../extensions/extensions.ts";
-import { endWith } from "../standing/over.ts";
 import { activitiesTables, type FactsRow } from "../tables.ts";
+import { loadEnded } from "./reopened-work.ts";
 import type { AssistantCommand } from "./started-work.ts";
 
 /** The ids of the work that solutions in this course wait for. It can be costly, so it's only asked when something has changed. */
@@ -20,32 +17,6 @@ export async function firstAwaited(school: School, courseId: string, ids: Iterab
   if (asked.length === 0) return undefined;
   const awaited = await gather(awaitedWork.of(school.slices), (list) => list(school, courseId));
   return asked.find((id) => awaited.includes(id));
-}
-
-/**
- * The graded work that is `over`, and the work that `wasOver` at some time, even if an extension has reopened it since.
- * Only its own dates count, so that next week's work can begin as a duplicate.
- */
-export async function loadEnded({ database, now }: School & { readonly now: number }, courseId: string) {
-  const assigned = await loadAssigned(database, [courseId]);
-  const extensions = await extensionsIn(database, [courseId]);
-  const ended = { over: new Set<string>(), wasOver: new Set<string>() };
-  for (const work of await allActivitiesIn(database, [courseId])) {
-    const usualEnd = work.graded ? endWith(work, assigned, []) : Infinity;
-    if (usualEnd > now) continue;
-    const own = extensions.filter(({ scope_id }) => scope_id === work.id || scope_id === courseId);
-    const hadEnded = (at: number) =>
-      endWith(
-        work,
-        assigned,
-        own.filter((row) => row.updated_at < at),
-      ) <= at;
-    const isOver = endWith(work, assigned, own) <= now;
-    if (isOver) ended.over.add(work.id);
-    if (isOver || own.some(({ updated_at }) => updated_at >= usualEnd && hadEnded(updated_at)))
-      ended.wasOver.add(work.id);
-  }
-  return ended;
 }
 
 /** Returns the check of one course, for after the handler. */

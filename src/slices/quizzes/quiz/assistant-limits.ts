@@ -4,6 +4,7 @@
  */
 import type { Kysely } from "kysely";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { wasReopened } from "#slices/activities/api.ts";
 import { everyoneElse, type InCourse, manages } from "#slices/courses/api.ts";
 import { type ClassRules, loadClassRules, windowAt } from "../accommodations/rules.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
@@ -56,9 +57,7 @@ function whyInstructorOnly(
   if (graded && Math.max(...shownFrom) <= now && (isReopened || addsChance(before, after, now)))
     return `Students can see the correct answers to “${title}”, so only an instructor can give them another chance.`;
   // An extension or a new date after the end hides the keys again, but they have been seen.
-  const wasReopened =
-    before.rules.reopenedAt(before.quiz) > 0 || before.quiz.updated_at >= (before.quiz.closes_at ?? Infinity);
-  const wereShown = wasReopened && Math.max(...shownFrom) < Infinity;
+  const wereShown = wasReopened(before.quiz, before.rules.assigned) && Math.max(...shownFrom) < Infinity;
   if (graded && wereShown && (isReopened || addsChance(before, after, now)))
     return `Students may have seen the correct answers to “${title}”, so only an instructor can give them another attempt.`;
   return null;

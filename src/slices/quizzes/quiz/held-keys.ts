@@ -5,7 +5,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { changeGuards } from "#kernel/access/guards.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { isOtherSitting } from "#slices/activities/api.ts";
+import { isDuplicate, isOtherSitting } from "#slices/activities/api.ts";
 import { loadAssigned, manages, permittedCourses, teaches } from "#slices/courses/api.ts";
 import type { QuizzesTables } from "../tables.ts";
 import { anyAttempt } from "./changes.ts";
@@ -27,10 +27,18 @@ async function watchKeys(looking: Looking & { readonly now: number }, courseId: 
   const db = tablesOf<QuizzesTables>(looking.database);
   const quizzes = (await quizzesIn(db, [courseId])).filter(({ graded }) => graded);
   const assigned = await loadAssigned(db, [courseId]);
+  // A draft duplicate for the same students is usually next week's quiz, which assistants may prepare.
+  const sittings = quizzes.filter(
+    (quiz) =>
+      quiz.published ||
+      !quizzes.some(
+        (earlier) =>
+          earlier.id < quiz.id && isDuplicate(earlier, quiz) && !isOtherSitting(assigned, earlier, quiz),
+      ),
+  );
   return gather(quizzes, async (quiz) => {
-    // A duplicate for the same students is usually next week's quiz, which assistants may prepare.
     const among = new Set(
-      quizzes.flatMap((other) => (isOtherSitting(assigned, quiz, other) ? other.id : [])),
+      sittings.flatMap((other) => (isOtherSitting(assigned, quiz, other) ? other.id : [])),
     );
     if (among.size === 0) return [];
     if (quiz.released_at !== null || !(await anyAttempt(db, quiz.id).executeTakeFirst())) return [];
