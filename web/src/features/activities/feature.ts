@@ -13,6 +13,7 @@ export const feature: Feature = {
   coursePaths: { "/activities": "work" },
   notifications: { activity_due_soon: { icon: "clock", role: "student" } },
   actions: {
+    dueDates: { path: "/work/dates", shownTo: "wholeCourse" },
     extensions: { path: "/work/more-time", shownTo: "staff" },
   },
 };

@@ -33,4 +33,5 @@ export const feature: Feature = {
     announcement_posted: { icon: "bell", role: "anybody" },
     enrollment_started: { icon: "school", role: "anybody" },
   },
+  actions: { addPeople: { path: "/people", shownTo: "managers" } },
 };

@@ -91,7 +91,7 @@ export function useStudents(asked: readonly Course[], words: string): Destinatio
   return asked.flatMap(({ courseId, code }, at) =>
     (lists[at]?.data?.items ?? []).map(
       ({ personId, name, email }): Destination => ({
-        href: `/courses/${courseId}/progress/${personId}`,
+        href: `/courses/${courseId}/grades?student=${personId}`,
         name,
         context: `${code} · ${email}`,
         icon: "account",
