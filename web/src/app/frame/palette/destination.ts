@@ -9,5 +9,11 @@ export interface Destination {
   readonly icon: IconName;
 }
 
+/** Search also finds things by their text. Those that have the typed words in their name come first. */
+export interface Found {
+  readonly named: readonly Destination[];
+  readonly others: readonly Destination[];
+}
+
 /** How many entries each source adds. */
 export const foundMax = 8;

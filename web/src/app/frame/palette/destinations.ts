@@ -1,27 +1,19 @@
 /** What the command palette offers: pages, courses and their tabs, actions, people, and whatever search finds. */
-import { usePages, useRead } from "../../../client/data.ts";
+import { usePages } from "../../../client/data.ts";
 import { placeIcons } from "../../../features/courses/places/place-links.tsx";
 import { visibleTabs } from "../../../features/courses/places/places.ts";
 import { useCoursePlaces } from "../../../features/courses/places/use-places.ts";
-import { courseTabs, iconOf, schoolPages } from "../../../shared/features.ts";
-import { useSettled } from "../../../ui/settled.ts";
+import { courseTabs, schoolPages } from "../../../shared/features.ts";
 import { labelOf, text } from "../../../ui/text.ts";
 import { useMe } from "../me.ts";
-import { type Destination, foundMax } from "./destination.ts";
-import { newWorkFor, useActions, useStudents, useTaught, useUnindexed } from "./for-staff.ts";
+import type { Destination, Found } from "./destination.ts";
 import { matching } from "./match.ts";
 import "../../../shared/messages.ts";
 
 const knownMax = 12;
-const pauseMs = 150;
 
-export function useDestinations(typed: string): Destination[] {
+export function useDestinations(typed: string, { named, others }: Found): Destination[] {
   const known = matching(useKnown(typed !== ""), typed).slice(0, knownMax);
-  const words = useSettled(typed, pauseMs);
-  const taught = useTaught(typed);
-  const actions = useActions(taught, typed);
-  const asked = words.length > 1 ? taught : [];
-  const found = [...useStudents(asked, words), ...useFound(words), ...useUnindexed(asked, words)];
   const search: Destination = {
     // The router reads each value as JSON.
     href: `/search?${new URLSearchParams({ q: JSON.stringify(typed) })}`,
@@ -29,9 +21,7 @@ export function useDestinations(typed: string): Destination[] {
     context: "",
     icon: "search",
   };
-  // Search also finds things by their text. Those with the name come first.
-  const named = [...known, ...actions, ...matching(found, typed), ...newWorkFor(taught, typed)];
-  const all = typed === "" ? known : [...named, search, ...found];
+  const all = typed === "" ? known : [...known, ...named, search, ...others];
   return all.filter(({ href }, at) => all.findIndex((other) => other.href === href) === at);
 }
 
@@ -79,32 +69,5 @@ function useKnown(isTyping: boolean): Destination[] {
     home,
     ...pages,
     ...rest.flatMap((tabs) => tabs ?? []),
-  ];
-}
-
-function useFound(words: string): Destination[] {
-  const { roles } = useMe();
-  const enabled = words.length > 1;
-  const things = useRead("search.search", { text: words, limit: foundMax }, { enabled, live: false });
-  const people = useRead(
-    "identity.listPeople",
-    { search: words, limit: foundMax },
-    { enabled: enabled && roles.includes("admin"), live: false },
-  );
-  return [
-    ...(people.data?.items ?? []).map(
-      ({ id, name, email }): Destination => ({
-        href: `/people/${id}`,
-        name,
-        context: email,
-        icon: "account",
-      }),
-    ),
-    ...(things.data?.items ?? []).map(({ kind, path, title, course }) => ({
-      href: kind === "course" ? `${path}/home` : path,
-      name: title,
-      context: `${labelOf(`kind.${kind}`)} · ${course.code}`,
-      icon: iconOf(kind),
-    })),
   ];
 }

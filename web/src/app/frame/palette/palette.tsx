@@ -3,13 +3,23 @@ import { useRouter } from "@tanstack/react-router";
 import { type KeyboardEvent as KeyEvent, useEffect, useId, useState } from "react";
 import { Dialog } from "react-aria-components/Dialog";
 import { Modal, ModalOverlay } from "react-aria-components/Modal";
+import { lazyPart } from "../../../shared/lazy-part.ts";
 import { IconButton } from "../../../ui/button.tsx";
 import { limitOf } from "../../../ui/forms/form-for.ts";
 import { Icon } from "../../../ui/icon.tsx";
 import { text } from "../../../ui/text.ts";
-import type { Destination } from "./destination.ts";
+import type { Destination, Found } from "./destination.ts";
 import { useDestinations } from "./destinations.ts";
+import type { FinderProps } from "./finder.ts";
 import "./palette.css";
+
+/** Offline it may not load, and the palette still has the pages that it knows. */
+const Finder = lazyPart<FinderProps>(() =>
+  import("./finder.ts").then(
+    ({ Finder }) => Finder,
+    () => () => null,
+  ),
+);
 
 const openEvent = "lyceum-open-palette";
 const typedLengthMax = limitOf("search.search", "text");
@@ -51,7 +61,8 @@ function Choices({ onClose }: { readonly onClose: () => void }) {
   const [typed, setTyped] = useState("");
   // By address, so that results that arrive late don't move the choice.
   const [chosen, setChosen] = useState<string | null>(null);
-  const destinations = useDestinations(typed.trim());
+  const [found, setFound] = useState<Found>({ named: [], others: [] });
+  const destinations = useDestinations(typed.trim(), found);
   const at = Math.max(
     0,
     destinations.findIndex(({ href }) => href === chosen),
@@ -74,6 +85,7 @@ function Choices({ onClose }: { readonly onClose: () => void }) {
   }
   return (
     <>
+      <Finder typed={typed.trim()} found={found} onFound={setFound} />
       <div className="palette-field">
         <Icon name="search" />
         <input
