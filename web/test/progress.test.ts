@@ -405,6 +405,25 @@ test("a column's menu lets instructors release, give missing work 0 and curve", 
     assert.equal(await assistant.getByRole("menuitem", { name: say(key) }).count(), 0, key);
 });
 
+test("after a reload, the question about changed grades has their current points", async () => {
+  const column = { courseId, title: "Talk", pointsMax: 10 };
+  const { columnId } = await demo.call<{ columnId: string }>("ines", "grades.addGradeColumn", column);
+  const { person } = await demo.call<{ person: { id: string } }>("mira", "identity.whoAmI", {});
+  const page = await demo.tabOf("ines");
+  for (const [version, points] of [
+    [1, 7.25],
+    [2, 3.75],
+  ] as const) {
+    const cells = [{ columnId, studentId: person.id, version, points, excused: false }];
+    await demo.call("ines", "grades.setGradeCells", { courseId, cells });
+    await page.goto(`${at}/grades`);
+    await chooseInColumn(page, "Talk", "gradebook.changeColumn");
+    if (version === 1) await page.getByText(say("column.onGradesPage")).click();
+    await page.getByRole("button", { name: say("column.save") }).click();
+    await page.getByRole("alertdialog").getByText(`${points} /`).waitFor();
+  }
+});
+
 test("a laptop shows twelve columns, under a band for each category", async () => {
   const { scheme } = await demo.call<ReadOutput<"grades.getGradebook">>("ines", "grades.getGradebook", {
     courseId,

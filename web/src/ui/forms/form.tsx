@@ -2,6 +2,7 @@
 
 import { isRefusal } from "../../client/client.ts";
 import { draftOf, forgetDraft, keepField, sentKeyField } from "../../client/drafts.ts";
+import { gradeQuestion, onGradeQuestion } from "../../client/grade-changes.ts";
 import { useEditing } from "../../client/live/editing.ts";
 import { Draft, hasDraft } from "./draft.tsx";
 import { besideFields } from "./field-errors.ts";
@@ -30,10 +31,14 @@ export function Form<Name, Values>(props: FormProps<Name, Values> & Pick<PlainFo
     const key = String((draft && draftOf(draft)[sentKeyField]) ?? newKey);
     const keepKey = (kept?: string) => draft && hasDraft(draft) && keepField(draft, sentKeyField, kept);
     keepKey(key);
-    const outcome = await submit<Name, Values>(props, values, key).catch((error: unknown) => {
-      if (isRefusal(error)) keepKey();
-      throw besideFields(error, names, refusals);
-    });
+    // Nothing is saved while the question about grades is open. After a reload, the same key would replay its old numbers.
+    const stopListening = onGradeQuestion(() => keepKey(gradeQuestion() ? undefined : key));
+    const outcome = await submit<Name, Values>(props, values, key)
+      .finally(stopListening)
+      .catch((error: unknown) => {
+        if (isRefusal(error)) keepKey();
+        throw besideFields(error, names, refusals);
+      });
     if (outcome === notSent) keepKey();
     else if (draft !== null) forgetDraft(draft);
   }
