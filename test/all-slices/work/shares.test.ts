@@ -72,7 +72,7 @@ eachEngine("a person's share", (engine) => {
     for (const [name, most] of Object.entries({
       prepareRead: 2,
       prepareWrite: 2,
-      ...(isPostgres && { write: 4, read: 8 }),
+      ...(isPostgres && { write: 2, read: 8 }),
     })) {
       [hanging, end] = [0, Promise.withResolvers<void>()];
       const flood = Array.from({ length: 20 }, () => callCostly(kernel, "ada", name, { cost: 1 }));
