@@ -5,7 +5,7 @@ import type { AttendedCourse } from "./membership.ts";
 import type { Asking, Subject } from "./subject.ts";
 
 /** The kinds of dates, for any subject. */
-export const dateKinds = ["due", "until", "available", "announcement", "meeting"] as const;
+export const dateKinds = ["due", "until", "available", "announcement", "meeting", "exam"] as const;
 
 /** What each kind of date means, so that the calendar doesn't have to know whose it is. */
 export const dateMeanings = {
@@ -14,6 +14,7 @@ export const dateMeanings = {
   available: "opens",
   announcement: "posted",
   meeting: "event",
+  exam: "event",
 } as const satisfies Record<(typeof dateKinds)[number], string>;
 
 export interface CalendarQuestion extends Asking {
@@ -38,7 +39,7 @@ export interface DatedThing {
   readonly updatedAt: number;
   /** Its dates as they apply to the actor. The calendar drops those outside the period. */
   readonly dates: { readonly [Kind in (typeof dateKinds)[number]]?: number | null };
-  /** The end of a `meeting`. */
+  /** The end of a `meeting`, or of an `exam` that has a day but no time. */
   readonly endsAt?: number;
 }
 

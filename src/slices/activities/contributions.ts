@@ -1,14 +1,15 @@
 /** Where people come across activities of every kind: on the calendar, in a course's menu, and among a group set's uses. */
 
+import { startOfToday } from "#base/time.ts";
 import type { Dates } from "#contributions/assigned.ts";
-import { calendarDates } from "#contributions/calendar.ts";
+import { calendarDates, type DatedThing } from "#contributions/calendar.ts";
 import { groupSetUses } from "#contributions/course-setup.ts";
 import { courseParts } from "#contributions/parts.ts";
 import { changedBy, loadStaffDates, takesPart } from "#slices/courses/api.ts";
 import { activitiesIn } from "./activity/rows.ts";
 import { topIdOf, visibleToStudents } from "./activity/visibility.ts";
 import { extensionsIn } from "./extensions/extensions.ts";
-import { isDue, kindOf, kindsOf } from "./kind.ts";
+import { type ActivityKind, isDue, kindOf, kindsOf } from "./kind.ts";
 import { commonDates, shownDates, usualDates } from "./standing/dates.ts";
 import { ownStandings } from "./standing/load-standings.ts";
 import { anyActivity } from "./standing/reminders.ts";
@@ -60,14 +61,11 @@ export const activityDates = calendarDates({
     );
     return dated.flatMap((row) =>
       datesOf(row)
-        // The closing date only gets its own item if it isn't the due date.
-        .map(({ opensAt, dueAt, closesAt }) => ({
-          available: opensAt,
-          due: dueAt,
-          until: closesAt === dueAt ? null : closesAt,
-        }))
-        .filter((dates) => Object.values(dates).some((at) => at !== null && at >= from && at < to))
-        .map((dates) => ({
+        .map((dates) => onCalendar(kindOf(slices, row), dates, byId.get(row.course_id)?.timeZone))
+        .filter(({ dates, endsAt }) =>
+          Object.values(dates).some((at) => at !== null && (endsAt ?? at) >= from && at < to),
+        )
+        .map((when) => ({
           about: kindOf(slices, row).about,
           id: row.id,
           parentId: row.parent_id ?? undefined,
@@ -76,11 +74,26 @@ export const activityDates = calendarDates({
           isDraft: !row.published,
           version: row.version,
           updatedAt: updatedAt(row),
-          dates,
+          ...when,
         })),
     );
   },
 });
+
+/** Work that is done in person takes place, and isn't due. If it has a day but no time, it lasts that whole day. */
+function onCalendar(
+  kind: ActivityKind,
+  { opensAt, dueAt, closesAt }: Dates,
+  timeZone: string | undefined,
+): Pick<DatedThing, "dates" | "endsAt"> {
+  if (!kind.isInPerson)
+    // The closing date only gets its own item if it isn't the due date.
+    return { dates: { available: opensAt, due: dueAt, until: closesAt === dueAt ? null : closesAt } };
+  const isWholeDay = dueAt !== null && startOfToday(dueAt + 1, timeZone) === dueAt + 1;
+  return isWholeDay
+    ? { dates: { exam: startOfToday(dueAt, timeZone) }, endsAt: dueAt }
+    : { dates: { exam: dueAt } };
+}
 
 /** Hiding a module hides its activities, but not their grades. */
 export const activityParts = courseParts(async (database, courseId, slices) => {

@@ -82,6 +82,7 @@ export const listScores = operation({
         .object({
           submissionId: z.string(),
           name: z.string().meta({ description: "A pseudonym while names are hidden." }),
+          studentId: z.string().nullable().meta({ description: "Null while names are hidden." }),
           isDone: z.boolean(),
           isOutdated: z.boolean().meta({ description: "The tests have changed since." }),
           failure: TestFailure.nullable(),
@@ -107,8 +108,8 @@ export const listScores = operation({
     return {
       ...grading,
       scores: scores
-        .map(({ submissionId, name, isDone, isGradedByHand, hasMoreTime, run, start, next }) => ({
-          ...{ submissionId, name, isDone, isGradedByHand, hasMoreTime },
+        .map(({ submissionId, name, studentId, isDone, isGradedByHand, hasMoreTime, run, start, next }) => ({
+          ...{ submissionId, name, studentId, isDone, isGradedByHand, hasMoreTime },
           isOutdated: run?.state === "done" && run.edition !== settings.edition,
           failure: run?.failure ?? null,
           score: pointsOf(run?.score_hundredths),

@@ -12,7 +12,14 @@ import { portableCriteria } from "./exam/question-rubric.ts";
 import { GivenArea, GivenBox } from "./exam/save-questions.ts";
 import { paperFiles } from "./files.ts";
 import { examSubject, homeworkSubject, isHomework } from "./policy.ts";
-import { areasMax, blankBytesMax, blankPagesMax, boxesMax, questionsMax } from "./schema.ts";
+import {
+  areasMax,
+  blankBytesMax,
+  blankPagesMax,
+  boxesMax,
+  instructionsField,
+  questionsMax,
+} from "./schema.ts";
 import type { PaperExamsTables } from "./tables.ts";
 import { paperExamsTables } from "./tables.ts";
 
@@ -32,6 +39,7 @@ const Page = BlankPage.extend({
 });
 
 const examColumns = rowSchema(paperExamsTables.paper_exams, {
+  instructions: instructionsField,
   pages: z.array(Page).max(blankPagesMax),
   name_box: GivenBox.nullable(),
   number_grid: NumberGrid.extend({ box: GivenBox }).nullable(),

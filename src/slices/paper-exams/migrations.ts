@@ -259,4 +259,7 @@ export const migrations = [
     { addColumn: "matching_id", to: "papers", as: "text" },
     { createIndex: "papers_by_matching_id", on: "papers", columns: ["matching_id"] },
   ]),
+  migration("paper-exams/0008-add-instructions", [
+    { addColumn: "instructions", to: "paper_exams", as: "text not null default ''" },
+  ]),
 ];

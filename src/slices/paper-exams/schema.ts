@@ -46,3 +46,9 @@ export const PaperPicture = z
   .object({ pageId: z.string(), box: Box, file: FileReference })
   .meta({ id: "PaperPicture", description: "A part of a page, or all of it." });
 export type PaperPicture = z.output<typeof PaperPicture>;
+
+/** Longer instructions belong on the question sheet. */
+export const instructionsField = z
+  .string()
+  .max(10_000)
+  .meta({ description: "Markdown. Students see it once homework has opened, and never for an exam." });

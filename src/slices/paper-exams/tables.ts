@@ -23,6 +23,8 @@ export const paperExamsTables = declareTables({
     columns: {
       id: text,
       course_id: text,
+      /** Markdown, for the students who do homework. */
+      instructions: text.withDefault(""),
       /** Empty until a blank exam was read. */
       pages: json(z.array(BlankPage)),
       /** The empty squares and circles on them, for choice questions. */

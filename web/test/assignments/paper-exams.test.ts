@@ -27,7 +27,7 @@ test("the blank exam downloads without leaving the page, an answer takes one key
   const page = await demo.openAs("ines", `/courses/${courseId}/papers/${examId}`);
   await Promise.all([page.waitForEvent("download"), chooseAction(page, "Midterm", "paper.downloadBlank")]);
   await openTab(page, "work.tab.grade");
-  await page.getByRole("button", { name: say("paper.gradeQuestion", { label: "1" }) }).click();
+  await page.getByRole("button", { name: say("paper.question", { label: "1" }) }).click();
   for (const [at, keys] of [["Enter"], ["a", "Enter"], ["3", "Enter"]].entries()) {
     await page
       .getByRole("heading", { name: say("paper.answerName", { label: "1", number: at + 1 }) })

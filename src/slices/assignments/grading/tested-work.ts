@@ -106,6 +106,7 @@ export async function loadTestedWork(
     return {
       submissionId: work.id,
       name: names.nameOf(work.student_id),
+      studentId: names.hidesNames ? null : work.student_id,
       attempt,
       /** Before deductions. `next` is null if no attempt's points would change. */
       start: startOfGrade(grade),

@@ -29,6 +29,7 @@ export const createExam = operation({
       due_at: input.dueAt,
       graded: true,
       hides_names: !input.isHomework,
+      instructions: "",
       pages: [],
       found_boxes: [],
       name_box: null,

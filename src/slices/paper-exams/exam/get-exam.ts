@@ -174,6 +174,7 @@ export const getExam = operation({
     title: z.string(),
     isHomework: z.boolean(),
     isPublished: z.boolean(),
+    instructions: z.string().meta({ description: "Markdown. Empty until you may see the questions." }),
     hasBlank: z.boolean().meta({ description: "Whether you can download the file `blank`." }),
     questions: z.array(
       z
@@ -192,6 +193,7 @@ export const getExam = operation({
       title: exam.title,
       isHomework: isHomework(exam),
       isPublished: exam.published,
+      instructions: isOpen ? exam.instructions : "",
       hasBlank: isOpen && exam.pages.length > 0,
       questions: questions.map(({ id, label, hundredths_max }) => ({
         questionId: id,

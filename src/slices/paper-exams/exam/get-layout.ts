@@ -22,6 +22,7 @@ export const getLayout = operation({
   input: z.strictObject({ examId: examIdField }),
   output: z.object({
     version: z.int(),
+    instructions: z.string(),
     pages: z.array(
       z.object({ width: z.number(), height: z.number(), file: FileReference }).meta({ id: "BlankExamPage" }),
     ),
@@ -52,6 +53,7 @@ export const getLayout = operation({
     const fileOf = await fileReader(db, [exam]);
     return {
       version: exam.version,
+      instructions: exam.instructions,
       pages: exam.pages.flatMap(({ width, height }, at) => {
         const file = fileOf(exam, blankPictureName(at));
         return file === null ? [] : { width, height, file };

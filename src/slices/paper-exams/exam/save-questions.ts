@@ -18,7 +18,14 @@ import { forecastPapers } from "../papers/forecast.ts";
 import { settlePaper } from "../papers/settle.ts";
 import { examRows, isHomework, isStaffOfExam } from "../policy.ts";
 import { cutPagesJob } from "../scans/cut-pages.ts";
-import { areasMax, boxesMax, examIdField, questionIdField, questionsMax } from "../schema.ts";
+import {
+  areasMax,
+  boxesMax,
+  examIdField,
+  instructionsField,
+  questionIdField,
+  questionsMax,
+} from "../schema.ts";
 import type { Db, ExamRow, QuestionRow } from "../tables.ts";
 import { job, operation } from "../tables.ts";
 import { hasScans, questionsOf } from "./exams.ts";
@@ -141,6 +148,7 @@ export const saveQuestions = operation({
     examId: examIdField,
     version: versionField("the exam"),
     ...layoutFields,
+    instructions: instructionsField.optional(),
     scalesGrades: z.boolean().optional().meta({
       description:
         "If a question's points change: false keeps the points that graders gave. Default: grades are scaled.",
@@ -214,6 +222,7 @@ export const saveQuestions = operation({
       [regionsOf(rows), input.nameBox, input.numberGrid],
     );
     const { version } = await examRows.update(context, exam, {
+      instructions: input.instructions ?? exam.instructions,
       name_box: input.nameBox,
       number_grid: input.numberGrid,
       regrade_request_days: input.regradeRequestDays,

@@ -6,7 +6,8 @@ import type { TestScore } from "../../client/contract.ts";
 import { useCommand, useRead } from "../../client/data.ts";
 import { IfOpen } from "../../shared/course/if-open.tsx";
 import { pointsText } from "../../shared/grading/points-text.ts";
-import { PlaceLink, places } from "../../shared/links/place-link.tsx";
+import { submissionColumn } from "../../shared/grading/submission-column.tsx";
+import { StudentName } from "../../shared/people/student-name.tsx";
 import { useActivityPage } from "../../shared/work/page-context.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
@@ -133,10 +134,10 @@ function ScoreTable({ assignment: { courseId, assignmentId }, scores }: ScoresPr
         {
           title: text("scores.student"),
           isLead: true,
-          cell: ({ submissionId, name }) => (
-            <PlaceLink href={places.grade(courseId, assignmentId, submissionId)}>{name}</PlaceLink>
-          ),
+          cell: ({ studentId, name }) =>
+            studentId ? <StudentName personId={studentId} name={name} /> : name,
         },
+        submissionColumn({ courseId, assignmentId }, ({ name }) => name),
         {
           title: text("scores.score"),
           align: "end",

@@ -1,8 +1,9 @@
 /** The form for tests with inputs and expected outputs. */
-import { useRouter } from "@tanstack/react-router";
+import { useParams, useRouter } from "@tanstack/react-router";
 import { numberIn } from "../../../../src/shared/text/typed-number.ts";
+import { Loaded } from "../../app/frame/loaded.tsx";
 import type { TestResult } from "../../client/contract.ts";
-import { runCommand } from "../../client/data.ts";
+import { runCommand, useRead } from "../../client/data.ts";
 import { pointsText } from "../../shared/grading/points-text.ts";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -14,6 +15,7 @@ import { formFor, limitOf } from "../../ui/forms/form-for.ts";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
+import { withEvenPoints } from "./even-points.ts";
 import { TestsFrame, type TestsProps } from "./tests-frame.tsx";
 
 const form = formFor("autograders.setTests", ["program.language", "program.mainFile"]);
@@ -38,10 +40,20 @@ const newRow = (number: number): Row => ({
 });
 
 export function EditTestsPage() {
-  return <TestsFrame title={text("tests.editTitle")}>{(props) => <Editor {...props} />}</TestsFrame>;
+  const { assignmentId = "" } = useParams({ strict: false });
+  const found = useRead("assignments.getRubric", { assignmentId });
+  return (
+    <TestsFrame title={text("tests.editTitle")}>
+      {(props) => (
+        <Loaded of={found}>{({ rubric }) => <Editor {...props} hasRubric={rubric !== null} />}</Loaded>
+      )}
+    </TestsFrame>
+  );
 }
 
-function Editor({ assignment, tests: { program, autograder, ...saved }, path }: TestsProps) {
+function Editor(props: TestsProps & { readonly hasRubric: boolean }) {
+  const { assignment, path, hasRubric } = props;
+  const { program, autograder, ...saved } = props.tests;
   const { history } = useRouter();
   const { assignmentId } = assignment;
   const draft = `tests:${assignmentId}`;
@@ -52,9 +64,12 @@ function Editor({ assignment, tests: { program, autograder, ...saved }, path }: 
     parse: textRows<Row>(columns),
     initial: () =>
       program?.tests.map((test, at) => ({ ...test, id: String(at), points: String(test.points) })) ?? [
-        newRow(1),
+        { ...newRow(1), ...(!hasRubric && { points: String(assignment.pointsMax) }) },
       ],
   });
+  // With a rubric, the tests' points are added to its own, so there is no total to share.
+  const setCount = (next: readonly Row[]) =>
+    setRows(hasRubric ? next : withEvenPoints(rows, next, assignment.pointsMax));
   const tests = rows.map(({ name, input, expected, points, visibility }) => ({
     name,
     input,
@@ -100,14 +115,14 @@ function Editor({ assignment, tests: { program, autograder, ...saved }, path }: 
               row={row}
               number={at + 1}
               onChange={(part) => setRows(rows.with(at, { ...row, ...part }))}
-              onRemove={rows.length > 1 ? () => setRows(rows.toSpliced(at, 1)) : null}
+              onRemove={rows.length > 1 ? () => setCount(rows.toSpliced(at, 1)) : null}
             />
           ))}
           <div className="row row-apart">
             <Button
               icon="plus"
               isDisabled={rows.length >= limitOf("autograders.setTests", "program.tests.length")}
-              onPress={() => setRows([...rows, newRow(rows.length + 1)])}
+              onPress={() => setCount([...rows, newRow(rows.length + 1)])}
             >
               {text("tests.add")}
             </Button>

@@ -8,7 +8,7 @@ import { hueOf } from "../courses/course/spine.tsx";
 import { type Day, daysLater } from "./days.ts";
 import type { CalendarCourse, Item } from "./event-dialog.tsx";
 import { ItemLink } from "./item-link.tsx";
-import { clockChangeText, clockText, dayText, itemKey } from "./item-text.ts";
+import { clockChangeText, clockText, dayText, itemKey, lastsAllDay } from "./item-text.ts";
 import "./calendar.css";
 import "./messages.ts";
 
@@ -156,7 +156,7 @@ interface ChipProps {
 
 function Chip({ item, day, course, isWeek, onOpen }: ChipProps) {
   const { kind, title, startsAt, place } = item;
-  const isBegun = startsAt < day.from;
+  const hasHour = startsAt >= day.from && !lastsAllDay(item, day);
   const lines = (
     <>
       <span
@@ -165,7 +165,7 @@ function Chip({ item, day, course, isWeek, onOpen }: ChipProps) {
         style={{ background: `var(--hue-${hueOf(course?.code ?? "")})` }}
       />
       <span className="calendar-chip-text">
-        {!isBegun && (
+        {hasHour && (
           <span className="calendar-hour">{clockText(startsAt, { isNamed: day.clockChange !== 0 })} </span>
         )}
         {kind !== "event" && kind !== "announcement" && (

@@ -22,8 +22,10 @@ export function ComingUp() {
   const calendar = useRead("calendar.getCalendar", comingWeek());
   const courses = calendar.data?.courses ?? [];
   const now = Date.now();
+  // To do has what is due, and exams.
   const items = (calendar.data?.items ?? []).filter(
-    ({ kind, startsAt, endsAt }) => kind !== "due" && kind !== "announcement" && (endsAt ?? startsAt) >= now,
+    ({ kind, startsAt, endsAt }) =>
+      !["due", "exam", "announcement"].includes(kind) && (endsAt ?? startsAt) >= now,
   );
   const byId = new Map(courses.map((course) => [course.courseId, course]));
   // Courses in other time zones: then the section says which zone it uses.

@@ -21,6 +21,7 @@ const tones = {
   available: "good",
   event: "accent",
   meeting: "accent",
+  exam: "warm",
 } as const;
 
 export interface ItemRowProps {

@@ -18,12 +18,17 @@ export function clockText(
   }).format(at);
 }
 
+/** A day without a time ends with its last millisecond. */
+export const lastsAllDay = ({ startsAt, endsAt }: Item, day: Day) =>
+  endsAt !== null && startsAt <= day.from && endsAt + 1 >= day.to;
+
 /** `10:00`, `10:00–11:30`, `until 11:30` or `All day`. */
-export function hoursText({ startsAt, endsAt }: Item, day: Day, timeZone: string): string {
+export function hoursText(item: Item, day: Day, timeZone: string): string {
+  const { startsAt, endsAt } = item;
   const isNamed = day.clockChange !== 0;
   const clock = (at: number) => clockText(at, { isNamed });
   if (endsAt === null) return clock(startsAt);
-  if (startsAt < day.from && endsAt >= day.to) return text("calendar.allDay");
+  if (lastsAllDay(item, day)) return text("calendar.allDay");
   if (startsAt < day.from) return text("calendar.untilHour", { when: clock(endsAt) });
   if (dayAt(startsAt, timeZone) === dayAt(endsAt, timeZone)) return `${clock(startsAt)}–${clock(endsAt)}`;
   return `${clock(startsAt)} ${text("calendar.until", { when: dateTimeText(endsAt) })}`;

@@ -6,7 +6,8 @@ import { useRead } from "../../client/data.ts";
 import { SectionFilter, useSectionFilter } from "../../shared/course/section-filter.tsx";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { pointsText } from "../../shared/grading/points-text.ts";
-import { PlaceLink, places } from "../../shared/links/place-link.tsx";
+import { submissionColumn } from "../../shared/grading/submission-column.tsx";
+import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { StudentName } from "../../shared/people/student-name.tsx";
 import { Badge, EmptyState } from "../../ui/elements.tsx";
 import { listText } from "../../ui/list-text.ts";
@@ -128,12 +129,17 @@ function Submissions({ rows, courseId, round }: RoundProps & { readonly rows: Li
         {
           title: text("peer.student"),
           isLead: true,
-          cell: ({ submissionId, authors }) => (
-            <PlaceLink href={places.grade(courseId, round.assignmentId, submissionId)}>
-              {listText(authors.map(({ name }) => name))}
-            </PlaceLink>
+          cell: ({ authors }) => (
+            <span className="row">
+              {authors.map((author) => (
+                <StudentName key={author.personId} {...author} />
+              ))}
+            </span>
           ),
         },
+        submissionColumn({ courseId, assignmentId: round.assignmentId }, ({ authors }) =>
+          listText(authors.map(({ name }) => name)),
+        ),
         {
           title: text("peer.reviews"),
           cell: ({ reviews, pending }) => (

@@ -13,6 +13,10 @@ interface GradingRowProps {
   readonly children: ReactNode;
 }
 
+/** The label of the row's button that opens the grader. */
+export const gradingLabel = (toGrade: number) =>
+  toGrade > 0 ? text("work.step.grade", { count: toGrade }) : text("gradingRow.review");
+
 /** Put it in a `list`. */
 export function GradingRow({ title, hint, graded, total, children }: GradingRowProps) {
   return (

@@ -73,19 +73,26 @@ export function ActivityBadges({ activity }: { readonly activity: Activity }) {
       {points !== null && mine !== null && mine.latePercent > 0 && (
         <Badge>{text("work.lateDeduction", { amount: lateAmountText(mine) })}</Badge>
       )}
-      {counts !== null && isPublished && <Counts counts={counts} />}
+      {counts !== null && isPublished && <Counts counts={counts} isGraded={isGraded} />}
     </span>
   );
 }
 
-/** Leaves out counts of 0. */
-function Counts({ counts }: { readonly counts: NonNullable<Activity["counts"]> }) {
+interface CountsProps extends Pick<Activity, "isGraded"> {
+  readonly counts: NonNullable<Activity["counts"]>;
+}
+
+/** Leaves out counts of 0, and says when nothing waits. */
+function Counts({ counts, isGraded }: CountsProps) {
   const { expected, submitted, toGrade, toRelease, late, missing } = counts;
   return (
     <>
       <Badge>{text("work.count.submitted", { count: submitted, total: expected })}</Badge>
       {toGrade > 0 && <Badge tone="warm">{text("work.count.toGrade", { count: toGrade })}</Badge>}
       {toRelease > 0 && <Badge tone="warm">{text("work.count.toRelease", { count: toRelease })}</Badge>}
+      {isGraded && submitted > 0 && toGrade + toRelease === 0 && (
+        <Badge tone="good">{text("work.state.graded")}</Badge>
+      )}
       {late > 0 && <Badge>{text("work.count.late", { count: late })}</Badge>}
       {missing > 0 && <Badge tone="danger">{text("work.count.missing", { count: missing })}</Badge>}
     </>

@@ -34,5 +34,5 @@ export function ReleaseWhenGraded({ activityId }: { readonly activityId: string 
   const enabled = course?.mayManage === true && isOpen(course);
   const activity = useRead("activities.getActivity", { activityId }, { enabled }).data;
   const isReady = enabled && activity?.counts?.toGrade === 0 && activity.counts.toRelease > 0;
-  return isReady && <ReleaseButton activity={activity} look="plain" />;
+  return isReady && <ReleaseButton activity={activity} look="primary" />;
 }

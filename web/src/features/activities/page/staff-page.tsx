@@ -5,6 +5,7 @@ import type { Activity, Course } from "../../../client/contract.ts";
 import { isOpen } from "../../../shared/course/course-context.ts";
 import { useIsLimited } from "../../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
+import { gradingLabel } from "../../../shared/work/grading-row.tsx";
 import { ActivityPageContext } from "../../../shared/work/page-context.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { hasDraft } from "../../../ui/forms/draft.tsx";
@@ -130,7 +131,7 @@ function StepButton({ step, activity, look, onPublish }: StepButtonProps) {
     step.name === "publish"
       ? { label: text("work.publish"), how: onPublish }
       : step.name === "grade"
-        ? { label: text("work.step.grade", { count: step.count }), how: step.how }
+        ? { label: gradingLabel(step.count), how: step.how }
         : { label: step.label, how: step.address };
   return typeof how === "string" ? (
     <PlaceLink look={look} href={pathOf(activity, how)}>

@@ -7,6 +7,7 @@ import { isOpen } from "../../../shared/course/course-context.ts";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { places } from "../../../shared/links/place-link.tsx";
 import { Skeleton } from "../../../ui/elements.tsx";
+import { inOneLine } from "../../../ui/list-text.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import type { ActivityPageProps } from "../../activities/page/activity-head.tsx";
@@ -49,6 +50,7 @@ export function StaffAssignment({ head, assignment, course, overview, peerReview
   return (
     <ActivityPage
       {...head}
+      facts={inOneLine(isTested && text("assignments.withTests"), head.facts ?? "")}
       buttons={
         <>
           {assignment.state === "published" && <PreviewCourse courseId={courseId} />}

@@ -316,7 +316,7 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
         ) : (
           <Button
             type="submit"
-            look={onNext ? "plain" : "primary"}
+            look={onNext || (found.queue === null && !isDirty) ? "plain" : "primary"}
             isPending={save.isPending}
             isDisabled={!canSave}
           >

@@ -4,7 +4,7 @@ import type { Assignment, Course } from "../../../client/contract.ts";
 import { isOpen } from "../../../shared/course/course-context.ts";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
-import { GradingRow } from "../../../shared/work/grading-row.tsx";
+import { GradingRow, gradingLabel } from "../../../shared/work/grading-row.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
@@ -42,7 +42,7 @@ export function Grading({ assignment, course, isTested }: GradingProps) {
               total={submitted}
             >
               <PlaceLink look="plain" href={places.grade(courseId, assignmentId)}>
-                {text("assignments.openGrader")}
+                {gradingLabel(toGrade)}
               </PlaceLink>
             </GradingRow>
           </ul>

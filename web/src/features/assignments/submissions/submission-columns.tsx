@@ -1,7 +1,7 @@
 /** The columns of the list of submissions. */
 import type { SubmissionListLine } from "../../../client/contract.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
-import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
+import { submissionColumn } from "../../../shared/grading/submission-column.tsx";
 import { StudentName } from "../../../shared/people/student-name.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { Avatar, Badge, DateTime, type Tone } from "../../../ui/elements.tsx";
@@ -79,15 +79,7 @@ export function columnsOf({
         </span>
       ),
     },
-    {
-      title: text("grading.submissionColumn"),
-      cell: ({ submissionId, studentName }) =>
-        submissionId === null ? null : (
-          <PlaceLink className="one-line" href={places.grade(courseId, assignmentId, submissionId)}>
-            {text("grading.openSubmission")} <span className="visually-hidden">{studentName}</span>
-          </PlaceLink>
-        ),
-    },
+    submissionColumn({ courseId, assignmentId }, ({ studentName }) => studentName),
     {
       title: text("grading.when"),
       cell: ({ receivedAt, isLate }) =>

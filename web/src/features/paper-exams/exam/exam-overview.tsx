@@ -1,5 +1,6 @@
 /** The Overview tab: what waits for a person, how far scanning is, and the questions. */
 import { pointsText } from "../../../shared/grading/points-text.ts";
+import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { text } from "../../../ui/text.ts";
 import { WorkMode } from "../../tutor/rules/work-mode.tsx";
 import { type StaffProps, useExam } from "../exam-page.tsx";
@@ -15,6 +16,12 @@ export function ExamOverview(props: StaffProps) {
       <FilesBeingRead />
       <UnreadableFiles />
       <RegradeRequests {...props} />
+      {exam.instructions !== "" && (
+        <section className="section" aria-labelledby="instructions">
+          <h2 id="instructions">{text("paper.instructions")}</h2>
+          <Markdown source={exam.instructions} />
+        </section>
+      )}
       <section className="section" aria-labelledby="questions">
         <h2 id="questions">{text("paper.questions")}</h2>
         <p className="soft">

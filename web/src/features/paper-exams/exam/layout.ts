@@ -16,18 +16,24 @@ export type Question = Omit<Saved, "questionId" | "points" | "rubric"> & {
   /** Only once it was edited. */
   readonly rubric?: readonly CriterionDraft[];
 };
-export type Edited = Pick<Layout, "nameBox" | "numberGrid" | "regradeRequestDays"> & {
+export type Edited = Pick<Layout, "instructions" | "nameBox" | "numberGrid" | "regradeRequestDays"> & {
   readonly questions: readonly Question[];
 };
 
-export function editedOf({ questions, nameBox, numberGrid, regradeRequestDays }: Layout): Edited {
+export function editedOf({
+  questions,
+  instructions,
+  nameBox,
+  numberGrid,
+  regradeRequestDays,
+}: Layout): Edited {
   const edited = questions.map(({ questionId, points, rubric: _, ...rest }) => ({
     ...rest,
     key: questionId,
     isNew: false,
     points: points === 0 ? "" : String(points),
   }));
-  return { questions: edited, nameBox, numberGrid, regradeRequestDays };
+  return { questions: edited, instructions, nameBox, numberGrid, regradeRequestDays };
 }
 
 export const pointsIn = ({ points }: Question) => (points.trim() === "" ? 0 : pointsOf(points, 1_000));

@@ -12,6 +12,8 @@ import { SaveButton, useActivityPage } from "../../../shared/work/page-context.t
 import { Button } from "../../../ui/button.tsx";
 import { Badge } from "../../../ui/elements.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
+import { limitOf } from "../../../ui/forms/form-for.ts";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
@@ -24,14 +26,9 @@ import { QuestionFields } from "./question-fields.tsx";
 export function QuestionEditor({ isHomework }: { readonly isHomework: boolean }) {
   const layout = useRead("paper-exams.getPaperExamLayout", { examId: useExam().examId });
   return (
-    <>
-      <p className="soft prose">
-        {text(isHomework ? "paper.questionsLead.homework" : "paper.questionsLead.exam")}
-      </p>
-      <Loaded of={layout}>
-        {(saved) => <Editor key={saved.version} saved={saved} isHomework={isHomework} />}
-      </Loaded>
-    </>
+    <Loaded of={layout}>
+      {(saved) => <Editor key={saved.version} saved={saved} isHomework={isHomework} />}
+    </Loaded>
   );
 }
 
@@ -81,11 +78,21 @@ function Editor({ saved, isHomework }: { readonly saved: Layout; readonly isHome
   return (
     <>
       <div className={isHomework ? "stack prose" : "paper-editor"}>
-        {!isHomework && (
-          <div className="stack-wide">
-            <p id="paper-region-keys" className="faint">
-              {text("paper.regionKeys")}
-            </p>
+        {isHomework ? (
+          <>
+            <TextField
+              label={text("paper.instructions")}
+              rows={3}
+              maxLength={limitOf("paper-exams.savePaperQuestions", "instructions")}
+              value={edited.instructions}
+              onChange={(instructions) => change({ ...edited, instructions })}
+              isKept={false}
+            />
+            <p className="soft">{text("paper.questionsLead.homework")}</p>
+          </>
+        ) : (
+          <div className="stack">
+            <p className="soft">{text("paper.questionsLead.exam")}</p>
             {saved.pages.map((page, at) => (
               <BlankPage
                 key={page.file.fileName}
@@ -97,6 +104,9 @@ function Editor({ saved, isHomework }: { readonly saved: Layout; readonly isHome
                 onChange={change}
               />
             ))}
+            <p id="paper-region-keys" className="faint">
+              {text("paper.regionKeys")}
+            </p>
           </div>
         )}
         <div className="paper-editor-side stack">

@@ -3,6 +3,7 @@
 import { useIsLimited } from "../../../shared/course/if-open.tsx";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Skeleton } from "../../../ui/elements.tsx";
+import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import type { ActivityPageProps } from "../../activities/page/activity-head.tsx";
 import { ActivityPage } from "../../activities/page/activity-page.tsx";
@@ -33,6 +34,7 @@ export function StaffExam({ head, ...props }: StaffProps & { readonly head: Acti
   const isScanned = hasWholeCourse && !exam.isHomework && progress.pages > 0;
   const openGrader = useOpenGrader();
   const ungraded = progress.questions.find(({ answers, graded }) => graded < answers);
+  const hasTask = !exam.isHomework || exam.hasBlank || exam.instructions.trim() !== "";
   return (
     <ActivityPage
       {...head}
@@ -46,6 +48,7 @@ export function StaffExam({ head, ...props }: StaffProps & { readonly head: Acti
         ...(hasWholeCourse && ownSteps(props)),
         grade: ungraded ? () => openGrader(ungraded.questionId, false) : "grading",
       }}
+      beforePublishing={!hasTask && <Notice tone="warm">{text("paper.publishWithoutTask")}</Notice>}
       tabs={{
         overview: [{ content: <ExamOverview {...props} /> }],
         setUp: [

@@ -34,6 +34,7 @@ export function Questions({ exam, progress }: StaffProps) {
     <div className="stack">
       {progress.failure !== "" && <Notice tone="danger">{progress.failure}</Notice>}
       {progress.pages === 0 && upload}
+      {(progress.pages > 0 || exam.isHomework) && <QuestionEditor isHomework={exam.isHomework} />}
       {progress.pages > 0 && (exam.isHomework || !progress.hasScans) && (
         <details>
           <summary>{text("paper.replaceBlank")}</summary>
@@ -43,7 +44,6 @@ export function Questions({ exam, progress }: StaffProps) {
           </div>
         </details>
       )}
-      {(progress.pages > 0 || exam.isHomework) && <QuestionEditor isHomework={exam.isHomework} />}
     </div>
   );
 }

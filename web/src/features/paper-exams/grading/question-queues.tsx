@@ -3,7 +3,7 @@
 import { useRouter } from "@tanstack/react-router";
 import { command, read } from "../../../client/client.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
-import { GradingRow } from "../../../shared/work/grading-row.tsx";
+import { GradingRow, gradingLabel } from "../../../shared/work/grading-row.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { EmptyState } from "../../../ui/elements.tsx";
 import { Notice } from "../../../ui/notice.tsx";
@@ -39,12 +39,9 @@ export function QuestionQueues(props: StaffProps) {
               graded={graded}
               total={answers}
             >
-              <Button
-                isDisabled={answers === 0}
-                aria-label={text(isDone ? "paper.reviewQuestion" : "paper.gradeQuestion", { label })}
-                onPress={() => openGrader(questionId, isDone)}
-              >
-                {text(isDone ? "paper.review" : "paper.step.grade")}
+              <Button isDisabled={answers === 0} onPress={() => openGrader(questionId, isDone)}>
+                {gradingLabel(answers - graded)}{" "}
+                <span className="visually-hidden">{text("paper.question", { label })}</span>
               </Button>
             </GradingRow>
           );

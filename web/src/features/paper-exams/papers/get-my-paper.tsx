@@ -3,6 +3,7 @@
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { runCommand, useRead } from "../../../client/data.ts";
 import { MyRegradeRequests } from "../../../shared/grading/regrade-requests.tsx";
+import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import type { Exam } from "../exam-page.tsx";
@@ -30,7 +31,10 @@ export function MyPaper({ exam }: { readonly exam: Exam }) {
             )}
           />
         ) : homework !== null ? (
-          <Homework key={homework.submittedAt} exam={exam} homework={homework} />
+          <div className="stack-wide">
+            {exam.instructions !== "" && <Markdown source={exam.instructions} />}
+            <Homework key={homework.submittedAt} exam={exam} homework={homework} />
+          </div>
         ) : (
           <EmptyState icon="file" title={text("paper.notReturned")} hint={text("paper.notReturnedHint")} />
         )

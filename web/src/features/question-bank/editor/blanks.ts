@@ -32,10 +32,13 @@ export const newPrompt = ({ id: optionId }: Option) => ({
   feedback: "",
 });
 
-/** A key for each kind, so that people can switch between them. The server drops what isn't used. */
+/**
+ * A key for each kind, so that people can switch between them. The server drops what isn't used.
+ * Without an `answer`, no option is correct: one that was marked for the author could be saved by mistake.
+ */
 export function newKey(answer = "") {
   return {
-    options: [newOption(answer, 1), newOption(), newOption()],
+    options: [newOption(answer, Number(answer !== "")), newOption(), newOption()],
     answers: [newAnswer(answer)],
     numbers: [newNumber(answer)],
     isCaseSensitive: false,
@@ -61,7 +64,7 @@ export function withType(content: ItemContent, type: ItemType): ItemContent {
   if (type === "multiple_choice") options = balanced(written);
   if (type === "true_false")
     options = [
-      { ...newOption("True", 1), id: "true" },
+      { ...newOption("True"), id: "true" },
       { ...newOption("False"), id: "false" },
     ];
   const prompts = options.map(

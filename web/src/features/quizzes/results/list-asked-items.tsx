@@ -9,7 +9,7 @@ import { GradingReport } from "../../../shared/grading/grading-report.tsx";
 import { JobProgress } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
-import { GradingRow } from "../../../shared/work/grading-row.tsx";
+import { GradingRow, gradingLabel } from "../../../shared/work/grading-row.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
@@ -68,9 +68,7 @@ export function Grading() {
                   <Regrade item={item} />
                   {item.answers > 0 && (
                     <PlaceLink look="plain" href={`${quizPath(quiz)}/grade/${item.itemId}`}>
-                      {item.toGrade > 0
-                        ? text("results.gradeCount", { count: item.toGrade })
-                        : text("results.seeAnswers")}
+                      {gradingLabel(item.toGrade)}
                     </PlaceLink>
                   )}
                 </GradingRow>
