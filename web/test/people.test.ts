@@ -1,12 +1,12 @@
 /** What an admin does for people, in a real browser: an import from the file to the report, and a way back in. */
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { join } from "node:path";
 import { after, afterEach, before, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import type { Page } from "playwright-core";
 import { say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
+import { picture } from "./sign-in/picture.ts";
 import { soon } from "./soon.ts";
 
 /** Longer than the pause after which what was typed narrows the list. */
@@ -17,9 +17,6 @@ before(async () => {
 });
 afterEach(() => demo.closeTabs());
 after(() => demo?.close());
-
-/** The folder for screenshots, if you want any. */
-const pictures = process.env.PICTURES ?? "";
 
 const rows = ["Name;E-Mail;Role", "ليلى 🌙;layla@lyceum.example;student", "Nobody;nobody;student"];
 
@@ -89,13 +86,13 @@ test("an admin makes one account of two, after seeing what comes of it and typin
   // Jonas's own account is the one to keep.
   await page.getByRole("button", { name: say("merge.swap") }).click();
   await page.getByText(say("merge.roles", { roles: "Instructor, Student" })).waitFor();
-  if (pictures !== "") await page.screenshot({ path: join(pictures, "merge.png"), fullPage: true });
+  await picture(page, "merge");
   const merge = page.getByRole("button", { name: say("merge.do") });
   await soon(async () => assert(await merge.isDisabled()));
   await page.getByLabel(say("merge.typeName", { name: "Jonas Twice" })).fill("jonas twice");
   await merge.click();
   await page.getByText(say("merge.doneTitle")).waitFor();
-  if (pictures !== "") await page.screenshot({ path: join(pictures, "merged.png") });
+  await picture(page, "merged");
   await page.goto(`/people/${person.id}`);
   await page.getByText(say("person.mergedTitle")).waitFor();
   await page.getByRole("link", { name: say("person.toKept") }).click();
@@ -106,7 +103,7 @@ test("people are narrowed in the address, and all other sessions end on the acco
   const page = await demo.openAs("rowan", "/people?role=admin&signIn=password_only");
   await page.getByRole("link", { name: "Rowan" }).first().waitFor();
   assert.equal(await page.getByRole("link", { name: /Mira/ }).count(), 0);
-  if (pictures !== "") await page.screenshot({ path: join(pictures, "people.png") });
+  await picture(page, "people");
   await page.getByLabel(say("people.search")).fill("nobody at all");
   await page.getByText(say("noOneFound")).waitFor();
   assert.match(page.url(), /q=nobody/);
@@ -114,7 +111,7 @@ test("people are narrowed in the address, and all other sessions end on the acco
   const elsewhere = await demo.openAs("jonas", "/join");
   await elsewhere.getByRole("textbox").fill("ABCD");
   const jonas = await demo.openAs("jonas", "/account");
-  if (pictures !== "") await jonas.screenshot({ path: join(pictures, "sessions.png") });
+  await picture(jonas, "sessions");
   await jonas.getByRole("button", { name: say("sessions.endOthers") }).click();
   await jonas
     .getByRole("alertdialog")
@@ -134,18 +131,17 @@ test("a time zone of one's own on the account page, and the school's for everybo
   const amina = await demo.openAs("amina", "/account");
   await choose(amina, /^Time zone|time zone$/i, "America/New York");
   await amina.getByText(say("account.timeZoneSaved")).waitFor();
-  if (pictures !== "") await amina.screenshot({ path: join(pictures, "account-time-zone.png") });
+  await picture(amina, "account-time-zone");
 
   const rowan = await demo.openAs("rowan", "/school");
   await choose(rowan, say("school.timeZone"), "Europe/Vienna");
   await rowan.getByRole("button", { name: say("save") }).click();
   await rowan.getByText(say("school.saved")).waitFor();
-  if (pictures !== "") await rowan.screenshot({ path: join(pictures, "school-time-zone.png") });
+  await picture(rowan, "school-time-zone");
 
   await amina.goto("/notifications/preferences");
   await amina.getByText(say("notificationPreferences.zone", { timeZone: "America/New York" })).waitFor();
-  if (pictures !== "")
-    await amina.screenshot({ path: join(pictures, "notification-kinds.png"), fullPage: true });
+  await picture(amina, "notification-kinds");
   await amina.goto("/account");
   await choose(amina, /^Time zone|time zone$/i, say("account.schoolTimeZone", { zone: "Europe/Vienna" }));
   await amina.getByText(say("account.timeZoneSaved")).waitFor();

@@ -1,11 +1,11 @@
 /** Two-step sign-in as people meet it: set up on the account page, asked for at the gate, in a real browser. */
 import assert from "node:assert/strict";
-import { join } from "node:path";
 import { after, afterEach, before, test } from "node:test";
 import { Secret, TOTP } from "otpauth";
 import { people } from "../../src/app/demo/school.ts";
 import { say } from "./app-text.ts";
 import { type Demo, demoPassword, openDemo } from "./demo.ts";
+import { picture } from "./sign-in/picture.ts";
 
 let demo: Demo;
 before(async () => {
@@ -14,9 +14,6 @@ before(async () => {
 afterEach(() => demo.closeTabs());
 after(() => demo?.close());
 
-/** The folder for screenshots, if you want any. */
-const pictures = process.env.PICTURES ?? "";
-
 test("a student sets up an app, and signs in with its code", async () => {
   const page = await demo.openAs("mira", "/account", { width: 390, height: 844 });
   await page.getByRole("button", { name: say("twoStep.setUp") }).click();
@@ -24,7 +21,7 @@ test("a student sets up an app, and signs in with its code", async () => {
   await page.getByRole("button", { name: say("twoStep.next") }).click();
   await page.getByRole("img", { name: say("secondStep.qr") }).waitFor();
   const secret = await page.getByLabel(say("secondStep.secret")).inputValue();
-  if (pictures !== "") await page.screenshot({ path: join(pictures, "set-up.png") });
+  await picture(page, "set-up");
   const app = new TOTP({ secret: Secret.fromBase32(secret) });
   await page.getByLabel(say("secondStep.firstCode")).fill(app.generate());
   await page.getByRole("button", { name: say("secondStep.confirm") }).click();
@@ -32,7 +29,7 @@ test("a student sets up an app, and signs in with its code", async () => {
   await codes.first().waitFor();
   assert.equal(await codes.count(), 10);
   const recoveryCode = (await codes.first().innerText()).trim();
-  if (pictures !== "") await page.screenshot({ path: join(pictures, "codes.png") });
+  await picture(page, "codes");
 
   const gate = await demo.openAs(null, "/sign-in", { scheme: "dark" });
   await gate.getByLabel(say("signIn.account")).fill(people.mira.email);
@@ -42,7 +39,7 @@ test("a student sets up an app, and signs in with its code", async () => {
   await gate.getByLabel(say("secondStep.code")).fill("000000");
   await gate.getByRole("button", { name: say("signIn.title"), exact: true }).click();
   await gate.getByText("Wrong code.").first().waitFor();
-  if (pictures !== "") await gate.screenshot({ path: join(pictures, "gate.png") });
+  await picture(gate, "gate");
   await gate.getByLabel(say("secondStep.code")).fill(recoveryCode);
   await gate.getByRole("button", { name: say("signIn.title"), exact: true }).click();
   await gate.getByRole("heading", { level: 1, name: /Mira/ }).waitFor();
@@ -63,7 +60,7 @@ test("an admin who looks as a student is told so on every page, and ends it", as
   assert.equal(begun.status(), 200, await begun.text());
   await page.goto("/");
   await page.getByRole("region", { name: say("view.title") }).waitFor();
-  if (pictures !== "") await page.screenshot({ path: join(pictures, "view.png") });
+  await picture(page, "view");
   await page.getByRole("button", { name: say("view.end") }).click();
   await page.getByRole("heading", { level: 1, name: /Rowan/ }).waitFor();
 });

@@ -2,10 +2,11 @@
  * What has gone wrong since the last certificate. It's saved in the data folder, so that a server that restarts again and
  * again stays within the authority's limits, and so that `doctor` and the admin's home page can show it.
  */
-import { mkdir, readFile, rename, writeFile } from "node:fs/promises";
+import { mkdir, readFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
+import { saveSecret } from "#engines/peer/trust/credentials-folder.ts";
 import type { Upkeep } from "#kernel/cluster/upkeep.ts";
 import type { Config } from "../settings/config.ts";
 import { certificatePathsOf } from "../settings/data-paths.ts";
@@ -55,6 +56,5 @@ export async function renewalFailureOf(config: Config): ReturnType<Upkeep["renew
 /** Replaces a file in one step. Only its owner can read it. */
 export async function savePrivately(file: string, text: string): Promise<void> {
   await mkdir(dirname(file), { recursive: true, mode: 0o700 });
-  await writeFile(`${file}.part`, text, { mode: 0o600, flush: true });
-  await rename(`${file}.part`, file);
+  await saveSecret(file, text);
 }

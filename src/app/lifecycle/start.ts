@@ -63,7 +63,7 @@ async function banner(
             ({ email, name, roles }) => `      ${email.padEnd(width)}  ${name}, ${roles.join(" and ")}`,
           ),
           "",
-          "  For your own school, apart from the demo, stop this and run:  npm run school",
+          "  To start your own school, stop this and run:  npm run school",
         ];
   return [
     "",

@@ -67,14 +67,14 @@ export const backupSettings = {
   backupFolder: setting<string | null>({
     name: "backup-folder",
     summary:
-      "Where the nightly backups go that an admin switches on in the app, ideally on another disk. Give each node its own. Default: backups in the data folder.",
+      "The folder for the app's nightly backups, ideally on another disk. Give each node its own. Default: backups in the data folder.",
     takes: "the path of a folder",
     fallback: null,
     parse: nonEmpty,
   }),
   backupsKept: setting({
     name: "backups-kept",
-    summary: "How many of those backups are kept. Each is a full copy of the school.",
+    summary: "How many nightly backups are kept. Each is a full copy of the school.",
     takes: "a whole number from 1 to 365",
     fallback: 7,
     parse: wholeNumber(1, 365),

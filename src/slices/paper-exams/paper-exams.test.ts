@@ -4,6 +4,8 @@ import { test } from "node:test";
 import type { OutputOf } from "#app/client-types.ts";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
+import { startOfToday } from "#base/time.ts";
+import { dayMs } from "#base/time-units.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { buildPaper } from "./fixtures.ts";
@@ -13,7 +15,7 @@ import { examCalls } from "./testing.ts";
 const used = slices.filter(({ name }) => name !== "identity" && name !== "courses");
 
 eachCourse("paper exams", used, (built) => {
-  const { idOf, send, settle, build, pointsOf, refusedWith } = examCalls(built);
+  const { courseId, idOf, send, settle, build, pointsOf, refusedWith } = examCalls(built);
 
   test("scanned papers count in To do, even in a draft and before they have names", async () => {
     const { test: school, people } = built();
@@ -60,6 +62,49 @@ eachCourse("paper exams", used, (built) => {
     });
     assert.equal((await seen()).mine?.state, "closed");
     assert.deepEqual((await send("student", "getPaperExam", { examId: activityId })).questions, []);
+  });
+
+  test("on the calendar, an exam takes place instead of being due, and all day if it has no time", async () => {
+    const { test: school, people } = built();
+    const { timeZone } = await school.must<OutputOf<"courses.getCourse">>(
+      people.student.token,
+      "courses.getCourse",
+      {
+        courseId: courseId(),
+      },
+    );
+    const startsAt = startOfToday(Date.parse("2040-03-05T12:00Z"), timeZone);
+    const endsAt = startsAt + dayMs - 1;
+    await build({ dueAt: endsAt });
+    const { items } = await school.must<OutputOf<"calendar.getCalendar">>(
+      people.student.token,
+      "calendar.getCalendar",
+      { from: endsAt - 1, to: endsAt + 1 },
+    );
+    assert.partialDeepStrictEqual(items, [{ kind: "exam", startsAt, endsAt }]);
+  });
+
+  test("students get the instructions of homework once it opens, and never those of an exam", async () => {
+    const { test: school, people } = built();
+    const seen = async (examId: string) => (await send("student", "getPaperExam", { examId })).instructions;
+    for (const isHomework of [true, false]) {
+      const { examId } = await build({ isHomework });
+      const save = async (more: { instructions?: string }) => {
+        const { version, questions } = await send("instructor", "getPaperExamLayout", { examId });
+        await send("instructor", "savePaperQuestions", { examId, version, questions, ...more });
+      };
+      await save({ instructions: "Show your work." });
+      // Scripts from before there were instructions don't send them.
+      await save({});
+      assert.equal(await seen(examId), isHomework ? "Show your work." : "");
+      if (!isHomework) continue;
+      const opensAt = school.clock.now() + dayMs;
+      await school.must(people.instructor.token, "activities.updateActivity", {
+        activityId: examId,
+        opensAt,
+      });
+      assert.equal(await seen(examId), "");
+    }
   });
 
   test("two graders get different answers, and can't overwrite each other", async () => {

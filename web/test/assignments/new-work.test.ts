@@ -59,6 +59,9 @@ const ownForms = ["grade_column", "review_round", "roll_call", "game"];
 /** These need a package or another server, so `content/scorm.test.ts` and the proof of LTI create them. */
 const elsewhere = ["scorm_package", "tool_link"];
 
+const countControls = `[...document.querySelectorAll("form :is(input, textarea, button, a, summary, .choice, [contenteditable=true])")]
+  .filter((control) => control.checkVisibility() && control.closest("[style*='clip']") === null).length`;
+
 const dialog = () => page.getByRole("dialog");
 const submit = () => dialog().locator("[type=submit]").click();
 
@@ -66,6 +69,8 @@ async function begin(entry: string, title: string): Promise<void> {
   await follow(page, `/courses/${courseId}/work`);
   await chooseNew(page, entry);
   await dialog().getByLabel(say("title")).fill(title);
+  const count = await page.evaluate<number>(countControls);
+  assert(count <= 10, `the form for ${entry} starts with ${count} controls`);
 }
 
 async function chooseExams(): Promise<void> {
@@ -178,6 +183,25 @@ test("a time limit leaves students their tutor, and Publish says when an exam ta
     );
     assert.partialDeepStrictEqual(await saved(title), { isPublished: true, isExam: title === "exam" });
   }
+});
+
+test("Publish says if homework has no task, and if its questions aren't saved", async () => {
+  await follow(page, `${(await saved("handwritten_homework"))?.path}/questions`);
+  await page.getByRole("button", { name: say("paper.addQuestion"), exact: true }).click();
+  await page.getByRole("textbox", { name: "Points" }).fill("10");
+  await page.getByRole("button", { name: say("save"), exact: true }).click();
+  await page.locator(".page-head").getByText("10 points").waitFor();
+  await page.getByLabel(say("paper.instructions")).fill("Show your work.");
+  await openTab(page, "work.tab.overview");
+  await page.getByRole("button", { name: say("work.publish") }).click();
+  await dialog().getByText(say("paper.publishWithoutTask")).waitFor();
+  await dialog()
+    .getByRole("link", { name: say("work.openUnsaved") })
+    .click();
+  await page.getByLabel(say("paper.instructions")).waitFor();
+  assert(!(await publish(page)).includes(say("paper.publishWithoutTask")));
+  await openTab(page, "work.tab.overview");
+  await page.getByText("Show your work.").waitFor();
 });
 
 test("the addresses of version 0.4 lead to the new tabs and the new form", async () => {

@@ -35,6 +35,7 @@ test("a Moodle backup keeps its order, images, links, questions and random draws
     `![Moon](image:${page?.images[0]?.slice(0, 20)}) [Quiz](${linkTo(quiz?.key ?? "")})`,
   );
   assert.partialDeepStrictEqual(quiz?.settings, {
+    isExam: false,
     timeLimitMinutes: 10,
     reviewSolutions: "after_close",
     parts: [

@@ -9,17 +9,16 @@ import type { Actor } from "#kernel/declare/actor.ts";
 import { workOfStudent } from "#slices/activities/api.ts";
 import { outlineOf } from "#slices/courses/api.ts";
 import { materialSubject, readingByCourse } from "#slices/materials/api.ts";
-import { problemsOfPerson } from "#slices/problems/api.ts";
 import { type MasteryFacts, shownEvidenceByCourse } from "#slices/skills/api.ts";
 import { sourcesIn } from "../extracts/extracts.ts";
 import { cardMs, type DueDates, dueDatesByCourse, loadDeck, sessionLength } from "../flashcards/deck.ts";
 import { cardsPath, problemPath, roundPath } from "../paths.ts";
 import type { Attending, Practicing } from "../questions/catalog.ts";
-import { loadStudent, type Student } from "../questions/student.ts";
+import type { Student } from "../questions/student.ts";
 import { type Recent, recentAnswersByCourse, slotsFor } from "../rounds/choose-questions.ts";
 import { activeSkills, offersPlacement, planPlacement, type Slot } from "../rounds/plan-round.ts";
 import { type Exam, examsByCourse, planOf } from "../study/exams.ts";
-import { loadTopics, minutesForProblem, tasksOf } from "../study/topics.ts";
+import { loadStudying, loadTopics, minutesForProblem, type Studying, tasksOf } from "../study/topics.ts";
 import { type NextStep, StepReason } from "./next-steps.ts";
 
 const dueSoonMs = 2 * dayMs;
@@ -85,11 +84,12 @@ async function studySteps(
   actor: Actor,
   { recent, dueDates, exam, ...facts }: OwnFacts,
 ) {
-  const student = await loadStudent(practicing, facts);
+  const studying = await loadStudying(practicing, actor, facts);
+  const { student } = studying;
   const steps = [
-    ...(exam === undefined ? [] : await plannedSteps(practicing, actor, exam)),
+    ...(exam === undefined ? [] : await plannedSteps(practicing, actor, studying, exam)),
     ...(await readingSteps(practicing, student)),
-    ...(await problemSteps(practicing, actor, student)),
+    ...problemSteps(practicing, studying),
     ...roundSteps(practicing, student, slotsFor(student, recent, { kind: "practice" })),
     ...(dueDates === null ? [] : await cardSteps(practicing, student, dueDates)),
   ];
@@ -158,8 +158,13 @@ async function readingSteps({ db, courseId }: Practicing, student: Student): Pro
 }
 
 /** What is left in the plan for an exam, day by day. */
-async function plannedSteps(practicing: Practicing, actor: Actor, exam: Exam): Promise<Step[]> {
-  const tasks = tasksOf(await loadTopics(practicing, actor), practicing);
+async function plannedSteps(
+  practicing: Practicing,
+  actor: Actor,
+  studying: Studying,
+  exam: Exam,
+): Promise<Step[]> {
+  const tasks = tasksOf(await loadTopics(practicing, actor, studying), practicing);
   return planOf(exam, tasks, practicing.now)
     .days.flatMap((day) => day.tasks)
     .filter(({ isDone }) => !isDone)
@@ -175,9 +180,7 @@ async function plannedSteps(practicing: Practicing, actor: Actor, exam: Exam): P
 }
 
 /** A new problem comes early if the student has begun its topic, and otherwise after the reading. */
-async function problemSteps(practicing: Practicing, actor: Actor, student: Student): Promise<Step[]> {
-  const { db, courseId, now, slices } = practicing;
-  const problems = await problemsOfPerson({ database: db, actor, now, slices }, courseId);
+function problemSteps({ courseId }: Practicing, { student, problems }: Studying): Step[] {
   return problems.flatMap((problem): Step | [] => {
     const { problemId, state, skillId, sheetTitle, label } = problem;
     if (state === "solved" || state === "missed" || student.catalog.rules.excluded.has(skillId)) return [];

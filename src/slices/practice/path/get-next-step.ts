@@ -36,7 +36,7 @@ export const getNextStep = operation({
       isLogged: z
         .boolean()
         .meta({ description: "False until `recordSuggestion` has been told today that it was shown." }),
-      offersOnboarding: z.boolean(),
+      offersOnboarding: z.boolean().meta({ description: "Whether you have yet to set your goals." }),
       week: Week,
       isWeekDone: z.boolean(),
     })

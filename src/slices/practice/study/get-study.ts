@@ -17,7 +17,7 @@ import { practicingOf } from "../rounds/rounds.ts";
 import { operation } from "../tables.ts";
 import { examsByCourse, planOf } from "./exams.ts";
 import { StudyTask } from "./plan.ts";
-import { loadTopics, tasksOf } from "./topics.ts";
+import { loadStudying, loadTopics, tasksOf } from "./topics.ts";
 
 const daysAheadMax = 120;
 
@@ -82,7 +82,7 @@ export const getStudy = operation({
     const { db, actor, now } = context;
     const practicing = practicingOf(db, context);
     const { courseId } = practicing;
-    const loaded = await loadTopics(practicing, actor);
+    const loaded = await loadTopics(practicing, actor, await loadStudying(practicing, actor));
     const tasks = tasksOf(loaded, practicing);
     const exams = seesPrivateRows(actor)
       ? await examsByCourse({ ...practicing, courseIds: [courseId] })

@@ -7,6 +7,7 @@ import type { Actor } from "#kernel/declare/actor.ts";
 import { placeAddress } from "#shared/place-address.ts";
 import { materialSubject } from "#slices/materials/api.ts";
 import { problemsOfPerson } from "#slices/problems/api.ts";
+import type { MasteryFacts } from "#slices/skills/api.ts";
 import { cardMs, isDue, ownCards } from "../flashcards/deck.ts";
 import { cardsPath, problemPath, roundPath } from "../paths.ts";
 import type { Practicing } from "../questions/catalog.ts";
@@ -19,17 +20,26 @@ export const minutesForProblem = ({ parts }: { readonly parts: number }): number
   Math.min(minutes.problemMax, minutes.part * parts);
 const minutesForCards = (count: number) => Math.ceil((count * cardMs) / minuteMs);
 
-/** Only topics with something to work on, in the order of the course. What fits no topic comes last, with an empty id. */
-export async function loadTopics(practicing: Practicing, actor: Actor) {
+/** The student and their problems, which both the topics and the next steps are made from. */
+export async function loadStudying(practicing: Practicing, actor: Actor, facts?: MasteryFacts) {
   const { db, courseId, now, slices } = practicing;
-  const student = await loadStudent(practicing);
+  return {
+    student: await loadStudent(practicing, facts),
+    problems: await problemsOfPerson({ database: db, actor, now, slices }, courseId),
+  };
+}
+
+export type Studying = Awaited<ReturnType<typeof loadStudying>>;
+
+/** Only topics with something to work on, in the order of the course. What fits no topic comes last, with an empty id. */
+export async function loadTopics(practicing: Practicing, actor: Actor, { student, problems }: Studying) {
+  const { courseId } = practicing;
   const rows = seesPrivateRows(actor)
     ? await ownCards(practicing).select(["card_id", "due_at", "reviewed_at"]).execute()
     : [];
   const reviewed = new Map(rows.map((row) => [row.card_id, row]));
   const topicOf = ({ skillId }: { readonly skillId: string }) => (student.skills.has(skillId) ? skillId : "");
   const cardsByTopic = Map.groupBy(await student.catalog.cards(), topicOf);
-  const problems = await problemsOfPerson({ database: db, actor, now, slices }, courseId);
   const problemsByTopic = Map.groupBy(problems, topicOf);
 
   const topics = [...student.skills.values(), null].map((skill) => {

@@ -17,9 +17,7 @@ const NewQuiz = QuizSettings.partial().extend({ parts: partsField.default([]) })
 
 function quizIn({ title, settings }: PortableItem) {
   const { parts, ...given } = NewQuiz.parse(settings);
-  // Other systems don't close a course for a timed quiz, so no one has chosen that. Lyceum's own export says what it is.
-  const changes = { isExam: false, ...given };
-  return { ...changedSettings({ ...defaultSettings, title }, changes), title, parts };
+  return { ...changedSettings({ ...defaultSettings, title }, given), title, parts };
 }
 
 export const portableQuizzes = portableKindFor<QuizzesTables>()({

@@ -8,7 +8,7 @@ const timed = { timeLimitMinutes: 10 };
 const cases: readonly [what: string, changes: readonly Changes[], isExam: boolean][] = [
   ["a script's quiz with a time limit", [timed], true],
   ["a script's quiz that loses its time limit", [timed, { timeLimitMinutes: null }], false],
-  ["a timed quiz that was called none", [{ ...timed, isExam: false }], false],
+  ["a timed quiz with isExam: false", [{ ...timed, isExam: false }], false],
   [
     "such a quiz with a new date or more time",
     [{ ...timed, isExam: false }, { closesAt: 1 }, { timeLimitMinutes: 20 }],
@@ -19,6 +19,6 @@ const cases: readonly [what: string, changes: readonly Changes[], isExam: boolea
 ];
 
 for (const [what, changes, isExam] of cases)
-  test(`${what} is ${isExam ? "an" : "no"} exam`, () => {
+  test(`${what} ${isExam ? "is" : "isn't"} an exam`, () => {
     assert.equal(changes.reduce(changedSettings, { ...defaultSettings, title: "Tides" }).isExam, isExam);
   });

@@ -35,7 +35,7 @@ export const QuizSettings = z
     isGraded: z.boolean().meta({ description: "False for a practice quiz, which isn't in the gradebook." }),
     isExam: z.boolean().meta({
       description:
-        "An exam is monitored, and closed book unless the tutor gets another mode for it. If you leave this out, a graded quiz becomes one with its first time limit, password, room or grade that waits for a release, and stops being one with the last.",
+        "An exam is monitored, and closed book by default. If you leave this out, a graded quiz becomes an exam when it first gets a time limit, a password, exam room rules or grades that wait for a release. It stops being one when none of these is left.",
     }),
     opensAt: instantField("start", "When students can start. Null for as soon as it's published.").nullable(),
     closesAt: instantField("end", "When open attempts are submitted. Null for never.").nullable(),

@@ -1,18 +1,11 @@
 /** The addresses of the pages in this folder. */
-import { createRoute, lazyRouteComponent, redirect } from "@tanstack/react-router";
+import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
 import { course } from "../../app/frame/layouts.tsx";
-import { places } from "../../shared/links/place-link.tsx";
+import { movedTo } from "../../shared/course/moved.ts";
 
 /** Until version 0.4, each kind of work had its own list. People still have bookmarks and emails with these. */
-function moved<const Path extends string>(path: Path, to: (courseId: string) => string) {
-  return createRoute({
-    getParentRoute: () => course,
-    path,
-    beforeLoad({ location }) {
-      throw redirect({ href: to(location.pathname.split("/")[2] ?? ""), replace: true });
-    },
-  });
-}
+const moved = <const Path extends string>(path: Path, to: string) =>
+  createRoute({ getParentRoute: () => course, path, component: movedTo(to) });
 
 export const activitiesRoutes = [
   createRoute({
@@ -42,11 +35,11 @@ export const activitiesRoutes = [
     path: "activities/$activityId",
     component: lazyRouteComponent(() => import("./activity/get-activity.tsx"), "AnyActivityPage"),
   }),
-  moved("assignments", places.work),
-  moved("assignments/new", places.newAssignment),
-  moved("quizzes", places.work),
-  moved("quizzes/games", places.work),
-  moved("tools", places.work),
-  moved("quizzes/accommodations", places.moreTime),
-  moved("quizzes/$quizId/accommodations", places.moreTime),
+  moved("assignments", "/work"),
+  moved("assignments/new", "/work#assignment"),
+  moved("quizzes", "/work"),
+  moved("quizzes/games", "/work"),
+  moved("tools", "/work"),
+  moved("quizzes/accommodations", "/work/more-time"),
+  moved("quizzes/$quizId/accommodations", "/work/more-time"),
 ] as const;

@@ -9,6 +9,7 @@ import { pointsText } from "../../shared/grading/points-text.ts";
 import { submissionColumn } from "../../shared/grading/submission-column.tsx";
 import { PlaceLink } from "../../shared/links/place-link.tsx";
 import { StudentName } from "../../shared/people/student-name.tsx";
+import { Figures } from "../../shared/work/figures.tsx";
 import { Badge, EmptyState } from "../../ui/elements.tsx";
 import { listText } from "../../ui/list-text.ts";
 import { Notice } from "../../ui/notice.tsx";
@@ -56,14 +57,7 @@ export function Overview(props: RoundProps) {
                   {active.every(({ assigned }) => assigned < reviewsEach) && (
                     <Notice>{text("peer.tooFew", { number: reviewsEach })}</Notice>
                   )}
-                  <dl className="figures">
-                    {figures.map(([label, students]) => (
-                      <div key={label} className="figure">
-                        <dt>{text(label)}</dt>
-                        <dd>{students.length}</dd>
-                      </div>
-                    ))}
-                  </dl>
+                  <Figures of={figures.map(([label, students]) => [text(label), String(students.length)])} />
                   <div>
                     <Segments
                       label={text("peer.show")}

@@ -124,7 +124,7 @@ function Waiting({ today: { grading, regradeRequests = [], threads }, isInCourse
       facts: [
         toGrade > 0 && text("today.toGrade", { count: toGrade }),
         toRelease > 0 && text("today.toRelease", { count: toRelease }),
-        // Of work that is graded without names, the server only tells the day.
+        // For anonymous work, the server only gives the day, so shorter waits would be wrong.
         Date.now() - work.waitingSince > dayMs &&
           text("today.since", { when: relativeText(work.waitingSince) }),
       ],

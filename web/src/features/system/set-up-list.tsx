@@ -52,7 +52,7 @@ export function SetUpList() {
           </ul>
         </section>
       )}
-      {isCreating && <CreateCourseDialog isOpen onClose={() => setCreating(false)} term="" />}
+      {isCreating && <CreateCourseDialog isOpen isFirst onClose={() => setCreating(false)} term="" />}
     </>
   );
 }

@@ -1,7 +1,8 @@
 /** How the class did, at the top of Statistics. */
 import type { ReactNode } from "react";
-import { locale, text } from "../../ui/text.ts";
+import { text } from "../../ui/text.ts";
 import { pointsText } from "../grading/points-text.ts";
+import { percentText } from "../numbers.ts";
 import { Figures } from "./figures.tsx";
 import "./messages.ts";
 
@@ -15,8 +16,6 @@ interface GradeSummaryProps {
   /** What the figures are based on. */
   readonly children?: ReactNode;
 }
-
-const percent = new Intl.NumberFormat(locale, { style: "percent" });
 
 export const figureText = (value: number | null) => (value === null ? "–" : pointsText(value));
 
@@ -40,7 +39,7 @@ export function GradeSummary({ of: summary, more = {}, children }: GradeSummaryP
               className="grade-bar"
               style={{ blockSize: `${(6 * count) / Math.max(1, ...distribution)}rem` }}
             />
-            <span aria-hidden="true">{percent.format(from / 100)}</span>
+            <span aria-hidden="true">{percentText(from)}</span>
           </li>
         ))}
       </ol>

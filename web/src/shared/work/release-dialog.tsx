@@ -20,14 +20,16 @@ interface ReleaseDialogProps {
 
 export function ReleaseDialog({ activityId, children, onRelease, onClose }: ReleaseDialogProps) {
   const { courseId = "" } = useParams({ strict: false });
-  const columns = useRead("grades.getGradebook", { courseId }).data?.columns;
-  const isHidden = columns?.find(({ columnId }) => columnId === activityId)?.posted === false;
+  const gradebook = useRead("grades.getGradebook", { courseId });
+  const isHidden = gradebook.data?.columns.find(({ columnId }) => columnId === activityId)?.posted === false;
   const [unsaved] = unsavedGrades(activityId);
   async function release(key: string) {
     await onRelease(key);
     if (isHidden)
       await runCommand("grades.updateGradeColumn", { courseId, columnId: activityId, posted: true });
   }
+  // Confirming sooner would leave a hidden column hidden.
+  if (gradebook.isLoading) return null;
   return (
     <ConfirmDialog
       title={text("grading.releaseTitle")}

@@ -1,4 +1,4 @@
-/** Graders keep what people type in the browser. A release sends only what is saved, so it asks here what is not. */
+/** Grading forms keep unsaved changes in the browser. The Release dialog uses this to warn about them. */
 import { useEffect } from "react";
 import { hasDraft } from "../../ui/forms/draft.tsx";
 

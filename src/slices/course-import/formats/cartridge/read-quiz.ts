@@ -100,6 +100,8 @@ export function readQuiz(quiz: FoundItem, resource: Resource, cartridge: Cartrid
   const metadata = assessment.child("qtimetadata");
   const attempts = fieldOf(metadata, "cc_maxattempts");
   quiz.settings = {
+    // A time limit doesn't close the course there, so no one has chosen closed book.
+    isExam: false,
     timeLimitMinutes: Math.ceil(Number(fieldOf(metadata, "qmd_timelimit"))) || null,
     attemptsMax: attempts === "unlimited" ? null : Number(attempts) || 1,
   };

@@ -19,6 +19,8 @@ const feedbackModes: Readonly<Record<string, string>> = {
 export function readQuiz(quiz: FoundItem, { activity, bank }: ActivitySource): void {
   const behavior = activity.value("preferredbehaviour") ?? "";
   quiz.settings = {
+    // A time limit doesn't close the course there, so no one has chosen closed book.
+    isExam: false,
     isGraded: Number(activity.value("grade")) > 0,
     opensAt: moodleTime(activity, "timeopen"),
     closesAt: moodleTime(activity, "timeclose"),

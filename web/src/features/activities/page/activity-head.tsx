@@ -61,7 +61,7 @@ export function ActivityHead(
         lead={
           <p className="row soft">
             <span>{inOneLine(activity !== undefined && factsOf(activity), facts)}</span>
-            {/* Tabs have the counts in large. */}
+            {/* Pages with tabs show the counts below them. */}
             {activity && <ActivityBadges activity={tabs ? { ...activity, counts: null } : activity} />}
             {badges}
           </p>

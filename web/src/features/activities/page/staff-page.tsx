@@ -52,9 +52,14 @@ export function StaffPage(
     save.click();
   }
 
+  /** If that save fails and people go on editing, their next Save must only save. */
+  function forgetPublishing() {
+    publishesOnceSaved.current = null;
+  }
+
   function onSaved() {
     if (publishesOnceSaved.current === address) setPublishing(true);
-    publishesOnceSaved.current = null;
+    forgetPublishing();
   }
 
   const isUnsaved = (section: PlacedSection) =>
@@ -94,7 +99,7 @@ export function StaffPage(
           <TabBar activity={activity} sections={sections} open={open} />
           {["", "submissions"].includes(address) && <WorkFigures activity={activity} />}
           {steps.prepare && !activity.isPublished && <p className="soft">{text("work.notReady")}</p>}
-          <div ref={body} key={address} className="stack-wide">
+          <div ref={body} key={address} className="stack-wide" onInput={forgetPublishing}>
             {open.content}
           </div>
         </div>

@@ -191,7 +191,9 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
           {found.queue === "to_grade" && !found.isWithdrawn && (
             <ClaimNotice claim={claim} id={work.submissionId} />
           )}
-          {work.grade === null && <BeforeDeadline dueAt={assignment.dueAt} />}
+          {work.grade === null && assignment.resubmission === "until_graded" && (
+            <BeforeDeadline dueAt={assignment.dueAt} />
+          )}
           <ChooseAttempt found={found} onOpen={onOpen} />
           {found.needsRegrading && <Notice tone="warm" title={text("grading.needsRegrading")} />}
           {found.hasMoreToRegrade && <p className="soft">{text("grading.moreToRegrade")}</p>}

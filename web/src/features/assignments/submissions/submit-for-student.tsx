@@ -47,6 +47,8 @@ export function SubmitForStudent({ assignment, line, onClose }: SubmitForStudent
       <TextField {...form.field("reason")} label={text("reason")} hint={text("forStudent.reasonHint")} />
       <CourseDateField
         {...form.field("receivedAt")}
+        // The end of today is still to come.
+        day="start"
         label={text("forStudent.receivedAt")}
         hint={text("forStudent.receivedAtHint")}
         at={null}

@@ -88,6 +88,9 @@ const Head = memo(
         </span>
         {column && <ColumnFacts book={book} column={column} isUnderBand />}
         {category && <span className="faint">{inOneLine(text("gradebook.subtotal"), weight)}</span>}
+        <span className="gradebook-dots">
+          <Icon name="more" />
+        </span>
       </AriaButton>
     );
     return (

@@ -13,7 +13,7 @@ interface Band {
 }
 
 export interface Layout {
-  /** By category, in the order of the grading scheme. */
+  /** By category, in the order of the grading scheme, and then by due date. */
   readonly columns: readonly Column[];
   /** Subtotals, the total if nothing more is submitted, and late days. */
   readonly summaries: readonly Figure[];
@@ -56,7 +56,9 @@ export function layoutOf(book: Book, shown: readonly Column[]): Layout {
 }
 
 function byCategory({ scheme }: Book, shown: readonly Column[]) {
-  const grouped = Map.groupBy(shown, (column) =>
+  const dueAtOf = ({ dueAt }: Column) => dueAt ?? Number.MAX_SAFE_INTEGER;
+  const byDate = shown.toSorted((one, other) => dueAtOf(one) - dueAtOf(other));
+  const grouped = Map.groupBy(byDate, (column) =>
     scheme.categories.find(({ categoryId }) => categoryId === column.categoryId),
   );
   return [...scheme.categories, undefined].flatMap((category) => {

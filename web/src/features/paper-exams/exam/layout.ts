@@ -20,6 +20,9 @@ export type Edited = Pick<Layout, "instructions" | "nameBox" | "numberGrid" | "r
   readonly questions: readonly Question[];
 };
 
+/** The name under which unsaved changes are kept. They only fit the version of the exam that they began with. */
+export const questionsDraftOf = (examId: string, version: number) => `paper-questions:${examId}:${version}`;
+
 export function editedOf({
   questions,
   instructions,

@@ -20,7 +20,7 @@ import { toast } from "../../../ui/toast.tsx";
 import { useExam } from "../exam-page.tsx";
 import { BlankPage } from "./blank-page.tsx";
 import type { Edited, Layout } from "./layout.ts";
-import { editedOf, inputOf, pointsIn, withNewQuestion, withQuestion } from "./layout.ts";
+import { editedOf, inputOf, pointsIn, questionsDraftOf, withNewQuestion, withQuestion } from "./layout.ts";
 import { QuestionFields } from "./question-fields.tsx";
 
 export function QuestionEditor({ isHomework }: { readonly isHomework: boolean }) {
@@ -36,12 +36,12 @@ function Editor({ saved, isHomework }: { readonly saved: Layout; readonly isHome
   const { examId } = useExam();
   const { onSaved } = useActivityPage();
   const { version } = saved;
-  const draft = `paper-questions:${examId}:${version}`;
+  const draft = questionsDraftOf(examId, version);
   // Every earlier state is kept, for Undo. The last one also outlives the page.
   const [history, setHistory] = useState<readonly Edited[]>(() =>
     [(draftOf(draft).edited as Edited | undefined) ?? []].flat(),
   );
-  const edited = history.at(-1) ?? editedOf(saved);
+  const edited = { ...editedOf(saved), ...history.at(-1) };
   const [selectedKey, select] = useState("");
   const saving = useCommand("paper-exams.savePaperQuestions");
   const { questions, numberGrid, regradeRequestDays } = edited;

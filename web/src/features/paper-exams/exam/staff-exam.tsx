@@ -1,5 +1,6 @@
 /** How a paper exam or handwritten homework fills the page of all work for people who teach. */
 
+import { useRead } from "../../../client/data.ts";
 import { useIsLimited } from "../../../shared/course/if-open.tsx";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Skeleton } from "../../../ui/elements.tsx";
@@ -11,6 +12,7 @@ import type { Steps } from "../../activities/page/next-step.ts";
 import { downloadFile, type StaffProps } from "../exam-page.tsx";
 import { QuestionQueues, useOpenGrader } from "../grading/question-queues.tsx";
 import { ExamOverview } from "./exam-overview.tsx";
+import { questionsDraftOf } from "./layout.ts";
 import { PrintCopies } from "./print-paper-copies.tsx";
 
 const waiting = <Skeleton />;
@@ -31,7 +33,8 @@ export function StaffExam({ head, ...props }: StaffProps & { readonly head: Acti
   const { exam, progress } = props;
   const examId = head.activityId;
   const hasWholeCourse = !useIsLimited();
-  const isScanned = hasWholeCourse && !exam.isHomework && progress.pages > 0;
+  const takesScans = hasWholeCourse && !exam.isHomework && progress.pages > 0;
+  const version = useRead("activities.getActivity", { activityId: examId }).data?.version ?? 0;
   const openGrader = useOpenGrader();
   const ungraded = progress.questions.find(({ answers, graded }) => graded < answers);
   const hasTask = !exam.isHomework || exam.hasBlank || exam.instructions.trim() !== "";
@@ -61,9 +64,10 @@ export function StaffExam({ head, ...props }: StaffProps & { readonly head: Acti
             address: "questions",
             label: text("paper.questions"),
             content: <Questions {...props} />,
+            draft: questionsDraftOf(examId, version),
             hasMainButton: true,
           },
-          isScanned && {
+          takesScans && {
             address: "print",
             label: text("paper.step.print"),
             content: <PrintCopies examId={examId} progress={progress} />,
@@ -71,8 +75,8 @@ export function StaffExam({ head, ...props }: StaffProps & { readonly head: Acti
         ],
         submissions: [
           { content: <Papers /> },
-          isScanned && { address: "scans", label: text("paper.scans"), content: <Scans /> },
-          isScanned && {
+          takesScans && { address: "scans", label: text("paper.scans"), content: <Scans /> },
+          takesScans && {
             address: "names",
             label: text("paper.step.match"),
             content: <Names />,

@@ -117,7 +117,8 @@ function End({
   // Someone who works through a past exam goes on with it, unless they have a plan.
   const onSheet =
     nextProblemId === null || study?.plan ? null : `/courses/${courseId}/practice/problems/${nextProblemId}`;
-  const useful = study?.next?.path.endsWith(problemId) ? undefined : study?.next?.path;
+  const planned = study?.plan?.days.flatMap((day) => day.tasks).filter((task) => !task.isDone) ?? [];
+  const useful = [...planned, study?.next].find((task) => task && !task.path.endsWith(problemId))?.path;
   return (
     <Footer tone={dueAt === null ? "good" : "warm"}>
       <p className="problem-end" role="status">

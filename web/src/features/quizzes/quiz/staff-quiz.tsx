@@ -34,7 +34,12 @@ export function StaffQuiz() {
   const { quizId, courseId, itemCount, counts } = quiz;
   const isLimited = useIsLimited();
   const [isPlaying, setPlaying] = useState(false);
-  const asked = usePages("quizzes.listAskedItems", { quizId, ...useSectionFilter(courseId) }).data;
+  const enabled = (counts?.toGrade ?? 0) > 0;
+  const asked = usePages(
+    "quizzes.listAskedItems",
+    { quizId, ...useSectionFilter(courseId) },
+    { enabled },
+  ).data;
   const ungraded = asked?.pages[0]?.items.find(({ toGrade }) => toGrade > 0);
   const play = { id: "play", label: text("games.playLive"), run: () => setPlaying(true) };
   return (

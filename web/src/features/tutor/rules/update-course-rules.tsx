@@ -8,6 +8,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Badge } from "../../../ui/elements.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+import { MoreOptions } from "../../../ui/forms/more-options.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
@@ -78,14 +79,13 @@ function RulesForm({ rules }: { readonly rules: ReadOutput<"tutor.getCourseRules
               label={text("tutorRules.enabled")}
               hint={text("tutorRules.enabledHint")}
             />
-            <details className="more-options">
-              <summary>{text("tutorRules.howItAnswers")}</summary>
+            <MoreOptions label={text("tutorRules.howItAnswers")}>
               <StageSwitches
                 {...form.field("stages")}
                 stages={rules.stages}
                 isLocked={!rules.choosesStages}
               />
-            </details>
+            </MoreOptions>
             <div>
               <Button type="submit" look="primary" isPending={isPending}>
                 {text("save")}
