@@ -45,6 +45,8 @@ export interface GradebookCell {
   readonly hundredths: number | null;
   /** The column's maximum when the grade was entered. Null for grades from before 0.4. */
   readonly hundredths_max: number | null;
+  /** Whether it's a 0 for missing work, which only counts while the work is missing. */
+  readonly is_for_missing: boolean;
   readonly excused: boolean;
   readonly version: number;
 }

@@ -61,9 +61,10 @@ export function calculator({ scheme, columns }: Terms) {
     const own: Entry[] = [];
     const cells = given.map(({ curvedPoints, replacedBy, countsAs, rankShare, ...cell }) => {
       const column = columnOf.get(cell.columnId);
-      const points = column === undefined || cell.points === null ? null : curved(cell.points, column);
+      const isCurved = column?.curve && !cell.isZeroForMissing;
+      const points = isCurved && cell.points !== null ? curved(cell.points, column) : cell.points;
       if (column !== undefined && !cell.isUnassigned) own.push(entryOf({ ...cell, points }, column));
-      return column?.curve && points !== null ? { ...cell, curvedPoints: points } : cell;
+      return isCurved && points !== null ? { ...cell, curvedPoints: points } : cell;
     });
     const { entries, madeUpBy } = withMakeUps(own);
     const total = bestTotal(rules, entries);

@@ -61,7 +61,9 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
     ),
     ...(replacements.has(row.id) && { replaces: replacements.get(row.id) }),
     hidesNames: row.hides_names,
-    work: isOwnColumn(row) ? null : { kind: row.kind, ...pathsOf(row.declared, row) },
+    work: isOwnColumn(row)
+      ? null
+      : { kind: row.kind, isInPerson: row.declared.isInPerson === true, ...pathsOf(row.declared, row) },
   }));
   return { courseId, slices, scheme, activities, columns };
 }
@@ -163,6 +165,7 @@ function cellOf({ columnId, assignmentId }: GradeColumn, own: Standing, isStaff:
     isExcused: own.isExcused && own.makeUpId === undefined,
     version: own.cellVersion,
     ...(isToGrade && { isToGrade }),
+    ...(own.isZeroForMissing && { isZeroForMissing: true }),
     ...(own.isLate && { isLate: true }),
     ...(isOpen && !own.isSubmitted && isExpected && !own.isOptional && { isOwed: true }),
     ...(own.isOptional && { isOptional: true }),

@@ -267,4 +267,7 @@ export const migrations = [
   migration("grades/0009-add-import-maximum", [
     { addColumn: "hundredths_max", to: "grade_import_cells", as: "integer" },
   ]),
+  migration("grades/0010-add-zeros-for-missing-work", [
+    { addColumn: "is_for_missing", to: "grade_cells", as: "flag not null default 0" },
+  ]),
 ];

@@ -118,6 +118,9 @@ export const GradeColumn = z
     work: z
       .object({
         kind: subjectKindField,
+        isInPerson: z
+          .boolean()
+          .meta({ description: "Whether it's done outside Lyceum, and so is never missing." }),
         path: pathField,
         gradingPath: z.string().meta({ description: "The path of the page where it's graded." }),
       })
@@ -192,6 +195,9 @@ export const GradeCell = z
       .meta({ description: "True if the work is for other students, and has no grade." }),
     isToGrade: mark.meta({
       description: "True if submitted work waits for a grade. For a student, also for its release.",
+    }),
+    isZeroForMissing: mark.meta({
+      description: "True for a 0 that only counts while the work is missing. It isn't curved.",
     }),
     isLate: mark.meta({ description: "True if the work was submitted late." }),
     isOwed: mark.meta({

@@ -31,6 +31,10 @@ const CellChange = z
       description: "Null to remove the grade. For an assignment, its own grade then applies again.",
     }),
     excused: z.boolean().meta({ description: "Whether the student is excused, so that it doesn't count." }),
+    isForMissing: z.boolean().default(false).meta({
+      description:
+        "With 0 points: the 0 only counts while the work is missing, so not after an extension or a submission.",
+    }),
   })
   .meta({ id: "GradeCellWish" });
 
@@ -69,6 +73,7 @@ export const setGradeCells = operation({
       const after = {
         hundredths: request.points === null ? null : Math.round(request.points * 100),
         excused: request.excused,
+        is_for_missing: request.isForMissing && request.points === 0,
       } as const;
       await writeCell(
         { tx, now, newId, emit },

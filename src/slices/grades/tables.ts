@@ -74,6 +74,8 @@ export const gradesTables = declareTables({
       version: integer,
       /** Once it was scaled: its unrounded share of the maximum. See `scaleExactly`. */
       exact_share: real.orNull,
+      /** Whether it's a 0 for missing work, which only counts while the work is missing. */
+      is_for_missing: flag.withDefault(false),
     },
     key: ["column_id", "student_id"],
     indexes: { grade_cells_by_student: ["course_id", "student_id"] },

@@ -11,8 +11,8 @@ export interface CellChange {
   readonly columnId: string;
   readonly studentId: string;
   /** The cell when its version was checked. */
-  readonly before: Pick<GradeCellsTable, "hundredths" | "excused" | "version"> | undefined;
-  readonly after: Pick<GradeCellsTable, "hundredths" | "excused">;
+  readonly before: Pick<GradeCellsTable, "hundredths" | "excused" | "is_for_missing" | "version"> | undefined;
+  readonly after: Pick<GradeCellsTable, "hundredths" | "excused" | "is_for_missing">;
   /** The maximum that the new grade is out of. */
   readonly hundredthsMax: number;
   readonly reason: string;
@@ -37,7 +37,8 @@ export async function writeCell(
   { tx, now, newId, emit }: Pick<Step<GradesTables>, "tx" | "now" | "newId" | "emit">,
   { courseId, columnId, studentId, before, after, hundredthsMax, reason, by, importId }: CellChange,
 ): Promise<void> {
-  if ((before?.hundredths ?? null) === after.hundredths && (before?.excused ?? false) === after.excused)
+  const { hundredths = null, excused = false, is_for_missing = false } = before ?? {};
+  if (hundredths === after.hundredths && excused === after.excused && is_for_missing === after.is_for_missing)
     return;
   const key = { column_id: columnId, student_id: studentId, course_id: courseId };
   const isSameGrade = before?.hundredths === after.hundredths;
@@ -56,9 +57,9 @@ export async function writeCell(
     .values({
       id: newId(),
       ...key,
-      hundredths_before: before?.hundredths ?? null,
+      hundredths_before: hundredths,
       hundredths_after: after.hundredths,
-      excused_before: before?.excused ?? false,
+      excused_before: excused,
       excused_after: after.excused,
       reason,
       changed_by: by,

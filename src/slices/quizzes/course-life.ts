@@ -22,6 +22,7 @@ const quizzes = activityPartFor<QuizzesTables>()({
     })),
     quit_password: row.quit_password && newQuitPassword(random),
     corrections: {},
+    holds_keys: false,
     messages: null,
   }),
 });

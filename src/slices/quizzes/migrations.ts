@@ -305,4 +305,7 @@ export const migrations = [
     { dropTable: "quiz_regrade_requests" },
   ]),
   migration("quizzes/0007-attempt-device", [{ addColumn: "device", to: "quiz_attempts", as: "text" }]),
+  migration("quizzes/0008-hold-keys", [
+    { addColumn: "holds_keys", to: "quizzes", as: "flag not null default 0" },
+  ]),
 ];

@@ -178,6 +178,8 @@ test("Release says when points are typed but not saved, and a grader is told wha
   await release.waitFor();
 
   await points.fill("55");
+  // The warning must also come on another page, after a reload.
+  await ines.goto(ines.url().replace(/\/grade\b.*/, ""));
   await release.click();
   await dialog.getByRole("link", { name: say("work.openUnsaved") }).click();
   await dialog.waitFor({ state: "detached" });

@@ -9,7 +9,7 @@ import { say } from "../app-text.ts";
 import { findings } from "../axe.ts";
 import { type Demo, openDemo } from "../demo.ts";
 import { follow } from "../navigation/follow.ts";
-import { chooseNew, openTab, publish } from "../navigation/work-menus.ts";
+import { chooseAction, chooseNew, openTab, publish } from "../navigation/work-menus.ts";
 import { soon } from "../soon.ts";
 
 let demo: Demo;
@@ -192,8 +192,8 @@ test("Publish says if homework has no task, and if its questions aren't saved", 
   await page.getByRole("button", { name: say("save"), exact: true }).click();
   await page.locator(".page-head").getByText("10 points").waitFor();
   await page.getByLabel(say("paper.instructions")).fill("Show your work.");
-  await openTab(page, "work.tab.overview");
-  await page.getByRole("button", { name: say("work.publish") }).click();
+  await follow(page, `/courses/${courseId}/work`);
+  await chooseAction(page, "handwritten_homework", "work.publish");
   await dialog().getByText(say("paper.publishWithoutTask")).waitFor();
   await dialog()
     .getByRole("link", { name: say("work.openUnsaved") })

@@ -100,6 +100,8 @@ export interface Standing extends Dates {
   readonly gradedBy: string | null;
   /** Whether the grade was entered in the gradebook. */
   readonly isOverride: boolean;
+  /** Whether that is a 0 for missing work. It stops counting when they get more time or submit, and is never curved. */
+  readonly isZeroForMissing: boolean;
   /** Whether the student sees the grade. */
   readonly isReleased: boolean;
   /** Since when they see the grade that the work itself got, or null. 0 if that was as they finished. */
@@ -149,7 +151,10 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
 
   const isShown =
     facts.hundredths !== null && facts.released_at !== null && hasCome(situation.shownFrom, now);
-  const override = isStudents && !activity.posted ? null : (cell?.hundredths ?? null);
+  // Work that is done in person has no deadline that could be extended.
+  const isAbsent = !facts.is_submitted && facts.hundredths === null && (isOverdue || kind.isInPerson);
+  const entered = cell?.is_for_missing && !isAbsent ? null : (cell?.hundredths ?? null);
+  const override = isStudents && !activity.posted ? null : entered;
   const isReleased = activity.posted && (override !== null || isShown);
   const isExcused = cell?.excused === true;
   const isDone = facts.is_submitted || facts.hundredths !== null || override !== null || isExcused;
@@ -211,6 +216,7 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
     gradedAt: isStudents && !isShown ? null : facts.graded_at,
     gradedBy: isStudents && !isShown ? null : facts.graded_by,
     isOverride: override !== null,
+    isZeroForMissing: override !== null && cell?.is_for_missing === true,
     isReleased,
     releasedAt: isShown ? Math.max(facts.released_at ?? 0, situation.shownFrom) : null,
     isConcealed,

@@ -83,7 +83,7 @@ export async function fitCells(
     );
     await writeCell(step, {
       ...{ courseId, columnId, studentId: before.student_id, before, hundredthsMax, by },
-      after: { hundredths, excused: before.excused },
+      after: { hundredths, excused: before.excused, is_for_missing: before.is_for_missing },
       reason: `Scaled from ${earlierMax / 100} to ${hundredthsMax / 100} points.`,
       importId: null,
     });

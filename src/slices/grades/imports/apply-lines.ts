@@ -45,7 +45,7 @@ async function setCells(
   const lines = await loadLines(tx, book, { studentIds, reader: "staff", now });
   const set = await tx
     .selectFrom("grade_cells")
-    .select(["column_id", "student_id", "hundredths", "excused", "version"])
+    .select(["column_id", "student_id", "hundredths", "excused", "is_for_missing", "version"])
     .where("course_id", "=", row.course_id)
     .where("student_id", "in", studentIds)
     .execute();
@@ -67,7 +67,7 @@ async function setCells(
       columnId: cell.column_id,
       studentId: cell.student_id,
       before: set.find((each) => each.column_id === cell.column_id && each.student_id === cell.student_id),
-      after: { hundredths: cell.hundredths, excused: cell.excused },
+      after: { hundredths: cell.hundredths, excused: cell.excused, is_for_missing: false },
       hundredthsMax: requireColumn(book, cell.column_id).points_max_hundredths,
       reason: `CSV: ${row.file_name}`.slice(0, 500),
       by,

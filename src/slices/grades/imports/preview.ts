@@ -270,11 +270,9 @@ async function whatIsHere(
   for (const [studentId, line] of lines)
     for (const cell of line.cells) {
       const key = gradeKey(cell.columnId, studentId);
-      const [change, grade, own] = [
-        changeOf.get(key),
-        line.standingIn(cell.columnId),
-        ownOf.get(key) ?? null,
-      ];
+      const [change, grade] = [changeOf.get(key), line.standingIn(cell.columnId)];
+      // A 0 for missing work is still stored after the work has come in.
+      const own = grade.isOverride ? (ownOf.get(key) ?? null) : null;
       const isByAssignment = own === null && !cell.isExcused && grade.hundredths !== null;
       here.set(key, {
         hundredths: cell.points === null ? null : Math.round(cell.points * 100),

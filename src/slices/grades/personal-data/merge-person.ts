@@ -35,7 +35,7 @@ export async function mergeInGradebooks(
     if (after.hundredths === into.hundredths && after.excused === into.excused) continue;
     await tx
       .updateTable("grade_cells")
-      .set((each) => ({ ...after, version: each("version", "+", 1) }))
+      .set((each) => ({ ...after, is_for_missing: false, version: each("version", "+", 1) }))
       .where("column_id", "=", key.column_id)
       .where("student_id", "=", key.student_id)
       .execute();

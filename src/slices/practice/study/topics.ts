@@ -33,7 +33,7 @@ export type Studying = Awaited<ReturnType<typeof loadStudying>>;
 
 /** Only topics with something to work on, in the order of the course. What fits no topic comes last, with an empty id. */
 export async function loadTopics(practicing: Practicing, actor: Actor, { student, problems }: Studying) {
-  const { courseId } = practicing;
+  const { courseId, now } = practicing;
   const rows = seesPrivateRows(actor)
     ? await ownCards(practicing).select(["card_id", "due_at", "reviewed_at"]).execute()
     : [];

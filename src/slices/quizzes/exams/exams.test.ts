@@ -11,6 +11,7 @@ import { materialsSlice } from "../../materials/slice.ts";
 import { questionBankSlice } from "../../question-bank/slice.ts";
 import type { reviewAttempt } from "../attempts/review-attempt.ts";
 import { buildAttempt, buildItem, buildQuiz } from "../fixtures.ts";
+import type { Quiz } from "../quiz/get-quiz.ts";
 import { quizzesSlice } from "../slice.ts";
 import { configKeyOf } from "./exam-browser.ts";
 import type { monitorExam } from "./monitor-exam.ts";
@@ -151,6 +152,28 @@ eachCourse("the monitor of an exam", [materialsSlice, questionBankSlice, quizzes
       if (closesAt === null) await teach("quizzes.releaseResults");
       else school.clock.advance(10 * minuteMs);
       assert.equal((await review()).questions.length, 1);
+    }
+  });
+
+  test("releasing only the grades of an open quiz keeps its correct answers hidden, whatever its settings", async () => {
+    const { test: school, people } = built();
+    const content = { type: "short_text", text: "Red?", answers: [{ text: "Mars" }] };
+    for (const reviewSolutions of ["after_submit", "after_close", "on_release"]) {
+      const { itemId } = await buildItem(built(), content);
+      const closesAt = school.clock.now() + minuteMs;
+      const settings = { closesAt, attemptsMax: 2, reviewGrade: "on_release", reviewSolutions };
+      const quizId = await buildQuiz(built(), [{ itemId }], settings);
+      await buildAttempt(built(), quizId);
+      const quiz = () => school.must<Quiz>(people.instructor.token, "quizzes.getQuiz", { quizId });
+      const release = (holdsKeys: boolean) =>
+        school.must(people.instructor.token, "quizzes.releaseResults", { quizId, holdsKeys });
+      assert.notEqual((await quiz()).keysUsableIn, null);
+      await release(false);
+      assert.partialDeepStrictEqual((await quiz()).review, { grade: true, solutions: true });
+      await release(true);
+      assert.partialDeepStrictEqual((await quiz()).review, { grade: true, solutions: false });
+      school.clock.advance(10 * minuteMs);
+      assert.partialDeepStrictEqual(await quiz(), { review: { solutions: true }, keysUsableIn: null });
     }
   });
 

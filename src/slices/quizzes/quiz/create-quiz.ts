@@ -77,6 +77,7 @@ export async function newQuizRow(
       ...(await columnsOfParts(tx, courseId, parts)),
       quit_password: settings.requiresExamBrowser ? newQuitPassword(random) : null,
       corrections: {},
+      holds_keys: false,
       messages: null,
     },
   );

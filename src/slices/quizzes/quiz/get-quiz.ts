@@ -9,7 +9,7 @@ import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { QuizSummary, summariesOf } from "./quiz-view.ts";
 import { settingsOf } from "./quizzes.ts";
-import { keysWaitFor, loadReview } from "./review.ts";
+import { loadKeyUse, loadReview } from "./review.ts";
 import { QuizSettings } from "./settings-schema.ts";
 
 const Quiz = QuizSummary.extend({
@@ -27,6 +27,10 @@ const Quiz = QuizSummary.extend({
       description:
         "For staff: the quiz that must close for everyone before students see the correct answers.",
     }),
+  keysUsableIn: z.string().nullable().meta({
+    description:
+      "For staff: the title of a quiz that hasn't closed, in which students could use the hidden correct answers.",
+  }),
   isReleased: z.boolean().meta({ description: "Whether an instructor has released the results." }),
   opensInMs: z.int().nullable().meta({ description: "Null once it has opened." }),
   isMonitored: z
@@ -53,11 +57,15 @@ export const getQuiz = operation({
     const isUpcoming = windowAt(summary.rules, now) === "upcoming";
     const asOwn = await loadAsAssigned(db, row.course_id, changedBy(actor));
     const hidden = { password: null, instructions: isUpcoming ? "" : row.instructions };
+    const looking = { database: db, slices, now };
+    const review = await loadReview(looking, row);
     return {
       ...summary,
       settings: settingsOf(teaches(found.access) ? row : { ...asOwn(row), ...hidden }),
-      review: await loadReview({ database: db, slices, now }, row),
-      keysWaitFor: teaches(found.access) ? await keysWaitFor({ database: db, slices, now }, row) : null,
+      review,
+      ...(teaches(found.access)
+        ? await loadKeyUse(looking, row, review)
+        : { keysWaitFor: null, keysUsableIn: null }),
       isReleased: row.released_at !== null,
       opensInMs: isUpcoming ? (summary.rules.opensAt ?? 0) - exactTime(now) : null,
       isMonitored: isMonitored(row),

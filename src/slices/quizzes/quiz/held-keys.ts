@@ -10,7 +10,7 @@ import { loadAssigned, manages, permittedCourses, teaches } from "#slices/course
 import type { QuizzesTables } from "../tables.ts";
 import { anyAttempt } from "./changes.ts";
 import { quizzesIn } from "./quizzes.ts";
-import { overWithRepeats } from "./review.ts";
+import { areKeysReleased, overWithRepeats } from "./review.ts";
 
 export const heldKeysGuard = changeGuards(async (permission, question, { leavesWorkAlone }) => {
   if (question.actor.kind !== "person" || leavesWorkAlone) return [];
@@ -41,7 +41,7 @@ async function watchKeys(looking: Looking & { readonly now: number }, courseId: 
       sittings.flatMap((other) => (isOtherSitting(assigned, quiz, other) ? other.id : [])),
     );
     if (among.size === 0) return [];
-    if (quiz.released_at !== null || !(await anyAttempt(db, quiz.id).executeTakeFirst())) return [];
+    if (areKeysReleased(quiz) || !(await anyAttempt(db, quiz.id).executeTakeFirst())) return [];
     const { at, last } = await overWithRepeats(looking, quiz, among);
     if (at <= looking.now || last?.id === quiz.id) return [];
     async function check() {

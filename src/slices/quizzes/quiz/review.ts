@@ -30,6 +30,7 @@ type ReviewedQuiz = RuledQuiz &
     | "grade_release"
     | "review_answers"
     | "review_solutions"
+    | "holds_keys"
     | "requires_exam_browser"
     | "requires_school_network"
   >;
@@ -48,11 +49,15 @@ export async function loadReview(looking: Looking, quiz: ReviewedQuiz): Promise<
   const solutions = answers && hasCome(shownAt(quiz.review_solutions, quiz, rules), now);
   const answersWait = answers && answersWaitForEnd(quiz, rules);
   const isHeld =
-    (answersWait || (solutions && quiz.review_solutions === "after_close")) &&
-    quiz.released_at === null &&
+    (answersWait || (solutions && (quiz.review_solutions === "after_close" || quiz.holds_keys))) &&
+    !areKeysReleased(quiz) &&
     !hasCome((await overWithRepeats(looking, quiz)).at, now);
   return { grade, answers: answers && !(isHeld && answersWait), solutions: solutions && !isHeld };
 }
+
+/** Whether an instructor has chosen to show the correct answers, even if students could still use them. */
+export const areKeysReleased = (quiz: Pick<ReviewedQuiz, "released_at" | "holds_keys">) =>
+  quiz.released_at !== null && !quiz.holds_keys;
 
 const answersWaitForEnd = (quiz: ReviewedQuiz, rules: ClassRules) =>
   [quiz.grade_release, quiz.review_answers].includes("after_close") || heldUntil(quiz, rules) > 0;
@@ -88,13 +93,17 @@ export async function overWithRepeats(
   return overOf(quiz.id);
 }
 
-/** For staff: the work whose end the correct answers are waiting for, if any. */
-export async function keysWaitFor(looking: Looking, quiz: ReviewedQuiz) {
+/** For staff: the quiz in which students could still use the correct answers, and whether those wait for it by themselves. */
+export async function loadKeyUse(looking: Looking, quiz: ReviewedQuiz, { solutions }: Review) {
   const times = [quiz.grade_release, quiz.review_answers, quiz.review_solutions];
-  if (times.includes("never") || times.includes("on_release") || (await loadReview(looking, quiz)).solutions)
-    return null;
+  if (solutions || times.includes("never")) return { keysWaitFor: null, keysUsableIn: null };
   const { at, last } = await overWithRepeats(looking, quiz);
-  return { title: last?.title ?? "", until: at === Infinity ? null : at };
+  const title = last?.title ?? "";
+  const waitsForRelease = times.includes("on_release") && quiz.released_at === null;
+  return {
+    keysWaitFor: waitsForRelease ? null : { title, until: at === Infinity ? null : at },
+    keysUsableIn: hasCome(at, looking.now) ? null : title,
+  };
 }
 
 /** `loadReview` for one student. While they have an attempt open, earlier ones would give its answers away. */
@@ -187,6 +196,7 @@ export function reviewWaitsFor(
   if (forAll.answers && !own.answers) return "open_attempt";
   const times = own.answers ? [quiz.review_solutions] : [quiz.grade_release, quiz.review_answers];
   if (times.includes("never")) return "never";
+  if (quiz.holds_keys) return rules.closingDates(quiz).includes(Infinity) ? "release" : "close";
   const held = heldUntil(quiz, rules);
   if (!hasCome(held, now) && quiz.released_at !== null) return "close";
   return held === Infinity || times.some((time) => needsRelease(time, quiz, rules)) ? "release" : "close";

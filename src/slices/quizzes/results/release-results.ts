@@ -14,12 +14,25 @@ export const releaseResults = operation({
   input: z.strictObject({
     quizId: quizIdField,
     released: z.boolean().default(true).meta({ description: "False undoes the release." }),
+    holdsKeys: z.boolean().default(false).meta({
+      description:
+        "True releases the grades, while the correct answers wait until no one can use them anymore.",
+    }),
   }),
   output: SavedQuiz,
   policy: releasesGrades(isStaffOfQuiz),
-  async handle({ input: { quizId, released }, found: { row, courseId }, actor, tx, now, emit, slices }) {
+  async handle({
+    input: { quizId, released, holdsKeys },
+    found: { row, courseId },
+    actor,
+    tx,
+    now,
+    emit,
+    slices,
+  }) {
     const saved = await quizRows.update({ tx, actor, now }, row, {
       released_at: released ? (row.released_at ?? now) : null,
+      holds_keys: released && holdsKeys,
     });
     const before = await loadReview({ database: tx, slices, now }, row);
     const after = await loadReview({ database: tx, slices, now }, saved);

@@ -137,7 +137,7 @@ function ScoreTable({ assignment: { courseId, assignmentId }, scores }: ScoresPr
           cell: ({ studentId, name }) =>
             studentId ? <StudentName personId={studentId} name={name} /> : name,
         },
-        submissionColumn({ courseId, assignmentId }, ({ name }) => name),
+        submissionColumn<TestScore>({ courseId, assignmentId }, ({ name }) => name),
         {
           title: text("scores.score"),
           align: "end",

@@ -21,6 +21,8 @@ export const feature: Feature = {
     curve: { path: "/grades/final#curve", shownTo: "managers" },
     finalGrades: { path: "/grades/final", shownTo: "managers" },
     gradebook: { path: "/grades", shownTo: "staff" },
+    missing: { path: "/grades?state=missing", shownTo: "staff" },
+    release: { path: "/grades?state=unreleased", shownTo: "managers" },
     weights: { path: "/grades/scheme", shownTo: "wholeCourse" },
     lateDays: { path: "/grades/scheme#late-days", shownTo: "wholeCourse" },
   },

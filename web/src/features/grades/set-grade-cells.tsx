@@ -54,6 +54,7 @@ export function SetGradeCellDialog({
       columnId: column.columnId,
       studentId: student.personId,
       version: cell.version,
+      isForMissing: cell.isZeroForMissing === true,
       ...values,
     };
     await run({ courseId, cells: [cellChange], reason }, key);

@@ -18,6 +18,8 @@ export interface CellChange {
   readonly cell: Cell;
   readonly points: number | null;
   readonly excused: boolean;
+  /** Whether it's a 0 that only counts while the work is missing. */
+  readonly isForMissing?: boolean;
 }
 
 /** Grades that weren't saved, and why. */
@@ -96,12 +98,14 @@ export function useCellSaver(book: Book, studentCount: number): CellSaver {
         const { cells } = await run({
           courseId,
           reason: "",
-          cells: some.map(({ column, student, cell, points, excused }) => ({
+          cells: some.map(({ column, student, cell, points, excused, isForMissing }) => ({
             columnId: column.columnId,
             studentId: student.personId,
             version: cell.version,
             points,
             excused,
+            // Excusing a student doesn't turn such a 0 into one that stays.
+            isForMissing: isForMissing ?? cell.isZeroForMissing === true,
           })),
         });
         show(cells);
@@ -115,6 +119,7 @@ export function useCellSaver(book: Book, studentCount: number): CellSaver {
             cell: now,
             points: ownPoints(cellChange.cell, cellChange.column),
             excused: cellChange.cell.isExcused,
+            isForMissing: cellChange.cell.isZeroForMissing === true,
           });
         }
       }

@@ -131,8 +131,9 @@ function Submissions({ rows, courseId, round }: RoundProps & { readonly rows: Li
             </span>
           ),
         },
-        submissionColumn({ courseId, assignmentId: round.assignmentId }, ({ authors }) =>
-          listText(authors.map(({ name }) => name)),
+        submissionColumn<Lists["submissions"][number]>(
+          { courseId, assignmentId: round.assignmentId },
+          ({ authors }) => listText(authors.map(({ name }) => name)),
         ),
         {
           title: text("peer.reviews"),

@@ -50,7 +50,8 @@ export function CourseDateField(props: CourseDateFieldProps) {
       value={entered.split("T")[0] ?? ""}
       data-sends={meant ?? ""}
       onChange={(chosen) => enter(withDay(entered, chosen, day))}
-      isRequired={isRequired}
+      // A time without a day would be dropped.
+      isRequired={isRequired || entered !== ""}
     >
       {keeper}
       <Label className="field-label">
@@ -58,7 +59,7 @@ export function CourseDateField(props: CourseDateFieldProps) {
         {!isRequired && <span className="field-optional">{text("optional")}</span>}
       </Label>
       <div className="day-and-time">
-        <Input className="input" type="date" />
+        <Input className="input" type="date" min="2000-01-01" />
         <TimeInput entered={entered} labelId={labelId} onChange={enter} />
       </div>
       <Text slot="description" className="field-hint">

@@ -12,7 +12,6 @@ import { limitOf } from "../../../ui/forms/form-for.ts";
 import type { MenuAction } from "../../../ui/menu.tsx";
 import { labelOf, text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
-import { PublishDialog } from "../page/publish-dialog.tsx";
 import { CopyActivityDialog } from "./copy-activity.tsx";
 import { MoveActivityDialog } from "./move-activity.tsx";
 import { UpdateActivityDialog } from "./update-activity.tsx";
@@ -35,7 +34,7 @@ export function ActivityMenu({ activity, actions = [], onPublish, isOnItsPage = 
   const { activityId, courseId, kind, title, isPublished, can } = activity;
   const mayChange = !useIsLimited(activityId);
   const teachesAll = !useIsLimited();
-  const [dialog, setDialog] = useState<"publish" | "edit" | "move" | "copy" | "delete" | null>(null);
+  const [dialog, setDialog] = useState<"edit" | "move" | "copy" | "delete" | null>(null);
   const update = useCommand("activities.updateActivity");
   const duplicate = useCommand("activities.duplicateActivity");
   const restore = useCommand("activities.restoreActivity");
@@ -64,7 +63,8 @@ export function ActivityMenu({ activity, actions = [], onPublish, isOnItsPage = 
   }
 
   const entry = (id: string, label: string, run: () => void): MenuAction => ({ id, label, run });
-  const publish = onPublish ?? (() => setDialog("publish"));
+  // Only its page knows what is missing or unsaved, and the rules of its kind.
+  const publish = onPublish ?? (() => history.push(`${activity.path}#publish`));
   const mayPublish = mayChange && can.publish && !isPublished && onPublish !== null;
   const copy = can.duplicate && teachesAll && entry("copy", text("work.copy"), () => setDialog("copy"));
   const all = [
@@ -97,7 +97,6 @@ export function ActivityMenu({ activity, actions = [], onPublish, isOnItsPage = 
         actions={all.filter((action) => action !== false)}
         whenArchived={copy ? [copy] : []}
       />
-      {dialog === "publish" && <PublishDialog activity={activity} onClose={close} />}
       {dialog === "edit" && <UpdateActivityDialog activity={activity} onClose={close} />}
       {dialog === "move" && <MoveActivityDialog activity={activity} onClose={close} />}
       {dialog === "copy" && <CopyActivityDialog activity={activity} onClose={close} />}

@@ -1,9 +1,10 @@
 /** An activity's page for people who teach: one filled button for the next step, and the tabs. */
 import { Navigate, useParams } from "@tanstack/react-router";
-import { useRef, useState } from "react";
+import { useRef } from "react";
 import type { Activity, Course } from "../../../client/contract.ts";
 import { isOpen } from "../../../shared/course/course-context.ts";
 import { useIsLimited } from "../../../shared/course/if-open.tsx";
+import { useLinkedDialog } from "../../../shared/links/linked-dialog.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { gradingLabel } from "../../../shared/work/grading-row.tsx";
 import { ActivityPageContext } from "../../../shared/work/page-context.tsx";
@@ -24,14 +25,14 @@ export function StaffPage(
 ) {
   const { activity, course, tabs, steps = {}, actions, buttons, beforePublishing, children } = props;
   const { section: address = "" } = useParams({ strict: false });
-  const [isPublishing, setPublishing] = useState(false);
+  const [dialog, setDialog] = useLinkedDialog(["publish"]);
   const publishesOnceSaved = useRef<string | null>(null);
   const body = useRef<HTMLDivElement>(null);
   const mayChange = !useIsLimited(activity.activityId);
   const sections = sectionsOf(tabs ?? {});
   const open = sections.find((section) => section.address === address);
   if (open === undefined && address !== "")
-    return <Navigate to={pathOf(activity, formerAddresses.get(address) ?? "")} replace />;
+    return <Navigate to={pathOf(activity, formerAddresses.get(address) ?? "")} search replace />;
 
   const mayPublish = mayChange && activity.can.publish && !activity.isPublished && !steps.prepare;
   const mayRelease = course.mayManage && canRelease(activity);
@@ -47,7 +48,7 @@ export function StaffPage(
   /** What people have just typed is saved first, so that students get what is on the screen. */
   function publish() {
     const save = body.current?.querySelector<HTMLElement>("[data-draft]");
-    if (!save || !hasDraft(save.dataset.draft ?? "")) return setPublishing(true);
+    if (!save || !hasDraft(save.dataset.draft ?? "")) return setDialog("publish");
     publishesOnceSaved.current = address;
     save.click();
   }
@@ -58,7 +59,7 @@ export function StaffPage(
   }
 
   function onSaved() {
-    if (publishesOnceSaved.current === address) setPublishing(true);
+    if (publishesOnceSaved.current === address) setDialog("publish");
     forgetPublishing();
   }
 
@@ -104,12 +105,8 @@ export function StaffPage(
           </div>
         </div>
       )}
-      {isPublishing && (
-        <PublishDialog
-          activity={activity}
-          unsaved={sections.find(isUnsaved)}
-          onClose={() => setPublishing(false)}
-        >
+      {dialog === "publish" && mayPublish && (
+        <PublishDialog activity={activity} unsaved={sections.find(isUnsaved)} onClose={() => setDialog(null)}>
           {beforePublishing}
         </PublishDialog>
       )}

@@ -8,7 +8,7 @@ import { Skeleton } from "../../../ui/elements.tsx";
 import { listText } from "../../../ui/list-text.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { type Book, type Column, cellIn, type Row } from "../book.ts";
+import { type Book, type Column, cellIn, hasState, type Row } from "../book.ts";
 import { ColumnCurveDialog } from "../final/curve-grade-column.tsx";
 import { GradeColumnDialog } from "../update-grade-column.tsx";
 import type { CellSaver } from "../use-cells.ts";
@@ -73,15 +73,20 @@ function ShowColumn({ book, column: { columnId, title }, onClose }: Props) {
   );
 }
 
-/** The zeros are saved like pasted grades, so they can be undone. */
+/** The zeros are saved like pasted grades, so they can be undone. Unlike those, they only count while the work is missing. */
 function GiveZeros(props: Props) {
   const { column, rows, isWhole, saver, onClose } = props;
+  const isInPerson = column.work?.isInPerson === true;
+  // Lyceum can't know who came to an exam. Once it has grades, those without a paper probably didn't.
+  const wasHeld = isInPerson && rows.some((row) => typeof cellIn(row, column.columnId)?.points === "number");
   const zeros = rows.flatMap((row) => {
     const cell = cellIn(row, column.columnId);
-    return cell?.isMissing ? { column, student: row.student, cell, points: 0, excused: false } : [];
+    return cell && (cell.isMissing || (wasHeld && hasState(cell, "empty")))
+      ? { column, student: row.student, cell, points: 0, excused: false, isForMissing: true }
+      : [];
   });
-  if (!isWhole || zeros.length === 0)
-    return <Note {...props}>{isWhole ? <p>{text("zeros.none")}</p> : <Skeleton />}</Note>;
+  const none = text(isInPerson ? "zeros.noneAbsent" : "zeros.none");
+  if (!isWhole || zeros.length === 0) return <Note {...props}>{isWhole ? <p>{none}</p> : <Skeleton />}</Note>;
   return (
     <ConfirmDialog
       title={text("zeros.title", { count: zeros.length, column: column.title })}
@@ -95,8 +100,7 @@ function GiveZeros(props: Props) {
     >
       {zeros.length <= namesMax && <p>{listText(zeros.map(({ student }) => student.name))}</p>}
       {column.posted && <p className="soft">{text("zeros.seen")}</p>}
-      <p className="soft">{text("zeros.hint")}</p>
-      {column.curve?.method === "add" && <p className="soft">{text("zeros.curved")}</p>}
+      <p className="soft">{text(isInPerson ? "zeros.hintAbsent" : "zeros.hint")}</p>
     </ConfirmDialog>
   );
 }

@@ -7,6 +7,7 @@ import { ReleaseDialog } from "../../../shared/work/release-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { dateTimeText } from "../../../ui/elements.tsx";
+import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
@@ -30,7 +31,6 @@ export function Release() {
     (useRead("activities.getActivity", { activityId: quiz.quizId }).data?.counts?.toRelease ?? 0) > 0;
   if (!hasAttempts(quiz)) return null;
   const { shown, possible } = partsOf(quiz);
-  const action = asked ?? (isReleased ? "unrelease" : "release");
   return (
     <div className="row row-apart">
       <p className="grow soft" role="status">
@@ -43,8 +43,13 @@ export function Release() {
                 date: dateTimeText(keysWaitFor.until),
               }))}
       </p>
-      {quiz.mayManage && (isReleased || (possible !== shown && !gradesWait)) && (
-        <Button onPress={() => ask(action)}>{text(`results.${action}`)}</Button>
+      {quiz.mayManage && isReleased && (
+        <Button onPress={() => ask("unrelease")}>{text("results.unrelease")}</Button>
+      )}
+      {quiz.mayManage && possible !== shown && !gradesWait && (
+        <Button onPress={() => ask("release")}>
+          {text(shown === "nothing" ? "results.release" : "results.releaseKeys")}
+        </Button>
       )}
       {asked === "release" && <ReleaseResults quiz={quiz} onClose={() => ask(null)} />}
       {asked === "unrelease" && <UndoRelease quiz={quiz} onClose={() => ask(null)} />}
@@ -57,7 +62,8 @@ export function ReleaseQuiz({ activityId: quizId, fallback, onClose }: ReleasePr
   const { data: quiz, error } = useRead("quizzes.getQuiz", { quizId });
   if (quiz === undefined) return <ErrorNotice error={error} />;
   const { shown, possible } = partsOf(quiz);
-  if (!hasAttempts(quiz) || quiz.isReleased || shown === possible) return fallback;
+  // These buttons are about grades. Once students see those, only the quiz's own page releases more.
+  if (!hasAttempts(quiz) || shown !== "nothing" || possible === "nothing") return fallback;
   return <ReleaseResults quiz={quiz} onClose={onClose} />;
 }
 
@@ -75,15 +81,31 @@ interface DialogProps {
 }
 
 function ReleaseResults({ quiz, onClose }: DialogProps) {
-  const { quizId, counts } = quiz;
+  const { quizId, counts, keysUsableIn } = quiz;
+  const { shown, possible } = partsOf(quiz);
   const waiting = counts === null ? 0 : Math.max(counts.students - counts.submitted, counts.inProgress);
+  // If students have their grades already, the answers are all that is left to release.
+  const [showsKeys, setShowsKeys] = useState(shown !== "nothing");
+  const holdsKeys = keysUsableIn !== null && !showsKeys;
   async function release(key: string) {
-    await runCommand("quizzes.releaseResults", { quizId, released: true }, key);
+    await runCommand("quizzes.releaseResults", { quizId, released: true, holdsKeys }, key);
     toast(text("results.released"));
   }
   return (
     <ReleaseDialog activityId={quizId} onRelease={release} onClose={onClose}>
-      <p>{text("results.release.hint", { what: text(`results.part.${partsOf(quiz).possible}`) })}</p>
+      <p>
+        {holdsKeys
+          ? text("results.release.holdsKeys", { title: keysUsableIn })
+          : text("results.release.hint", { what: text(`results.part.${possible}`) })}
+      </p>
+      {keysUsableIn !== null && shown === "nothing" && (
+        <Checkbox isSelected={showsKeys} onChange={setShowsKeys} isKept={false}>
+          {text("results.release.showsKeys")}
+        </Checkbox>
+      )}
+      {keysUsableIn !== null && showsKeys && (
+        <Notice tone="warm">{text("results.release.keysUsable", { title: keysUsableIn })}</Notice>
+      )}
       {waiting > 0 && <Notice tone="warm">{text("results.notDone", { count: waiting })}</Notice>}
     </ReleaseDialog>
   );

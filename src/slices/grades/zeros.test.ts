@@ -1,0 +1,80 @@
+/** A 0 for missing work, and what happens to it afterward. */
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { hourMs } from "#base/time-units.ts";
+import { buildExtension, buildGrade, buildSubmission } from "../assignments/fixtures.ts";
+import { assignmentsSlice } from "../assignments/slice.ts";
+import { setting } from "../assignments/testing.ts";
+import { eachCourse } from "../courses/testing.ts";
+import { materialsSlice } from "../materials/slice.ts";
+import { observersSlice } from "../observers/slice.ts";
+import type { GradeCell } from "./schema.ts";
+import { gradesSlice } from "./slice.ts";
+
+eachCourse(
+  "zeros for missing work",
+  [observersSlice, materialsSlice, assignmentsSlice, gradesSlice],
+  (built) => {
+    const teach = (name: string, input: object) =>
+      built().test.must(built().people.instructor.token, name, { ...input });
+
+    async function missed() {
+      const { test: school, people, course } = built();
+      const { courseId } = course;
+      const assignment = await setting(built(), { dueAt: school.clock.now() + hourMs });
+      const { assignmentId: columnId } = assignment;
+      school.clock.advance(2 * hourMs);
+      async function seen() {
+        const { cells } = await school.must<{ cells: GradeCell[] }>(
+          people.student.token,
+          "grades.getStudentGrades",
+          { courseId },
+        );
+        return cells.find((cell) => cell.columnId === columnId) ?? assert.fail();
+      }
+      async function giveZero(isForMissing: boolean) {
+        const { version } = await seen();
+        const cell = {
+          columnId,
+          studentId: people.student.id,
+          version,
+          points: 0,
+          excused: false,
+          isForMissing,
+        };
+        await teach("grades.setGradeCells", { courseId, cells: [cell] });
+      }
+      await giveZero(true);
+      assert.equal((await seen()).points, 0);
+      return { assignment, courseId, columnId, seen, giveZero };
+    }
+
+    test("it goes away during an extension, and comes back if nothing is submitted", async () => {
+      const { assignment, seen } = await missed();
+      const { clock } = built().test;
+      await buildExtension(built(), assignment, { dueAt: clock.now() + hourMs });
+      assert.equal((await seen()).points, null);
+      clock.advance(2 * hourMs);
+      assert.equal((await seen()).points, 0);
+    });
+
+    test("work that comes in later gets its own grade, unless someone types a 0", async () => {
+      const { assignment, columnId, seen, giveZero } = await missed();
+      const submission = await buildSubmission(built(), assignment);
+      assert.partialDeepStrictEqual(await seen(), { points: null, isToGrade: true });
+      await buildGrade(built(), submission, { points: 9 });
+      await teach("assignments.releaseGrades", { assignmentId: columnId });
+      assert.equal((await seen()).points, 9);
+      await giveZero(false);
+      assert.equal((await seen()).points, 0);
+    });
+
+    test("a curve leaves it at 0", async () => {
+      const { courseId, columnId, seen } = await missed();
+      const curve = { method: "add", amount: 3, isCapped: true };
+      await teach("grades.curveGradeColumn", { courseId, columnId, curve });
+      assert.equal((await seen()).curvedPoints, undefined);
+    });
+  },
+);
