@@ -350,3 +350,16 @@ test("an assistant can give their section more time for started work, but not le
   await change({ ...also(section(late, { dueAt: day(10) })), seenGradeChanges: "none" });
   assert.deepEqual(await dueDates(assignmentId), [day(2), day(10), day(5)]);
 });
+
+test("a limited assistant's count of grades to release doesn't follow another section's closing date", async () => {
+  const { enrollmentId } = await enroll("assistant", "teaching_assistant");
+  await call("instructor", "courses.limitAssistant", { enrollmentId, isLimited: true });
+  await move("assistant", early);
+  const assignTo = onlyFor(section(early, { closesAt: day(2) }), section(late));
+  const quizId = await quizFor({ reviewGrade: "after_close", ...assignTo });
+  await buildAttempt(school, quizId);
+  const toRelease = async (as: Persona) =>
+    (await call<{ counts: JsonObject }>(as, "activities.getActivity", { activityId: quizId })).counts
+      .toRelease;
+  assert.deepEqual([await toRelease("instructor"), await toRelease("assistant")], [1, 0]);
+});

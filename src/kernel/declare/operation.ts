@@ -226,6 +226,8 @@ export interface CommandSpec<
    * the same name here take turns on a node, instead of conflicting.
    */
   readonly queue?: string;
+  /** False if strangers could fill the audit trail with refused calls that say nothing about any account. */
+  readonly auditsRefusals?: false;
   /** For a frequent command that changes no setting of graded work. For assistants, only its own activity's grades are then compared. */
   readonly leavesWorkAlone?: true;
   /**
@@ -312,6 +314,7 @@ export interface Operation {
   readonly forAssistants: boolean;
   readonly strong: (input: never) => boolean;
   readonly queue: string | null;
+  readonly auditsRefusals: boolean;
   readonly leavesWorkAlone: boolean;
   readonly assistantsMay: AssistantTask | null;
   readonly changesGrades: GradeScopeOf<never, never, never> | null;
@@ -424,6 +427,7 @@ export function operationFor<Tables>() {
       changesGrades: spec.kind === "command" ? (spec.changesGrades ?? null) : null,
       announcesGrades: spec.kind === "command" ? (spec.announcesGrades ?? null) : null,
       queue: spec.kind === "command" ? (spec.queue ?? null) : null,
+      auditsRefusals: spec.kind === "command" && spec.auditsRefusals !== false,
       audience: spec.kind === "command" ? (spec.audience ?? null) : null,
       isPrivate: spec.kind === "command" && spec.isPrivate === true,
       anonymousFields: spec.kind === "command" ? (spec.anonymousFields ?? []) : [],

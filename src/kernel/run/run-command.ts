@@ -324,7 +324,7 @@ async function runHandler(
       events,
       ownEvents: [],
       who: null,
-      isAudited: true,
+      isAudited: operation.auditsRefusals,
     };
   }
 }

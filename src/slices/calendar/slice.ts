@@ -1,6 +1,6 @@
 /** Everything that belongs to the calendar slice. */
 import type { Slice } from "#kernel/declare/slice.ts";
-import { closeFeed } from "./close-feed.ts";
+import { closeFeed, feedAccess } from "./close-feed.ts";
 import { calendarLife } from "./course-life.ts";
 import { createEvent } from "./create-event.ts";
 import { getCalendar } from "./get-calendar.ts";
@@ -35,4 +35,5 @@ export const calendarSlice = {
   tables: calendarTables,
   things: calendarThings,
   course: calendarLife,
+  contributes: [feedAccess],
 } as const satisfies Slice;

@@ -85,7 +85,7 @@ export const coursesNotifications = [
     })),
     mail: "at_once",
     line: () =>
-      "Your instructor created a link to reset your password. If you didn't ask for it, tell your school.",
+      "Your instructor created a link to reset your password. Using it removes your calendar feed and the observers you invited. If you didn't ask for it, tell your school.",
     because: "it's about your account",
   }),
 ];

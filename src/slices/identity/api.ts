@@ -79,13 +79,18 @@ export { placeOf, tooManyAttempts } from "./sessions/guessing.ts";
 export { recentSignInRefusals, requireRecentSignIn } from "./sessions/recent-sign-in.ts";
 export { BegunView, viewRefusals } from "./sessions/views.ts";
 export { addStudent } from "./sign-up/add-student.ts";
+export { addedAccess } from "./sign-up/end-earlier-access.ts";
 export {
   beginFirstPasskey,
   checkFirstCredential,
   firstCredentialRefusals,
   spendFirstCredential,
 } from "./sign-up/first-credential.ts";
-export { requireNoInstructorReset, resetObjection } from "./sign-up/instructor-resets.ts";
+export {
+  decideNoInstructorReset,
+  requireNoInstructorReset,
+  resetObjection,
+} from "./sign-up/instructor-resets.ts";
 export { accountSource, allowsSignUp } from "./sign-up/sign-up-setting.ts";
 export { emailOrUsernameField, newUsername } from "./sign-up/usernames.ts";
 export { FirstCredential } from "./stored-values.ts";

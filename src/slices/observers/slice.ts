@@ -3,12 +3,12 @@ import type { Slice } from "#kernel/declare/slice.ts";
 import { createPairingCode } from "./create-pairing-code.ts";
 import { endLink } from "./end-link.ts";
 import { getObservers } from "./get-observers.ts";
+import { invitedObservers, observesSomeone } from "./instructor-resets.ts";
 import { linkObserver } from "./link-observer.ts";
 import { listObserved } from "./list-observed.ts";
 import { migrations } from "./migrations.ts";
 import { observersPerson } from "./person-life.ts";
 import { redeemPairingCode } from "./redeem-pairing-code.ts";
-import { observesSomeone } from "./reset-objection.ts";
 import { revokePairingCode } from "./revoke-pairing-code.ts";
 import { observersTables } from "./tables.ts";
 
@@ -31,5 +31,5 @@ export const observersSlice = {
   withinSections: [{ reason: "Their own family." }],
   tables: observersTables,
   person: observersPerson,
-  contributes: [observesSomeone],
+  contributes: [observesSomeone, invitedObservers],
 } as const satisfies Slice;

@@ -3,17 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
-import { openSchool, type School } from "./school.ts";
-
-const chosen = "four calm badgers";
-
-async function createLink({ must, teacher, courseId }: School, personId: string) {
-  const { resetLink } = await must<{ resetLink: string }>(teacher, "courses.createStudentReset", {
-    courseId,
-    personId,
-  });
-  return { resetToken: resetLink, password: chosen };
-}
+import { chosen, openSchool, password, type School } from "./school.ts";
 
 type Student = Awaited<ReturnType<School["join"]>>;
 
@@ -38,6 +28,12 @@ const gains: Readonly<Record<string, (school: School, student: Student) => Promi
         })
         .execute(),
     ),
+  "an authenticator app": async ({ must, inStore }, { token }) => {
+    await must(token, "identity.beginTotp", { currentPassword: password });
+    await inStore((db) => db.updateTable("totp_enrollments").set({ confirmed_at: 1 }).execute());
+  },
+  "signing up turned off at its school": ({ must, admin }) =>
+    must(admin.token, "identity.setSignUp", { isOn: false }),
   "a role in the school": ({ must, admin }, { personId }) =>
     must(admin.token, "identity.updatePerson", { personId, version: 1, roles: ["student", "instructor"] }),
   "a role in the course": ({ must, teacher, courseId }, { username }) =>
@@ -87,7 +83,7 @@ eachEngine("an instructor's password reset", (engine) => {
     const school = await openSchool(t, engine);
     const { must, outcome, teacher, courseId } = school;
     const { personId, username, token: before } = await school.join("Mia");
-    const [earlier, link] = [await createLink(school, personId), await createLink(school, personId)];
+    const [earlier, link] = [await school.createLink(personId), await school.createLink(personId)];
     assert.equal(await outcome(null, "identity.resetPassword", earlier), "reset_invalid");
     // The instructor uses it in their own session, and tries to hide that.
     await must(teacher, "identity.resetPassword", link);
@@ -121,74 +117,29 @@ eachEngine("an instructor's password reset", (engine) => {
     );
   });
 
-  test("whoever uses the link can leave nothing that outlasts a new password, until an admin steps in", async (t) => {
-    const school = await openSchool(t, engine);
-    const { must, outcome, admin } = school;
-    const { personId, username } = await school.join("Mia", { email: "mia@home.example" });
-    const lasting = {
-      "identity.beginTotp": { currentPassword: chosen },
-      "identity.createAccessToken": { name: "Bot" },
-      "identity.beginPasskey": { currentPassword: chosen },
-      "observers.createPairingCode": {},
-      "calendar.openFeed": {},
-    };
-    async function startOver(name: string) {
-      const { token } = await school.signIn(name, chosen);
-      await must(token, "identity.unlockPrivateData", { startsOver: true });
-      return token;
-    }
-    await must(null, "identity.resetPassword", await createLink(school, personId));
-    const token = await startOver(username);
-    await must(token, "identity.changePassword", { currentPassword: chosen, newPassword: chosen });
-    // A later link must not clear away the record of the first.
-    await school.inStore((db) => db.updateTable("password_resets").set({ made_at: 0 }).execute());
-    await createLink(school, personId);
-    // An address ends no session, so it changes nothing either.
-    await must(token, "identity.confirmEmail", {
-      confirmationToken: await school.linkTo("mia@home.example"),
-    });
-    for (const [name, input] of Object.entries(lasting))
-      assert.equal(await outcome(token, name, input), "forbidden", name);
-
-    const { resetLink } = await must<{ resetLink: string }>(admin.token, "identity.createPasswordReset", {
-      personId,
-    });
-    await must(null, "identity.resetPassword", { resetToken: resetLink, password: chosen });
-    const own = await startOver("mia@home.example");
-    for (const name of [
-      "identity.createAccessToken",
-      "observers.createPairingCode",
-      "calendar.openFeed",
-    ] as const)
-      await must(own, name, lasting[name]);
-  });
-
-  onSqlite().test("a second step stays", async (t) => {
+  onSqlite().test("a second step stays, because an account with a passkey gets no link", async (t) => {
     const school = await openSchool(t, engine);
     const asked = await school.askWithPasskey("Mia");
     await school.admit(asked);
     const { person } = await school.signInWith(asked.phone);
-    await school.must(null, "identity.resetPassword", await createLink(school, person.id));
-    const { token, secondStep } = await school.signIn(asked.username, chosen);
-    assert.deepEqual([token, secondStep?.methods], ["", ["passkey"]]);
-    assert.equal(await school.isLocked((await school.signInWith(asked.phone)).token), false);
+    await assert.rejects(school.createLink(person.id), { code: "only_admins_reset" });
   });
 
   for (const [gain, give] of Object.entries(gains))
     onSqlite().test(`there is no link for an account with ${gain}, and an earlier one stops working`, async (t) => {
       const school = await openSchool(t, engine);
       const student = await school.join("Mia", { email: "mia@home.example" });
-      const link = await createLink(school, student.personId);
+      const link = await school.createLink(student.personId);
       await give(school, student);
       assert.equal(await school.outcome(null, "identity.resetPassword", link), "reset_invalid");
-      await assert.rejects(createLink(school, student.personId), { code: "only_admins_reset" });
+      await assert.rejects(school.createLink(student.personId), { code: "only_admins_reset" });
     });
 
   onSqlite().test("it's only for accounts that the instructor's own code created, and only while they teach there", async (t) => {
     const school = await openSchool(t, engine);
     const { must, outcome, teacher, courseId, otherInstructor, student } = school;
     await must(teacher, "courses.enrollPerson", { courseId, email: student.email, role: "student" });
-    await assert.rejects(createLink(school, student.id), { code: "only_admins_reset" });
+    await assert.rejects(school.createLink(student.id), { code: "only_admins_reset" });
 
     const { personId, username } = await school.join("Mia");
     const second = await school.createCourse(school.instructor, "SKY-2");
@@ -197,7 +148,7 @@ eachEngine("an instructor's password reset", (engine) => {
       email: username,
       role: "student",
     });
-    const link = await createLink(school, personId);
+    const link = await school.createLink(personId);
     const { secret } = await must<{ secret: string }>(teacher, "identity.createAccessToken", { name: "Bot" });
     assert.equal(await outcome(secret, "courses.createStudentReset", { courseId, personId }), "forbidden");
     await must(teacher, "courses.enrollPerson", {

@@ -5,8 +5,10 @@ import type { Kysely } from "kysely";
 import { slices } from "#app/slices.ts";
 import { ManualClock } from "#base/clock.ts";
 import type { JsonObject } from "#base/json.ts";
+import { systemRandom } from "#base/random.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { TestEngine } from "#engines/store/testing/each-engine.ts";
+import { stepsOf } from "#kernel/declare/step.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { codeOf, openTestKernel } from "#kernel/testing.ts";
 import type { CoursesTables } from "#slices/courses/tables.ts";
@@ -14,9 +16,12 @@ import { createAuthenticator, type Person } from "#slices/identity/api.ts";
 import { type BuiltPerson, buildSchool } from "#slices/identity/fixtures.ts";
 import { Authenticator, publicUrl } from "#slices/identity/passkeys/test-authenticator.ts";
 import type { IdentityTables } from "#slices/identity/tables.ts";
+import type { LtiTables } from "#slices/lti/tables.ts";
 import type { SsoTables } from "#slices/sso/tables.ts";
 
 export const password = "nine loud herons";
+/** The password that is set with a reset link. */
+export const chosen = "four calm badgers";
 
 export interface Asked {
   readonly requestId: string;
@@ -78,14 +83,21 @@ export async function openSchool(t: TestContext, engine: TestEngine) {
       (await must<{ items: JsonObject[] }>(teacher, "courses.listJoinRequests", { courseId })).items,
     /** For states that no operation reaches in a test's time. */
     inStore: async <Result>(
-      work: (db: Kysely<CoursesTables & IdentityTables & SsoTables>) => Promise<Result>,
+      work: (db: Kysely<CoursesTables & IdentityTables & LtiTables & SsoTables>) => Promise<Result>,
     ) => (await store.write(({ database }) => work(tablesOf(database)))).value,
+    inStep: stepsOf<never>({ store, clock, random: systemRandom }).write,
     /** Asks, is admitted and signs in. */
     async join(name: string, more: JsonObject = {}) {
       const asked = await ask(name, more);
       await admit(asked);
       const { token, person } = await signIn(asked.username);
       return { ...asked, token, personId: person.id };
+    },
+    /** The instructor creates a link. Returns the input for `resetPassword`. */
+    async createLink(personId: string) {
+      const input = { courseId, personId };
+      const { resetLink } = await must<{ resetLink: string }>(teacher, "courses.createStudentReset", input);
+      return { resetToken: resetLink, password: chosen };
     },
     async askWithPasskey(name: string, phone = new Authenticator()) {
       const { challengeId, nonce, userHandle } = await must<Begun>(null, "courses.beginJoinPasskey", {

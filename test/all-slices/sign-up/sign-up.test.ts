@@ -248,14 +248,12 @@ eachEngine("signing up with a join code", (engine) => {
     assert.deepEqual(await school.inStore((db) => db.selectFrom("join_requests").selectAll().execute()), []);
   });
 
-  onSqlite().test("it's off after an update, and with single sign-on or rosters, until an admin turns it on", async (t) => {
+  onSqlite().test("it's off after an update, and with single sign-on, LTI or rosters, until an admin turns it on", async (t) => {
     const school = await openSchool(t, engine);
     const { must, outcome, inStore, joinCode, admin } = school;
     const asked = await school.ask("Mia");
     const choose = (sign_up: "automatic" | null) =>
       inStore((db) => db.updateTable("school").set({ sign_up }).execute());
-    const enableProviders = (is_enabled: boolean) =>
-      inStore((db) => db.updateTable("identity_providers").set({ is_enabled }).execute());
     async function isOffUntilTurnedOn() {
       assert.deepEqual(await must(admin.token, "identity.getSignUp", {}), { isOn: false });
       assert.equal(
@@ -270,9 +268,19 @@ eachEngine("signing up with a join code", (engine) => {
     await choose(null);
     await isOffUntilTurnedOn();
     await must(admin.token, "sso.addProvider", { preset: "oidc" });
-    await enableProviders(true);
+    // The provider isn't enabled, as during an outage.
     await isOffUntilTurnedOn();
-    await enableProviders(false);
+    await inStore((db) => db.deleteFrom("identity_providers").execute());
+    await must(admin.token, "lti.savePlatform", {
+      name: "Campus",
+      issuer: "https://lms.example",
+      clientId: "lyceum",
+      authUrl: "https://lms.example/auth",
+      tokenUrl: "https://lms.example/token",
+      jwksUrl: "https://lms.example/keys",
+    });
+    await isOffUntilTurnedOn();
+    await inStore((db) => db.deleteFrom("lti_platforms").execute());
     assert.deepEqual(await must(admin.token, "identity.getSignUp", {}), { isOn: true });
     await must(admin.token, "rosters.setExternalId", {
       kind: "person",
@@ -298,7 +306,9 @@ eachEngine("signing up with a join code", (engine) => {
       name: "Lab",
     });
     const { address } = await link({ sectionId, usesMax: 1 });
-    await school.join("Mia", { joinCode: address });
+    const mia = await school.ask("Mia", { joinCode: address });
+    assert.equal(await opens(address), "unknown_join_code", "someone who waits has used it");
+    await school.admit(mia);
     const { items } = await must<{ items: JsonObject[] }>(teacher, "courses.listEnrollments", {
       courseId,
       sectionId,

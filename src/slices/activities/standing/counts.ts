@@ -32,7 +32,9 @@ export async function countWork(
   if (activities.length === 0) return new Map();
   const { studentIds, isEnrolled, isCounted } = await loadVisibleClass(looking.database, found);
   const standings = await loadStandings(looking, activities, { studentIds, reader: "counter" });
-  const held = await awaitingRelease(looking, activities);
+  // Whether work that shows its grades on closing needs a release depends on the dates of all sections.
+  const mayKnow = (row: ActivityRow) => !isLimited(found.access) || row.grade_release !== "after_close";
+  const held = await awaitingRelease(looking, activities.filter(mayKnow));
   const unmatched = await countUnmatched(looking, isLimited(found.access) ? [] : activities);
   return new Map(
     activities.map((activity) => {

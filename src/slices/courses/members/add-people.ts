@@ -21,7 +21,10 @@ const Outcome = z
   .enum(["added", "invited", "already_in", "unknown", "deactivated"])
   .meta({ id: "AddedOutcome" });
 
-/** Enrolls several people. No one's role changes. If the school sends email, an admin also invites those who have no account. */
+/**
+ * Enrolls several people at once. People who are already in the course keep their role. When an admin does this and the school
+ * sends email, people without an account get an invitation.
+ */
 export const addPeople = operation({
   name: "courses.addPeople",
   summary: "Adds people to a course by their email addresses, and says what happened to each.",

@@ -60,10 +60,9 @@ async function admit(
   await enroll(step, { courseId, personId, role: "student", ...way, by });
   if (linkId === null) return true;
   const link = await tx
-    .updateTable("course_links")
-    .set((each) => ({ uses: each("uses", "+", 1) }))
+    .selectFrom("course_links")
+    .select("section_id")
     .where("id", "=", linkId)
-    .returning("section_id")
     .executeTakeFirst();
   if (link?.section_id != null) await setSections(step, courseId, new Map([[personId, [link.section_id]]]));
   return true;

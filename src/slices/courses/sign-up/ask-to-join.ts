@@ -49,6 +49,7 @@ export const askToJoin = operation({
   policy: anyone,
   refusals: { ...entranceRefusals, ...firstCredentialRefusals },
   queue: "join_requests",
+  auditsRefusals: false,
   async prepare(context) {
     const { input, services, read, origin, now } = context;
     await checkEntrance(context, "ask");
@@ -82,6 +83,13 @@ export const askToJoin = operation({
         expires_at: now + joinRequestMs,
       })
       .execute();
+    // A request counts as a use, so that no more people wait than the link allows.
+    if (linkId !== null)
+      await tx
+        .updateTable("course_links")
+        .set((each) => ({ uses: each("uses", "+", 1) }))
+        .where("id", "=", linkId)
+        .execute();
     emit(joinRequested, { courseId: course.id, day: Math.floor(now / dayMs) });
     return { requestId, username };
   },

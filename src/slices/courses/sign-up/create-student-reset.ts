@@ -14,7 +14,7 @@ import { instructsCourse } from "../policy.ts";
 import { courseIdField, idField } from "../schema.ts";
 import { type CoursesTables, operation } from "../tables.ts";
 
-/** The link is like an admin's: it leaves private data locked, and a second step in place. */
+/** Like an admin's link, it leaves private data locked. It also ends the observers and the calendar feed that the account added. */
 export const createStudentReset = operation({
   name: "courses.createStudentReset",
   summary:
@@ -34,7 +34,7 @@ export const createStudentReset = operation({
     if (reset === null)
       throw new Refusal(
         "only_admins_reset",
-        "Only an admin can reset this password. You can only do it for accounts that your join code created, and that are used for nothing but your courses.",
+        "Only an admin can reset this password. You can only do it for accounts that your join code created, that are used for nothing but your courses, and that have no passkey or authenticator app. Signing up must be on for your school.",
         { kind: "forbidden" },
       );
     emit(studentResetCreated, { courseId, personId });

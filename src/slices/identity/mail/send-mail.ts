@@ -46,7 +46,8 @@ export const sendMail = job({
     const translate = translator(draft.language);
     const mail: Mail = {
       to: addressOf(draft),
-      toName: draft.name,
+      // Whoever signs up chooses both the name and the address, so the name could be a message to a stranger.
+      ...(draft.kind !== "confirm_address" && { toName: draft.name }),
       subject: translate(subject),
       text: translate(text),
       messageId: `${mailId}@${services.mailer.domain}`,

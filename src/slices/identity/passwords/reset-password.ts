@@ -6,6 +6,7 @@ import { postMail } from "../mail/mails.ts";
 import { closeLinks } from "../personal-data/close-account.ts";
 import { newPasswordField, tokenField } from "../schema.ts";
 import { revokeSessionsOf } from "../sessions/sessions.ts";
+import { endEarlierAccess } from "../sign-up/end-earlier-access.ts";
 import { forgetInstructorResets } from "../sign-up/instructor-resets.ts";
 import { operation } from "../tables.ts";
 import { credentialOf } from "../trust/trusted-credentials.ts";
@@ -49,7 +50,8 @@ export const resetPassword = operation({
       facts.resetId,
       now,
     );
-    if (!isInstructors) await forgetInstructorResets(tx, personId);
+    if (isInstructors) await endEarlierAccess(context, personId);
+    else await forgetInstructorResets(tx, personId);
     const used = { used_at: now, ...(isInstructors && { by_instructor: true }) };
     await tx.updateTable("password_resets").set(used).where("id", "=", facts.resetId).execute();
     await closeLinks(tx, personId);

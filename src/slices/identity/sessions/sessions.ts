@@ -12,6 +12,7 @@ import { type MailStep, postMail } from "../mail/mails.ts";
 import { languageOf } from "../people/language.ts";
 import { deviceLengthMax, type Session, sessionsPerPersonMax } from "../schema.ts";
 import { schoolId } from "../school/school.ts";
+import { allowedScope } from "../sign-up/instructor-resets.ts";
 import type { Credential } from "../stored-values.ts";
 import type { IdentityTables, SessionsTable } from "../tables.ts";
 import { placeOf } from "./guessing.ts";
@@ -53,7 +54,7 @@ export async function openSession(
   const row: SessionsTable = {
     id: newId(),
     person_id: personId,
-    scope,
+    scope: await allowedScope(tx, personId, scope),
     opened_at: now,
     renewed_at: now,
     expires_at: now + sessionTokenMs,

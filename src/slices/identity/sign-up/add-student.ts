@@ -1,4 +1,6 @@
 /** Creates the account of someone whom an instructor has admitted. */
+import type { Kysely } from "kysely";
+import { dayMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { personAdded, personJoined } from "../events.ts";
 import type { ExternalStep } from "../external/external-identities.ts";
@@ -7,6 +9,9 @@ import { askAddress } from "../people/email-changes.ts";
 import { tryInsertPerson } from "../people/people.ts";
 import type { FirstCredential } from "../stored-values.ts";
 import type { IdentityTables } from "../tables.ts";
+
+/** Anyone can type any address. A few a day leave room for a student who signs up twice. */
+const confirmationsPerDayMax = 3;
 
 interface Admitted {
   readonly name: string;
@@ -43,8 +48,17 @@ export async function addStudent(
         used_at: null,
       })
       .execute();
-  if (email !== null) await askAddress({ ...step, tx }, { personId, email, askedBy: personId });
+  if (email !== null && (await mayConfirm(tx, email, now)))
+    await askAddress({ ...step, tx }, { personId, email, askedBy: personId });
   emit(personAdded, { personId });
   emit(personJoined, { personId });
   return personId;
+}
+
+async function mayConfirm(db: Kysely<IdentityTables>, email: string, now: number): Promise<boolean> {
+  const recent = db
+    .selectFrom("email_changes")
+    .select("id")
+    .where("made_at", ">", now - dayMs);
+  return (await recent.where("email", "=", email).execute()).length < confirmationsPerDayMax;
 }

@@ -4,9 +4,12 @@
  */
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
-import { denyForbidden, refusalOfDecision } from "#kernel/declare/policy.ts";
+import type { SessionScope } from "#kernel/declare/actor.ts";
+import { allowIf, type Decision, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { findPerson } from "../people/people.ts";
 import type { IdentityTables } from "../tables.ts";
+import { isTwoStep, secondStepsOf } from "../two-step/two-step.ts";
+import { allowsSignUp } from "./sign-up-setting.ts";
 import { isAddress } from "./usernames.ts";
 
 export interface InstructorReset {
@@ -18,7 +21,7 @@ export interface InstructorReset {
 export const resetObjection =
   contributionPoint<(database: Database, reset: InstructorReset) => Promise<boolean>>();
 
-/** Only a student without an address, a linked or merged account, or anything that another slice objects to. */
+/** Only a student without an address, a second step, a linked or merged account, or anything that another slice objects to. */
 export async function instructorMayReset(
   database: Database,
   slices: Contributors,
@@ -28,6 +31,9 @@ export async function instructorMayReset(
   const person = await findPerson(db, reset.personId);
   if (!person?.active || isAddress(person.email) || person.roles.join() !== "student") return false;
   if (!(await findPerson(db, reset.instructorId))?.active) return false;
+  if (!(await allowsSignUp(db, slices))) return false;
+  // The link can't remove a second step, which may be the student's, or keep it, because it may be the instructor's.
+  if (isTwoStep(await secondStepsOf(db, person.id))) return false;
   const linked = db.selectFrom("external_identities").select("id").where("person_id", "=", person.id);
   const merged = db.selectFrom("people").select("id").where("merged_into", "=", person.id);
   if ((await linked.executeTakeFirst()) ?? (await merged.executeTakeFirst())) return false;
@@ -41,12 +47,31 @@ export async function instructorMayReset(
  * the student into other courses. A new password shows nothing, because the instructor can choose one too.
  */
 export async function requireNoInstructorReset(database: Database, personId: string): Promise<void> {
-  if ((await usedInstructorResets(database, personId)).length === 0) return;
-  throw refusalOfDecision(
-    denyForbidden(
-      "You can't do this, because your password was last reset with an instructor's link. Ask an admin for a password link first.",
-    ),
+  const decision = await decideNoInstructorReset(database, personId);
+  if (!decision.allowed) throw refusalOfDecision(decision);
+}
+
+/** `requireNoInstructorReset` for a policy. */
+export async function decideNoInstructorReset(database: Database, personId: string): Promise<Decision> {
+  return allowIf(
+    (await usedInstructorResets(database, personId)).length === 0,
+    "You can't do this, because your password was last reset with an instructor's link. Ask an admin for a password link first.",
   );
+}
+
+/**
+ * The scope of a new session. After an instructor's link it's a student's, so that the instructor can't use a role
+ * that the account gains later.
+ */
+export async function allowedScope(
+  database: Database,
+  personId: string,
+  wanted: SessionScope,
+): Promise<SessionScope> {
+  const decision = await decideNoInstructorReset(database, personId);
+  if (decision.allowed) return wanted;
+  if (wanted === "faculty") throw refusalOfDecision(decision);
+  return "student";
 }
 
 /** Call this once a link that no instructor had has replaced the password and ended all sessions. */

@@ -6,7 +6,8 @@ import { z } from "zod";
 import { foldText } from "#base/folding.ts";
 import { emailField } from "../schema.ts";
 
-const lettersMax = 12;
+/** A username starts with the first name, cut off after this many letters. */
+const firstNameLengthMax = 12;
 const digitsMin = 4;
 
 /** False for a username. */
@@ -28,7 +29,7 @@ export async function newUsername(
   random: (count: number) => Uint8Array,
   isTaken: (username: string) => Promise<boolean>,
 ): Promise<string> {
-  const letters = /[a-z]{2,}/.exec(foldText(name))?.[0].slice(0, lettersMax) ?? "student";
+  const letters = /[a-z]{2,}/.exec(foldText(name))?.[0].slice(0, firstNameLengthMax) ?? "student";
   for (let length = digitsMin; ; length++) {
     // No 0 or 1, which look like letters.
     const username = letters + [...random(length)].map((byte) => 2 + (byte % 8)).join("");

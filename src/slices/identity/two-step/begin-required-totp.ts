@@ -5,6 +5,7 @@ import { findPerson } from "../people/people.ts";
 import { tokenField } from "../schema.ts";
 import { findSchool } from "../school/school.ts";
 import { challengeIdOf, challengeRefusals, openChallenge } from "../sessions/challenges.ts";
+import { requireNoInstructorReset } from "../sign-up/instructor-resets.ts";
 import { operation } from "../tables.ts";
 import { insertTotpEnrollment, TotpEnrollment, totpSecrets } from "./totp-enrollments.ts";
 import { isTwoStep, secondStepsOf, twoStepIsOn } from "./two-step.ts";
@@ -32,6 +33,7 @@ export const beginRequiredTotp = operation({
   async handle(context) {
     const { tx, facts, now } = context;
     await openChallenge(tx, facts.challengeId, now);
+    await requireNoInstructorReset(tx, facts.personId);
     // Someone who has a second step must use it, and can't replace it here.
     if (isTwoStep(await secondStepsOf(tx, facts.personId))) throw twoStepIsOn();
     const person = present(await findPerson(tx, facts.personId), "a challenge is a person's");

@@ -3,9 +3,9 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { isLocked, privateDataLocked } from "#kernel/access/view.ts";
 import { isForWholePerson } from "#kernel/declare/actor.ts";
-import { allowIf, both, type Policy } from "#kernel/declare/policy.ts";
+import { both, denyForbidden, type Policy } from "#kernel/declare/policy.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
-import { signedInThemselves } from "#slices/identity/api.ts";
+import { decideNoInstructorReset, signedInThemselves } from "#slices/identity/api.ts";
 import type { NotificationsTables } from "../tables.ts";
 
 /** A device gets all of a person's notifications, so its session must have all of their rights. */
@@ -15,8 +15,10 @@ export const signedInFully: Policy<unknown> = {
     const { actor } = question;
     const decision = await signedInThemselves.decide(question);
     if (isLocked(actor)) return privateDataLocked;
-    const isFull = actor.kind === "person" && isForWholePerson(actor);
-    return decision.allowed ? both(decision, allowIf(isFull, "Sign in on the web to do this.")) : decision;
+    if (!decision.allowed || actor.kind !== "person" || isForWholePerson(actor)) return decision;
+    // After an instructor's link, signing in on the web wouldn't help.
+    const afterReset = await decideNoInstructorReset(question.database, actor.personId);
+    return both(decision, afterReset.allowed ? denyForbidden("Sign in on the web to do this.") : afterReset);
   },
 };
 

@@ -89,9 +89,9 @@ export const requiredByDomain = requiredProvider(async (database, email) => {
   return required?.name ?? null;
 });
 
-/** With single sign-on, the provider decides who gets an account. */
-export const providersGiveAccounts = accountSource(async (database) =>
-  (await allProviders(database)).some(({ isEnabled }) => isEnabled),
+/** With single sign-on, the provider decides who gets an account. A disabled one counts, because it may only be paused. */
+export const providersGiveAccounts = accountSource(
+  async (database) => (await allProviders(database)).length > 0,
 );
 
 function providerOfRow(row: IdentityProvidersTable): StoredProvider {

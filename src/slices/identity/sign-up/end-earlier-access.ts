@@ -1,0 +1,30 @@
+/** An instructor can sign up in a student's name and hand the account over with a link, so the link must leave them nothing. */
+import type { Database } from "#engines/store/port.ts";
+import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { forgetEmailChange } from "../people/email-changes.ts";
+import type { IdentityTables } from "../tables.ts";
+import { clearSecondSteps } from "../two-step/two-step.ts";
+
+type WithSlices = { readonly slices: Contributors };
+
+/** For slices in which an account can give someone a lasting view of itself: ends all that it has given. */
+export const addedAccess =
+  contributionPoint<
+    (
+      step: Omit<Step<never>, "tx"> & WithSlices & { readonly tx: Database },
+      personId: string,
+    ) => Promise<void>
+  >();
+
+/** Ends what an ordinary reset leaves in place. Call it when an instructor's link is used. */
+export async function endEarlierAccess(
+  step: Step<IdentityTables> & WithSlices,
+  personId: string,
+): Promise<void> {
+  // The account has no second step, or it would have no link. But one may be half set up.
+  await clearSecondSteps(step.tx, personId);
+  // The address from signing up may be the instructor's, and could get a link by email once it's confirmed.
+  await forgetEmailChange(step.tx, personId);
+  for (const end of addedAccess.of(step.slices)) await end(step, personId);
+}
