@@ -23,7 +23,7 @@ export const Credential = z.object({
 });
 export type Credential = z.output<typeof Credential>;
 
-/** How someone who waits for an account will sign in to it. */
+/** How someone who is waiting for an account will sign in to it. */
 export const FirstCredential = z.object({
   /** `noPassword` with a passkey. */
   passwordHash: z.string(),

@@ -37,7 +37,15 @@ export function extensionWith(given: Partial<ExtensionRow>): ExtensionRow {
 /** What was entered for her in the gradebook. */
 export function cellWith(given: Partial<GradebookCell>): GradebookCell {
   const place = { column_id: "work", student_id: "ada" };
-  return { ...place, hundredths: null, hundredths_max: 1000, excused: false, version: 2, ...given };
+  return {
+    ...place,
+    hundredths: null,
+    hundredths_max: 1000,
+    is_for_missing: false,
+    excused: false,
+    version: 2,
+    ...given,
+  };
 }
 
 export interface Given extends Partial<Omit<Situation, "activity" | "facts" | "termsOf">> {

@@ -89,7 +89,12 @@ export async function loadStandings(
   );
   const cells = new Map(cellRows.map((cell) => [gradeKey(cell.column_id, cell.student_id), cell]));
   for (const cell of forecast && "cells" in forecast ? forecast.cells : [])
-    cells.set(gradeKey(cell.column_id, cell.student_id), { ...cell, hundredths_max: null, version: 1 });
+    cells.set(gradeKey(cell.column_id, cell.student_id), {
+      ...cell,
+      hundredths_max: null,
+      is_for_missing: false,
+      version: 1,
+    });
   const kept = await loadKeptDuringUpdate(looking, isCorrected ? [] : all, studentIds, loadStandings);
   const deducting = new Set(all.flatMap((row) => (row.late_policy === "none" ? [] : row.course_id)));
   const timeZones = new Map(

@@ -18,7 +18,7 @@ import { requestIdsField } from "./schema.ts";
  */
 export const admitStudents = operation({
   name: "courses.admitStudents",
-  summary: "Admits people who wait: each gets an account, and is enrolled as a student.",
+  summary: "Admits people who are waiting: each gets an account, and is enrolled as a student.",
   kind: "command",
   input: z.strictObject({ courseId: courseIdField, requestIds: requestIdsField }),
   output: z.object({

@@ -52,14 +52,11 @@ export const askToJoin = operation({
   auditsRefusals: false,
   async prepare(context) {
     const { input, services, read, origin, now } = context;
-    await checkEntrance(context, "ask");
+    const { course } = await checkEntrance(context, "ask");
     if (input.email !== undefined && services.mailer.kind !== "smtp")
       throw invalidField("email", "This school doesn't send email, so it can't confirm an address.");
     // Checked before the slow hash. `handle` checks again.
-    await read(async (db) => {
-      const { course } = await openEntrance(db, { joinCode: input.joinCode, slices: services.slices, now });
-      await requireRoomToWait(db, course.id, placeOf(origin.address), now);
-    });
+    await read((db) => requireRoomToWait(db, course.id, placeOf(origin.address), now));
     return checkFirstCredential(context);
   },
   async handle({ input, tx, slices, facts: credential, origin, now, newId, random, emit }) {

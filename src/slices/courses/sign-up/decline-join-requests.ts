@@ -7,7 +7,7 @@ import { requestIdsField } from "./schema.ts";
 /** Deletes the requests. People can ask again for as long as the code works. */
 export const declineJoinRequests = operation({
   name: "courses.declineJoinRequests",
-  summary: "Turns away people who wait to be admitted.",
+  summary: "Turns away people who are waiting to be admitted.",
   kind: "command",
   input: z.strictObject({ courseId: courseIdField, requestIds: requestIdsField }),
   output: z.object({}),

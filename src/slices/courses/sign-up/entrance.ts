@@ -13,7 +13,7 @@ type Db = Kysely<CoursesTables>;
 
 /** A hall mistypes a few codes. At this rate, guessing one of a thousand courses' codes takes twelve years. */
 const wrongCodes = { attemptsMax: 100, windowMs: minuteMs };
-/** For each operation. A hall that all press the button at once is through in under a minute. */
+/** For each operation. A full lecture hall gets through in under a minute. */
 const flood = { attemptsMax: 100, windowMs: 10_000 };
 
 /** They count as `unauthenticated`, so that a stranger's guesses leave no rows. */
@@ -27,9 +27,9 @@ export const entranceRefusals = {
 export async function checkEntrance(
   { input, read, services, origin, now }: PrepareContext<CoursesTables, { readonly joinCode: string }>,
   step: string,
-): Promise<void> {
+): ReturnType<typeof openEntrance> {
   const { limiter, slices } = services;
-  // First, so that a hall that is only sent on to sign in doesn't count as guessing.
+  // Checked first, so that these calls don't count as guesses while signing up is off.
   await read((db) => requireSignUp(db, slices));
   const place = placeOf(origin.address);
   const [calls, guesses] = [`sign-up ${step} ${place}`, `sign-up guesses ${place}`];
@@ -38,8 +38,9 @@ export async function checkEntrance(
   // Counted before the code is checked, so that a thousand calls at the same time don't all get through.
   limiter.count(calls, now);
   limiter.count(guesses, now);
-  await read((db) => openEntrance(db, { joinCode: input.joinCode, slices, now }));
+  const found = await read((db) => openEntrance(db, { joinCode: input.joinCode, slices, now }));
   limiter.takeBack(guesses, now);
+  return found;
 }
 
 /** The course that a code or a students' link leads to. A stranger doesn't learn why one leads nowhere. */

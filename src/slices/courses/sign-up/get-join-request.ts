@@ -7,7 +7,7 @@ import { operation } from "../tables.ts";
 const hallSize = 100;
 const pausesMs = { class: 2_000, hall: 10_000 };
 
-/** All that someone who waits can learn. It names neither them nor the course, and opens nothing. */
+/** All that someone who is waiting can learn. It names neither them nor the course, and opens nothing. */
 export const getJoinRequest = operation({
   name: "courses.getJoinRequest",
   summary: "Returns whether you've been admitted yet.",

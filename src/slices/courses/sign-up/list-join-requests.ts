@@ -21,10 +21,10 @@ const JoinRequest = z
 /** Only letters and digits count, so that a period or an invisible sign doesn't hide a namesake. */
 const keyOf = (name: string) => foldText(displayNameOf(name)).replaceAll(/[^\p{L}\p{N}]/gu, "");
 
-/** Lists everyone who waits, in the order in which they came. */
+/** Lists everyone who is waiting, in the order in which they came. */
 export const listJoinRequests = operation({
   name: "courses.listJoinRequests",
-  summary: "Lists the people who wait to be admitted to a course.",
+  summary: "Lists the people who are waiting to be admitted to a course.",
   kind: "read",
   input: z.strictObject({ courseId: courseIdField }),
   output: z.object({

@@ -5,7 +5,7 @@ import { operation } from "../tables.ts";
 import { checkEntrance, entranceRefusals, openEntrance } from "./entrance.ts";
 import { codeOrLinkField } from "./schema.ts";
 
-/** Tells a stranger what the poster with the code says too. It is a command, because only those can count guesses. */
+/** Reveals only what a poster with the code says too. It's a command, because reads can't count wrong guesses. */
 export const openJoinCode = operation({
   name: "courses.openJoinCode",
   summary: "Returns the title of the course that a join code is for, before you ask for an account.",

@@ -5,7 +5,7 @@ import { FirstCredential } from "#slices/identity/api.ts";
 
 export const signUpTables = {
   /**
-   * Someone who waits to be admitted. This row is all there is of them: without an account, they have no session, and every
+   * Someone who is waiting to be admitted. This row is all there is of them: without an account, they have no session, and every
    * policy treats them as a stranger. It's deleted when they are admitted or declined, or when it expires.
    */
   join_requests: table({

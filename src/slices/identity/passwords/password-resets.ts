@@ -141,9 +141,9 @@ export async function usableReset(db: Kysely<IdentityTables>, slices: Contributo
     );
   if (row.expiresAt <= now) throw new Refusal("reset_expired", "This link has expired. Ask for a new one.");
   const { madeBy: instructorId, personId } = row;
-  if (instructorId === null || (await isAdmin(db, instructorId))) return { ...row, isInstructors: false };
+  if (instructorId === null || (await isAdmin(db, instructorId))) return { ...row, isFromInstructor: false };
   if (!(await instructorMayReset(db, slices, { instructorId, personId }))) throw resetInvalid();
-  return { ...row, isInstructors: true };
+  return { ...row, isFromInstructor: true };
 }
 
 /** Creates a reset that an instructor hands over, in place of their earlier ones. Null if they may not. */

@@ -44,15 +44,15 @@ export const resetPassword = operation({
   },
   async handle(context) {
     const { tx, facts, now, emit } = context;
-    const { personId, email, madeBy, keepsAccessTokens, isInstructors } = await usableReset(
+    const { personId, email, madeBy, keepsAccessTokens, isFromInstructor } = await usableReset(
       tx,
       context.slices,
       facts.resetId,
       now,
     );
-    if (isInstructors) await endEarlierAccess(context, personId);
+    if (isFromInstructor) await endEarlierAccess(context, personId);
     else await forgetInstructorResets(tx, personId);
-    const used = { used_at: now, ...(isInstructors && { by_instructor: true }) };
+    const used = { used_at: now, ...(isFromInstructor && { by_instructor: true }) };
     await tx.updateTable("password_resets").set(used).where("id", "=", facts.resetId).execute();
     await closeLinks(tx, personId);
     const mailbox = madeBy === null ? [credentialOf.address(email)] : [];

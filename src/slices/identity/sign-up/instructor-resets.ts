@@ -44,7 +44,7 @@ export async function instructorMayReset(
 /**
  * Call this before an account adds anything that outlasts a new password: a token, a second step, a linked account, an observer
  * or a calendar feed. After an instructor's link, no one can tell the student from the instructor, who could then follow
- * the student into other courses. A new password shows nothing, because the instructor can choose one too.
+ * the student into other courses. Changing the password proves nothing, because the instructor could do that too.
  */
 export async function requireNoInstructorReset(database: Database, personId: string): Promise<void> {
   const decision = await decideNoInstructorReset(database, personId);

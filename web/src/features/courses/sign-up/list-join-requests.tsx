@@ -1,4 +1,4 @@
-/** The live list of people who wait to be admitted. It only appears while there are some. */
+/** The live list of people who are waiting to be admitted. It only appears while there are some. */
 import { useState } from "react";
 import { batchesOf } from "../../../../../src/base/batches.ts";
 import { peoplePerCallMax } from "../../../../../src/shared/people-per-call.ts";
