@@ -194,10 +194,8 @@ test("Publish says if homework has no task, and if its questions aren't saved", 
   await page.getByLabel(say("paper.instructions")).fill("Show your work.");
   await follow(page, `/courses/${courseId}/work`);
   await chooseAction(page, "handwritten_homework", "work.publish");
-  await dialog().getByText(say("paper.publishWithoutTask")).waitFor();
-  await dialog()
-    .getByRole("link", { name: say("work.openUnsaved") })
-    .click();
+  await page.getByText(say("paper.publishWithoutTask")).waitFor();
+  await page.getByRole("link", { name: say("work.openUnsaved") }).click();
   await page.getByLabel(say("paper.instructions")).waitFor();
   assert(!(await publish(page)).includes(say("paper.publishWithoutTask")));
   await openTab(page, "work.tab.overview");
