@@ -132,7 +132,10 @@ async function askInNewCourse(page: Page): Promise<void> {
   await dialog.getByRole("button", { name: say("courses.create") }).click();
   await page.getByRole("heading", { level: 1, name: fields.title }).waitFor();
   const course = new URL(page.url()).pathname;
-  await page.locator('input[type="file"]').setInputFiles(fileNamed("The seasons.md", Buffer.from(chapter)));
+  await page
+    .locator(".folder-drop input[multiple]")
+    .setInputFiles(fileNamed("The seasons.md", Buffer.from(chapter)));
+  await page.getByRole("button", { name: say("folder.accept", { count: 1 }) }).click();
   const row = page.getByRole("list", { name: say("materials.list") }).getByRole("listitem");
   await row.getByRole("switch").press("Space");
   await row.getByText(say("materials.draft")).waitFor({ state: "detached" });

@@ -113,7 +113,8 @@ async function walk({
   });
 
   await step("uploads a book and publishes it", async () => {
-    await teacher.locator('input[type="file"]').setInputFiles(book);
+    await teacher.locator(".folder-drop input[multiple]").setInputFiles(book);
+    await teacher.getByRole("button", { name: say("folder.accept", { count: 1 }) }).click();
     const row = teacher.getByRole("list", { name: say("materials.list") }).getByRole("listitem");
     await row.getByText(say("materials.draft")).waitFor();
     await row.getByRole("switch").press("Space");

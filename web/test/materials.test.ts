@@ -47,7 +47,6 @@ test("a teacher sends each kind, sets rules, places an assignment, moves and tak
     fileOf("02-light-as-a-messenger.pdf", "application/pdf", "Light again.pdf"),
   ]);
   await teacher.locator('input[type="file"]').first().setInputFiles(files);
-  // The course already has the documents' own titles, so these keep their file names.
   for (const title of ["Report guide", "Old lengths", "Hunter", "Shadow film", "Light again"]) {
     await rowOf(teacher, title).getByText(say("materials.draft")).first().waitFor();
     await rowOf(teacher, title).getByRole("switch").press("Space");

@@ -98,7 +98,9 @@ function changesOf(
   const { sha256, bytes } = captions ?? row;
   const edition = editionOf(title, row.description, row.revision);
   const mediaType = captions ? "text/vtt" : readingTypeOf(row.media_type, row.file_name);
-  const about = [{ place: "", title, heading: "", body: plainText(row.description) }];
+  // People search for "syllabus", whatever its file is called.
+  const heading = row.is_syllabus ? "Syllabus" : "";
+  const about = [{ place: "", title, heading, body: plainText(row.description) }];
   const text = passagesOf(row.page_text ?? "")
     .slice(0, pagePassagesMax)
     .map((passage) => ({ ...passage, title }));

@@ -281,4 +281,7 @@ export const migrations = [
         where required_id in (select id from materials where removed_at is not null)`,
     },
   ]),
+  migration("materials/0007-syllabus", [
+    { addColumn: "is_syllabus", to: "materials", as: "flag not null default 0" },
+  ]),
 ];

@@ -10,16 +10,12 @@ import { FileReference } from "#kernel/files/held-blobs.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
 import { CourseName, idField, PersonName } from "#slices/courses/api.ts";
 
+export { materialBytesMax, materialsMax, moduleItemsMax } from "#shared/material-limits.ts";
+
 export const titleLengthMax = 200;
 export const descriptionLengthMax = 4_000;
-/** Materials per course, including removed ones. */
-export const materialsMax = 2_000;
-/** Materials and assignments per module, and in the general contents. */
-export const moduleItemsMax = 500;
 /** Materials that people can choose to generate questions or slides from. */
 const chosenMax = 50;
-/** The largest file in a course. The blob store may allow less. */
-export const materialBytesMax = 4 * 1024 ** 3;
 /** Revisions per material. Another one deletes the oldest. */
 export const revisionsMax = 50;
 const urlLengthMax = 2_000;
@@ -51,6 +47,9 @@ export const descriptionField = z
   .max(descriptionLengthMax)
   .meta({ description: "The description, in plain text or Markdown." });
 export const publishedField = z.boolean().meta({ description: "Whether students and observers can see it." });
+export const isSyllabusField = z.boolean().meta({
+  description: "Whether it's the course's syllabus. A course has one, so the previous one loses its mark.",
+});
 export const revisionField = z
   .int()
   .min(1)
@@ -153,6 +152,7 @@ export const Material = z
     title: z.string(),
     description: z.string(),
     state: MaterialState,
+    isSyllabus: z.boolean().meta({ description: "Whether it's the course's syllabus." }),
     order: z.int().meta({ description: "The position in the module, ascending." }),
     file: FileReference.nullable().meta({
       description: "The file. Null for links and pages, and while the material is locked for you.",

@@ -63,6 +63,8 @@ export const materialsTables = declareTables({
       revision_shown: integer.as<WasShown>().withDefault(0),
       /** Whether it was made with what students said, as the notes of a live class are. Edits and copies keep it. */
       quotes_students: flag.withDefault(false),
+      /** Whether the course's home links to it as the syllabus. At most one row of a course has it. */
+      is_syllabus: flag.withDefault(false),
     },
     key: ["id"],
     indexes: {

@@ -41,6 +41,7 @@ export const getCourseContents = operation({
         .max(64)
         .optional()
         .meta({ description: "Return only materials in this module. Empty for materials without a module." }),
+      onlySyllabus: z.boolean().default(false).meta({ description: "Return only the course's syllabus." }),
       asPersonId: asPersonField,
       stablePages: z.boolean().default(false).meta({
         description:
@@ -70,6 +71,7 @@ export const getCourseContents = operation({
       .orderBy("place")
       .orderBy("id");
     if (input.moduleId !== undefined) select = select.where("module_id", "=", input.moduleId);
+    if (input.onlySyllabus) select = select.where("is_syllabus", "=", true);
     if (!viewer.seesAll) {
       const publishedAt = await lastPublishedAt(db, courseId, now);
       select = select

@@ -1,10 +1,11 @@
-/** How release rules travel in Lyceum's own export. A material that has any is added as a draft, and they publish it. */
+/** How release rules and the mark of the syllabus travel in Lyceum's own export. A material with rules is added as a draft, and they publish it. */
 
 import { z } from "zod";
 import { dependentItems } from "#contributions/portable.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { PortablePart } from "#kernel/imports/portable-part.ts";
 import { rowSchema, storedInstant } from "#kernel/schema/row-schema.ts";
+import { markImportedSyllabus } from "../material/syllabus.ts";
 import { PrerequisiteKind, prerequisitesMax, releaseGroupsMax } from "../schema.ts";
 import { type MaterialsTables, materialsTables } from "../tables.ts";
 import { hasOldDate, releaseDueAt } from "./release.ts";
@@ -21,6 +22,7 @@ const Release = z.object({
   publish_at: instant,
   available_from: instant,
   available_until: instant,
+  is_syllabus: z.boolean().default(false),
 });
 
 export const portableRelease: PortablePart<MaterialsTables, unknown, z.output<typeof Release>> = {
@@ -37,7 +39,7 @@ export const portableRelease: PortablePart<MaterialsTables, unknown, z.output<ty
       note("It's a draft, because it opened or closed on a date. Publish it when students may see it.");
     return { ...row, published, publish_at: null, available_from: null, available_until: null };
   },
-  async complete({ tx, now, mayPublish }, { id, available_from, available_until, ...row }) {
+  async complete({ tx, now, mayPublish, courseId }, { id, available_from, available_until, ...row }) {
     const published = row.published && mayPublish;
     const publishAt = mayPublish ? row.publish_at : null;
     const dates = { published, publishAt, availableFrom: available_from, availableUntil: available_until };
@@ -54,6 +56,7 @@ export const portableRelease: PortablePart<MaterialsTables, unknown, z.output<ty
       .where("id", "=", id)
       .where("published", "=", false)
       .execute();
+    if (row.is_syllabus) await markImportedSyllabus(tx, { id, course_id: courseId });
   },
 };
 

@@ -25,6 +25,7 @@ export function materialOf(
     title: row.title,
     description: row.description,
     state: stateAt(datesOf(row), now),
+    isSyllabus: row.is_syllabus,
     order: row.place,
     file: fileOfRevision(row),
     url: row.url === "" ? null : row.url,

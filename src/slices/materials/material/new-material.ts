@@ -8,6 +8,7 @@ import { materialAdded, materialPublished, materialReleased } from "../events.ts
 import { materialsMax } from "../schema.ts";
 import type { MaterialKindName, MaterialsTable, MaterialsTables, RevisionColumns } from "../tables.ts";
 import { currentFiles } from "./material-files.ts";
+import { unmarkOtherSyllabus } from "./syllabus.ts";
 
 /** Reasons to refuse a new material, apart from those of its kind. */
 export const addingRefusals = {
@@ -36,6 +37,7 @@ export interface NewMaterial {
   readonly published: boolean;
   readonly content: RevisionColumns;
   readonly quotesStudents?: boolean;
+  readonly isSyllabus?: boolean;
 }
 
 type Context = Pick<
@@ -75,6 +77,7 @@ export async function addMaterial(context: Context, options: NewMaterial): Promi
     revised_at: now,
     revision_shown: 0,
     quotes_students: options.quotesStudents ?? false,
+    is_syllabus: options.isSyllabus ?? false,
     publish_at: null,
     available_from: null,
     available_until: null,
@@ -87,6 +90,7 @@ export async function addMaterial(context: Context, options: NewMaterial): Promi
     updated_at: now,
     removed_at: null,
   };
+  if (row.is_syllabus) await unmarkOtherSyllabus(context, row);
   await currentFiles.insert(context, row);
   const facts = { materialId: row.id, courseId };
   emit(materialAdded, facts);

@@ -15,6 +15,7 @@ import { storageRefusals } from "../material/storage.ts";
 import { shownToStaff } from "../reading/viewing.ts";
 import {
   descriptionField,
+  isSyllabusField,
   Material,
   materialBytesMax,
   moduleIdField,
@@ -36,6 +37,7 @@ export const courseMaterialUpload = operation({
     title: titleField,
     description: descriptionField.default(""),
     published: publishedField.default(false),
+    isSyllabus: isSyllabusField.default(false),
     uploadId: uploadIdField,
     titleFromDocument: z.boolean().default(false).meta({
       description:

@@ -12,7 +12,8 @@ export const headStarts = [
     pages("materials.listPlacedAssignments", { courseId }),
     read("materials.listActivities", { courseId }),
     read("courses.getCourse", { courseId }).then(async ({ mayTeach }) => {
-      if (mayTeach) await import("./contents/editable-module.tsx");
+      if (mayTeach)
+        await Promise.all([import("./contents/editable-module.tsx"), import("./folder/folder-progress.tsx")]);
     }),
     import("./contents/get-course-contents.tsx"),
   ]),

@@ -18,7 +18,7 @@ addEventListener("beforeunload", (event) => {
  * So `finish` must not depend on the component's state.
  */
 export function useBackgroundUploads(name: string, finish: Finish): Omit<Uploads, "pending"> {
-  const queue = queues.get(name) ?? createQueue(name);
+  const queue = backgroundQueue(name);
   useEffect(() => {
     queue.finish = finish;
   });
@@ -27,6 +27,11 @@ export function useBackgroundUploads(name: string, finish: Finish): Omit<Uploads
     return () => void shown.delete(queue);
   }, [queue]);
   return { queue, items: useSyncExternalStore(queue.subscribe, queue.items) };
+}
+
+/** The queue with this name, for code that adds files and leaves showing them to a component. */
+export function backgroundQueue(name: string): UploadQueue {
+  return queues.get(name) ?? createQueue(name);
 }
 
 function createQueue(name: string): UploadQueue {

@@ -69,11 +69,11 @@ export function kindKey(kind: FileKind): MessageKey {
   return `kind.${kind}`;
 }
 
-/** The file name without its extension, and with spaces instead of underscores. */
+/** The extensions that a material's icon and kind already stand for. In `list.h` or `data.csv`, it's part of the name. */
+const plainExtension =
+  /(?<=\S)\.(pdf|docx?|pptx?|xlsx?|od[tps]|epub|md|txt|html?|png|jpe?g|gif|webp|mp[34]|ogg|webm)$/i;
+
+/** The file's own name, without the extension of a document or recording. */
 export function titleOfFile(fileName: string): string {
-  const stem = fileName
-    .replace(/\.[^.]{1,8}$/u, "")
-    .replaceAll("_", " ")
-    .trim();
-  return (stem === "" ? fileName : stem).slice(0, 200);
+  return fileName.replace(plainExtension, "").normalize().trim().slice(0, 200).toWellFormed();
 }

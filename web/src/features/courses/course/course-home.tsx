@@ -6,6 +6,7 @@ import type { Course } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { lazyPart } from "../../../shared/lazy-part.ts";
+import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { NextStep } from "../../../shared/practice/next-step.tsx";
 import { text } from "../../../ui/text.ts";
@@ -22,6 +23,9 @@ const TopDecisions = lazyPart(
   async () => (await import("../../progress/dashboard/list-decisions.tsx")).TopDecisions,
 );
 const JoinRequests = lazyPart(async () => (await import("../sign-up/list-join-requests.tsx")).JoinRequests);
+const AddSyllabus = lazyPart(
+  async () => (await import("../../materials/material/add-syllabus.tsx")).AddSyllabus,
+);
 
 export function CourseHomePage() {
   const course = useCourse();
@@ -51,6 +55,7 @@ export function CourseHomePage() {
                 <span>{course.term}</span>
                 <RoleBadge role={course.myRole} />
               </p>
+              <Syllabus course={course} />
               {course.summary !== "" && (
                 <div className="course-summary">
                   <Markdown source={course.summary} />
@@ -63,6 +68,24 @@ export function CourseHomePage() {
         </div>
       )}
     </Loaded>
+  );
+}
+
+function Syllabus({ course }: { readonly course: Course }) {
+  const { courseId } = course;
+  const items = useRead("materials.getCourseContents", { courseId, onlySyllabus: true }).data?.items;
+  const syllabus = items?.[0];
+  const mayAdd = course.mayTeach && isOpen(course) && syllabus?.state !== "published";
+  if (items === undefined || (syllabus === undefined && !mayAdd)) return null;
+  return (
+    <div className="row">
+      {syllabus && (
+        <PlaceLink href={places.material(courseId, syllabus.materialId)} look="plain" icon="book">
+          {text("course.syllabus")}
+        </PlaceLink>
+      )}
+      {mayAdd && <AddSyllabus courseId={courseId} draft={syllabus} />}
+    </div>
   );
 }
 

@@ -11,6 +11,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { CaptionsDialog } from "../captions/captions-dialog.tsx";
+import { AddFolderDialog } from "../folder/add-folder.tsx";
 import { DownloadMaterialsDialog } from "../material/download-materials.tsx";
 import { UpdateMaterialDialog } from "../material/update-material.tsx";
 import { MaterialHistoryDialog } from "../revisions/material-history.tsx";
@@ -45,6 +46,8 @@ export function ContentsDialog({ dialog, editor, contents, onClose }: DialogsPro
       return <MaterialHistoryDialog material={dialog.material} onClose={onClose} />;
     case "download":
       return <DownloadMaterialsDialog courseId={courseId} materials={materials} onClose={onClose} />;
+    case "folder":
+      return <AddFolderDialog courseId={courseId} onClose={onClose} />;
     case "move":
       return <MoveDialog ids={dialog.ids} editor={editor} contents={contents} onClose={onClose} />;
     case "activity":

@@ -1,5 +1,6 @@
 /** What instructors can do with the items of a course, one at a time or several together. */
 import { useEffect, useRef, useState } from "react";
+import { command } from "../../../client/client.ts";
 import type { Material } from "../../../client/contract.ts";
 import { refresh } from "../../../client/data.ts";
 import { askIfSignedOut } from "../../../client/session.ts";
@@ -24,7 +25,7 @@ export type OpenDialog =
   | { readonly about: "edit" | "release" | "history" | "captions"; readonly material: Material }
   | { readonly about: "move"; readonly ids: readonly string[] }
   | { readonly about: "page" | "link" | "activity" | "assignment"; readonly moduleId: string | null }
-  | { readonly about: "module" | "heading" | "download" };
+  | { readonly about: "module" | "heading" | "download" | "folder" };
 
 /** The page as it was last drawn. */
 export interface EditedPage {
@@ -109,6 +110,12 @@ export class ContentsEditor {
       scheduled.length > 0 && text("materials.staysScheduled", named(scheduled)),
     ].filter(Boolean);
     if (isDone && messages.length > 0) toast(messages.join(" · "));
+  }
+
+  async toggleSyllabus({ materialId, version, title, isSyllabus }: Material): Promise<void> {
+    const input = { materialId, version, isSyllabus: !isSyllabus };
+    if (await attempt(() => command("materials.updateMaterial", input)))
+      toast(text(isSyllabus ? "syllabus.unmarked" : "syllabus.marked", { title }));
   }
 
   async remove(ids: readonly string[]): Promise<void> {

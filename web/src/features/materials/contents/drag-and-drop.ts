@@ -1,9 +1,10 @@
 /** Drags items and files into modules with a pointer. The keyboard uses the handle of a row (`editable-row.tsx`). */
 import { type RefObject, useState } from "react";
 import { useDrag } from "react-aria-components/useDrag";
-import type { DropItem } from "react-aria-components/useDragAndDrop";
 import { useDrop } from "react-aria-components/useDrop";
 import type { UploadQueue } from "../../../shared/files/upload-queue.ts";
+import { droppedFiles } from "../folder/picked-files.ts";
+import { byPath } from "../folder/propose-modules.ts";
 import type { ContentsEditor } from "./contents-editor.ts";
 import type { Position } from "./contents-order.ts";
 
@@ -60,23 +61,13 @@ export function useDropTarget(
     },
     async onDrop({ items, y }) {
       const [first] = items;
-      if (first?.kind !== "text" || !first.types.has(itemsType)) return queue.add(await filesIn(items));
+      if (first?.kind !== "text" || !first.types.has(itemsType)) {
+        const files = (await droppedFiles(items)).sort((one, other) => byPath(one.path, other.path));
+        return queue.add(files.map(({ file }) => file));
+      }
       const ids = (await first.getText(itemsType)).split(" ");
       await editor.move(ids, positionAt(halfAt(y)));
     },
   });
   return { ...dropProps, "data-drop": isDropTarget ? (isItems ? half : "files") : undefined };
-}
-
-/** Includes the files in folders, except hidden ones. Sorted by name, so that "2" comes before "10". */
-async function filesIn(items: Iterable<DropItem> | AsyncIterable<DropItem>): Promise<File[]> {
-  const files: File[] = [];
-  const inFolders: File[] = [];
-  for await (const item of items) {
-    if (item.kind === "text" || item.name.startsWith(".")) continue;
-    if (item.kind === "file") files.push(await item.getFile());
-    else inFolders.push(...(await filesIn(item.getEntries())));
-  }
-  files.sort((one, other) => one.name.localeCompare(other.name, undefined, { numeric: true }));
-  return [...files, ...inFolders];
 }

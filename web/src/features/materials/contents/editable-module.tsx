@@ -35,7 +35,7 @@ export function EditableModule({ editor, outline, selectedIds, isAlone, ...props
   const { queue, items: uploads } = useBackgroundUploads(
     moduleId ?? courseId,
     async (uploadId, file, key) => {
-      const input = { courseId, moduleId, uploadId, title: titleOfFile(file.name), titleFromDocument: true };
+      const input = { courseId, moduleId, uploadId, title: titleOfFile(file.name) };
       await command("materials.courseMaterialUpload", input, key);
       await refresh();
     },
@@ -152,13 +152,16 @@ export function EditableModule({ editor, outline, selectedIds, isAlone, ...props
         <div className="contents-uploads">
           <UploadList queue={queue} items={uploads} showsDone={false} />
         </div>
-        <p className="faint contents-foot contents-drop" data-empty={items.length === 0 ? "" : undefined}>
-          <Icon name="upload" />
-          <span>{text("materials.drop")}</span>
-          <Button look="link" onPress={chooseFiles}>
-            {text("materials.choose")}
-          </Button>
-        </p>
+        {/* An empty course has a larger place to drop files, above this card. */}
+        {(!isAlone || items.length > 0) && (
+          <p className="faint contents-foot contents-drop" data-empty={items.length === 0 ? "" : undefined}>
+            <Icon name="upload" />
+            <span>{text("materials.drop")}</span>
+            <Button look="link" onPress={chooseFiles}>
+              {text("materials.choose")}
+            </Button>
+          </p>
+        )}
       </ModuleBody>
     </section>
   );

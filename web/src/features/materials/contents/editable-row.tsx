@@ -133,6 +133,12 @@ function actionsOf(editor: ContentsEditor, { id, material }: ContentsItem): Menu
         icon,
         run: () => editor.open({ about, material }),
       })),
+    {
+      id: "syllabus",
+      label: text(material.isSyllabus ? "syllabus.unmark" : "syllabus.mark"),
+      icon: "book",
+      run: () => void editor.toggleSyllabus(material),
+    },
     ...moves,
     { ...remove, label: text("remove"), isDangerous: true },
   ];

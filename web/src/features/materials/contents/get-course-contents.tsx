@@ -30,6 +30,11 @@ const EditableModule = lazyPart(
   <Skeleton />,
 );
 
+const StartFromFolder = lazyPart(
+  async () => (await import("../folder/start-from-folder.tsx")).StartFromFolder,
+);
+const FolderProgress = lazyPart(async () => (await import("../folder/folder-progress.tsx")).FolderProgress);
+
 const ContentsDialog = lazyPart(async () => (await import("./contents-dialogs.tsx")).ContentsDialog);
 
 export function ContentsPage() {
@@ -67,6 +72,7 @@ function Modules({ course, contents }: { readonly course: Course; readonly conte
   const hasModules = groups.length > 1;
   if (!mayChange && items.length === 0) return <EmptyState icon="book" title={text("materials.empty")} />;
 
+  const isEmpty = !hasModules && items.length === 0;
   const isAnyExpanded = groups.some((group) => group.items.length > 0 && isExpanded(keyOfGroup(group)));
   const actions: (MenuAction | false)[] = [
     mayChange && {
@@ -124,13 +130,24 @@ function Modules({ course, contents }: { readonly course: Course; readonly conte
     <div className="stack">
       <div className="contents-bar">
         <p className="faint grow">{summaryOf(contents, mayChange)}</p>
+        {mayChange && !isEmpty && (
+          <Button icon="upload" onPress={() => openDialog({ about: "folder" })}>
+            {text("add.folder")}
+          </Button>
+        )}
         {mayChange && (
-          <Button look="primary" icon="plus" onPress={() => openDialog({ about: "module" })}>
+          <Button
+            look={isEmpty ? "plain" : "primary"}
+            icon="plus"
+            onPress={() => openDialog({ about: "module" })}
+          >
             {text("add.module")}
           </Button>
         )}
         <Menu label={text("materials.more")} actions={actions.filter((action) => action !== false)} />
       </div>
+      {mayChange && <FolderProgress courseId={courseId} />}
+      {mayChange && isEmpty && <StartFromFolder courseId={courseId} />}
       {parts.map(({ heading, groups: underHeading }) => (
         <div key={heading?.headingId ?? ""} className="stack contents-part">
           {heading !== null && (

@@ -48,6 +48,7 @@ export function ItemSummary(props: ItemSummaryProps) {
           <PlaceLink className="item-title" href={path}>
             {title}
           </PlaceLink>{" "}
+          {material?.isSyllabus && <Badge>{text("syllabus.label")}</Badge>}
           {!isPublished && (
             <Badge tone="warm">
               {text(material?.state === "scheduled" ? "materials.scheduled" : "materials.draft")}
@@ -124,7 +125,7 @@ function factsOf(material: Material) {
   ];
 }
 
-/** A sheet of solutions often has the same heading as its exercises. Only its file's name tells instructors which it is. */
+/** A title can hide that a file has solutions, so instructors also see its name before they publish it. */
 function draftFileName({ state, kind, file, title }: Material): string | false {
   const isRenamed = kind === "file" && file !== null && titleOfFile(file.fileName) !== title;
   return state !== "published" && isRenamed && file.fileName;

@@ -1,0 +1,52 @@
+/** What a folder adds to a course that already has something. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { type CourseSoFar, destinationsOf, exceededLimit, firstPlan } from "./folder-plan.ts";
+
+const picked = ["week_01/data.csv", "week_02/data.csv", "Syllables.pdf", "BIO_Syllabus.pdf"].map((name) => {
+  const path = name.split("/");
+  return { path, file: new File(["abc"], path.at(-1) ?? "") };
+});
+const course: CourseSoFar = {
+  modules: [{ moduleId: "first", title: "Week 1", items: 1 }],
+  files: [{ name: "data.csv", size: 3 }],
+  materials: 1,
+  hasSyllabus: false,
+  bytesLeft: 9,
+};
+
+test("a folder that is added again only adds what is missing, and finds the syllabus", () => {
+  const { files, syllabusId } = firstPlan(picked, course);
+  assert.deepEqual(
+    files.flatMap(({ isChosen, path }) => (isChosen ? [] : path.join("/"))),
+    ["week_01/data.csv"],
+  );
+  assert.equal(files.find(({ id }) => id === syllabusId)?.file.name, "BIO_Syllabus.pdf");
+  assert.equal(firstPlan(picked, { ...course, hasSyllabus: true }).syllabusId, null);
+});
+
+test("modules of the same name are one, also with the course's own", () => {
+  const plan = firstPlan(picked, { ...course, files: [] });
+  const targets = (titles: readonly string[]) =>
+    destinationsOf({ ...plan, titles }, course).map((each) => [
+      each.existing?.moduleId,
+      each.isNew,
+      each.files.length,
+    ]);
+  assert.deepEqual(targets(plan.titles), [
+    [undefined, false, 2],
+    ["first", false, 1],
+    [undefined, true, 1],
+  ]);
+  assert.deepEqual(targets([" ", "Cells", "cells "]), [
+    [undefined, false, 2],
+    [undefined, true, 2],
+  ]);
+});
+
+test("the course's limits count for all files together", () => {
+  const destinations = destinationsOf(firstPlan(picked, course), course);
+  assert.equal(exceededLimit(destinations, course), null);
+  assert.equal(exceededLimit(destinations, { ...course, bytesLeft: 8 }), "storage");
+  assert.equal(exceededLimit(destinations, { ...course, materials: 1_998 }), "materials");
+});

@@ -1,0 +1,88 @@
+/** What will be added to a course from a folder, while the instructor changes it. Pure functions. */
+import { materialsMax, moduleItemsMax } from "../../../../../src/shared/material-limits.ts";
+import type { PickedFile } from "./picked-files.ts";
+import { nameKey, proposeModules } from "./propose-modules.ts";
+
+/** More come from a folder that isn't a term's, and would use up the modules that a course can have. */
+export const newModulesMax = 100;
+
+export interface PlannedFile extends PickedFile {
+  readonly id: number;
+  /** Where it was below its module's folder. */
+  readonly folder: string;
+  /** An index into the plan's titles. */
+  readonly group: number;
+  readonly isChosen: boolean;
+  /** Whether the course has a file of this name and size. */
+  readonly isKnown: boolean;
+}
+
+export interface Plan {
+  /** The first is empty, and stands for the files outside all modules. */
+  readonly titles: readonly string[];
+  readonly files: readonly PlannedFile[];
+  readonly syllabusId: number | null;
+}
+
+/** The course as it is. */
+export interface CourseSoFar {
+  readonly modules: readonly { readonly moduleId: string; readonly title: string; readonly items: number }[];
+  /** Includes those that are still on their way. */
+  readonly files: readonly { readonly name: string; readonly size: number }[];
+  readonly materials: number;
+  readonly hasSyllabus: boolean;
+  readonly bytesLeft: number;
+}
+
+const fileKey = ({ name, size }: CourseSoFar["files"][number]) => `${size}:${name.normalize()}`;
+
+/** Leaves out what the course already has, so that adding a folder again only adds the rest. */
+export function firstPlan(picked: readonly PickedFile[], course: CourseSoFar): Plan {
+  const modules = proposeModules(
+    picked,
+    course.modules.map(({ title }) => title),
+  );
+  const titles = [...new Set(["", ...modules.map(({ title }) => title)])];
+  const known = Map.groupBy(course.files, fileKey);
+  const files = modules
+    .flatMap(({ title, files }) => files.map((file) => ({ ...file, group: titles.indexOf(title) })))
+    .map((file, id) => {
+      // Each of the course's files stands for only one, because every week may have the same `data.csv`.
+      const isKnown = known.get(fileKey(file.file))?.pop() !== undefined;
+      return { ...file, id, isKnown, isChosen: !isKnown };
+    });
+  const named = files.filter(
+    ({ file, isChosen }) => isChosen && /s[iíy]ll?ab(us|o)(?!\p{Ll})/iu.test(file.name),
+  );
+  const syllabus = named.find(({ file }) => /\.pdf$/i.test(file.name)) ?? named[0];
+  return { titles, files, syllabusId: course.hasSyllabus ? null : (syllabus?.id ?? null) };
+}
+
+export function existingModule({ modules }: CourseSoFar, title: string) {
+  return modules.find((module) => nameKey(module.title) === nameKey(title));
+}
+
+/** The chosen files by where they go. Groups with the same name are one module, and those without a name have none. */
+export function destinationsOf({ titles, files }: Plan, course: CourseSoFar) {
+  const chosen = files.filter(({ isChosen }) => isChosen).sort((one, other) => one.group - other.group);
+  const keys = titles.map(nameKey);
+  return [...Map.groupBy(chosen, ({ group }) => keys[group] ?? "")].map(([key, files]) => {
+    const title = key === "" ? "" : (titles[keys.indexOf(key)] ?? "").trim();
+    const existing = key === "" ? undefined : existingModule(course, title);
+    return { title, existing, isNew: key !== "" && existing === undefined, files };
+  });
+}
+
+export type Destination = ReturnType<typeof destinationsOf>[number];
+
+/** The limit that would stop the uploads halfway, if there is one. */
+export function exceededLimit(destinations: readonly Destination[], course: CourseSoFar) {
+  const files = destinations.flatMap((each) => each.files);
+  if (files.reduce((sum, { file }) => sum + file.size, 0) > course.bytesLeft) return "storage";
+  if (files.length + course.materials > materialsMax) return "materials";
+  if (destinations.filter(({ isNew }) => isNew).length > newModulesMax) return "modules";
+  const isFull = destinations.some(
+    ({ existing, files }) => (existing?.items ?? 0) + files.length > moduleItemsMax,
+  );
+  return isFull ? "moduleItems" : null;
+}

@@ -1,0 +1,54 @@
+/** What instructors see on the course's home until students have a syllabus. */
+import { useState } from "react";
+import { FileTrigger } from "react-aria-components/FileTrigger";
+import { command } from "../../../client/client.ts";
+import type { Material } from "../../../client/contract.ts";
+import { titleOfFile } from "../../../shared/files/file-kind.ts";
+import { uploadFile } from "../../../shared/files/upload-file.ts";
+import { Button } from "../../../ui/button.tsx";
+import { Badge } from "../../../ui/elements.tsx";
+import { text } from "../../../ui/text.ts";
+import { attempt } from "../contents/contents-editor.ts";
+import "../messages.ts";
+
+interface AddSyllabusProps {
+  readonly courseId: string;
+  readonly draft: Material | undefined;
+}
+
+export function AddSyllabus({ courseId, draft }: AddSyllabusProps) {
+  const [isPending, setPending] = useState(false);
+  function run(work: () => Promise<unknown>) {
+    setPending(true);
+    void attempt(work).finally(() => setPending(false));
+  }
+  function upload(file: File) {
+    const input = { courseId, title: titleOfFile(file.name), isSyllabus: true };
+    return uploadFile(file, (uploadId, key) =>
+      command("materials.courseMaterialUpload", { ...input, uploadId }, key),
+    );
+  }
+  if (draft === undefined)
+    return (
+      <FileTrigger onSelect={(files) => Array.from(files ?? [], (file) => run(() => upload(file)))}>
+        <Button icon="upload" isPending={isPending}>
+          {text("syllabus.upload")}
+        </Button>
+      </FileTrigger>
+    );
+  const input = { courseId, materialIds: [draft.materialId], published: true };
+  return (
+    <>
+      <Badge tone="warm">
+        {text(draft.state === "scheduled" ? "materials.scheduled" : "materials.draft")}
+      </Badge>
+      <Button
+        look="link"
+        isPending={isPending}
+        onPress={() => run(() => command("materials.publishMaterials", input))}
+      >
+        {text("syllabus.publish")}
+      </Button>
+    </>
+  );
+}

@@ -1,0 +1,57 @@
+/** A course from a ZIP, in a real browser. */
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { zipSync } from "fflate";
+import { people } from "../../../src/app/demo/school.ts";
+import { say } from "../app-text.ts";
+import { findings } from "../axe.ts";
+import { type Demo, openDemo } from "../demo.ts";
+
+let demo: Demo;
+before(async () => {
+  demo = await openDemo();
+});
+after(() => demo?.close());
+
+const names = ["Syllabus.md", "Week 10/notes.md", "Week 2/notes.md", "Week 2/key.md", "Week 2/cells.py"];
+const buffer = Buffer.from(
+  zipSync(Object.fromEntries(names.map((name) => [`Bio/${name}`, Buffer.from(`# Fun facts\n\n${name}\n`)]))),
+);
+const zip = { name: "term.zip", mimeType: "application/zip", buffer };
+
+test("a ZIP becomes modules of drafts once it's accepted, adds nothing twice, and has the syllabus", async () => {
+  const course = { code: "BIO-1", term: "Spring", title: "Cells", published: true };
+  const { courseId } = await demo.call<{ courseId: string }>("ines", "courses.createCourse", course);
+  await demo.call("ines", "courses.enrollPerson", { courseId, email: people.mira.email, role: "student" });
+  const page = await demo.openAs("ines", `/courses/${courseId}`);
+  const dialog = page.getByRole("dialog");
+  await page.locator(".folder-drop input[multiple]").setInputFiles(zip);
+  await dialog.getByLabel(say("folder.moduleName", { name: "Week 10" })).fill("Week 10: Genes");
+  await dialog.getByRole("checkbox", { name: /^key\.md/ }).uncheck();
+  await dialog.getByRole("button", { name: say("actionsFor", { name: "cells.py" }) }).click();
+  await page.getByRole("menuitem", { name: say("folder.moveTo", { name: "Week 10: Genes" }) }).click();
+  await page.getByRole("menu").waitFor({ state: "detached" });
+  assert.deepEqual(await findings(page), []);
+  const { modules } = await demo.call<{ modules: unknown[] }>("ines", "courses.getOutline", { courseId });
+  assert.deepEqual(modules, []);
+  await dialog.getByRole("button", { name: say("folder.accept", { count: 4 }) }).click();
+  await page.getByText(say("folder.added", { count: 4 })).waitFor();
+  const listed = await page.locator(".contents-module :is(h2, .item-title)").allTextContents();
+  assert.deepEqual(listed, ["General", "Syllabus", "Week 2", "notes", "Week 10: Genes", "cells.py", "notes"]);
+
+  await page.getByRole("button", { name: say("add.folder") }).click();
+  await dialog.locator("input[multiple]").setInputFiles(zip);
+  await dialog.getByRole("button", { name: say("folder.accept", { count: 1 }) }).click();
+  await page.getByRole("list", { name: "Week 2" }).getByRole("link", { name: "key" }).waitFor();
+
+  const student = await demo.openAs("mira", `/courses/${courseId}`);
+  await student.getByText(say("materials.empty")).waitFor();
+  await page.goto(`/courses/${courseId}/home`);
+  await page.getByRole("button", { name: say("syllabus.publish") }).click();
+  await student.goto(`/courses/${courseId}/home`);
+  await student
+    .getByRole("link", { name: say("course.syllabus"), exact: true })
+    .first()
+    .click();
+  await student.getByRole("heading", { name: "Fun facts" }).waitFor();
+});
