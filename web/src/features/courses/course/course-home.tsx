@@ -9,6 +9,7 @@ import { lazyPart } from "../../../shared/lazy-part.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { NextStep } from "../../../shared/practice/next-step.tsx";
+import { useMedia } from "../../../ui/media.ts";
 import { text } from "../../../ui/text.ts";
 import { DueList } from "../../progress/due-list.tsx";
 import { LiveNow, News, ToDo, useIsDueFirst } from "../../progress/get-today.tsx";
@@ -32,6 +33,8 @@ export function CourseHomePage() {
   const { courseId } = course;
   const today = useRead("progress.getToday", { courseId });
   const isDueFirst = useIsDueFirst(today.data);
+  // In one column, "About this course" is far down the page.
+  const isSyllabusFirst = useMedia("(max-width: 68rem)") && !course.mayTeach;
   return (
     <Loaded of={today}>
       {(data) => (
@@ -39,6 +42,7 @@ export function CourseHomePage() {
           <div className="stack-wide">
             <NoInstructor course={course} />
             <LiveNow today={data} isInCourse />
+            {isSyllabusFirst && <Syllabus course={course} />}
             {isDueFirst && <DueList today={data} isInCourse />}
             {course.mayManage && isOpen(course) && <JoinRequests courseId={courseId} />}
             {course.mayManage && isOpen(course) && <FirstSteps course={course} />}
@@ -55,7 +59,7 @@ export function CourseHomePage() {
                 <span>{course.term}</span>
                 <RoleBadge role={course.myRole} />
               </p>
-              <Syllabus course={course} />
+              {!isSyllabusFirst && <Syllabus course={course} />}
               {course.summary !== "" && (
                 <div className="course-summary">
                   <Markdown source={course.summary} />

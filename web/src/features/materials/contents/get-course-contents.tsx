@@ -9,6 +9,7 @@ import { places } from "../../../shared/links/place-link.tsx";
 import { useRemembered } from "../../../shared/remembered.ts";
 import { Button } from "../../../ui/button.tsx";
 import { EmptyState, Skeleton } from "../../../ui/elements.tsx";
+import { useMedia } from "../../../ui/media.ts";
 import { Menu, type MenuAction } from "../../../ui/menu.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
@@ -57,6 +58,7 @@ function Modules({ course, contents }: { readonly course: Course; readonly conte
   const { outline, parts, groups, items, isComplete } = contents;
   const mayChange = mayTeach && isOpen(course);
   const router = useRouter();
+  const isNarrow = useMedia("(max-width: 40rem)");
   const indexingProblems = useIndexingProblems(courseId, mayTeach);
   const { isExpanded, setExpanded } = useExpansion(courseId, contents);
   const [dialog, openDialog] = useState<OpenDialog | null>(null);
@@ -73,8 +75,16 @@ function Modules({ course, contents }: { readonly course: Course; readonly conte
   if (!mayChange && items.length === 0) return <EmptyState icon="book" title={text("materials.empty")} />;
 
   const isEmpty = !hasModules && items.length === 0;
+  const offersFolder = mayChange && !isEmpty;
   const isAnyExpanded = groups.some((group) => group.items.length > 0 && isExpanded(keyOfGroup(group)));
   const actions: (MenuAction | false)[] = [
+    offersFolder &&
+      isNarrow && {
+        id: "folder",
+        label: text("add.folder"),
+        icon: "upload",
+        run: () => openDialog({ about: "folder" }),
+      },
     mayChange && {
       id: "heading",
       label: text("add.heading"),
@@ -130,7 +140,7 @@ function Modules({ course, contents }: { readonly course: Course; readonly conte
     <div className="stack">
       <div className="contents-bar">
         <p className="faint grow">{summaryOf(contents, mayChange)}</p>
-        {mayChange && !isEmpty && (
+        {offersFolder && !isNarrow && (
           <Button icon="upload" onPress={() => openDialog({ about: "folder" })}>
             {text("add.folder")}
           </Button>

@@ -9,15 +9,28 @@ import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { bytesText } from "../../../ui/elements.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
+import { ProgressBar } from "../../../ui/progress.tsx";
 import { text } from "../../../ui/text.ts";
 import { type Contents, useContents } from "../contents/use-contents.ts";
 import { FolderDrop } from "./folder-drop.tsx";
-import { type CourseSoFar, destinationsOf, exceededLimit, firstPlan, newModulesMax } from "./folder-plan.ts";
+import {
+  type CourseSoFar,
+  destinationsOf,
+  exceededLimit,
+  firstPlan,
+  fullModule,
+  newModulesMax,
+} from "./folder-plan.ts";
 import { addFolder, filesOnTheirWay } from "./folder-uploads.ts";
 import type { PickedFile } from "./picked-files.ts";
 import { PlannedModules } from "./planned-modules.tsx";
+import { byPath } from "./propose-modules.ts";
 import { type Folder, readFolder, type SkippedFile, unpackedBytesMax } from "./read-folder.ts";
+import "../messages.ts";
 import "./messages.ts";
+
+/** More names of skipped files are folded away, so that the modules stay in view. */
+const namesShownMax = 5;
 
 interface AddFolderProps {
   readonly courseId: string;
@@ -28,12 +41,20 @@ interface AddFolderProps {
 
 export function AddFolderDialog({ courseId, onClose, ...given }: AddFolderProps) {
   const [picked, setPicked] = useState(given.picked);
-  const [read, setRead] = useState<{ readonly folder?: Folder; readonly error?: unknown }>({});
+  const [read, setRead] = useState<{
+    readonly folder?: Folder;
+    readonly error?: unknown;
+    readonly percent?: number;
+  }>({});
   useEffect(() => {
     if (picked === undefined) return;
     const stop = new AbortController();
     setRead({});
-    readFolder(picked, { language: navigator.language, signal: stop.signal }).then(
+    readFolder(picked, {
+      language: navigator.language,
+      signal: stop.signal,
+      onProgress: (percent) => setRead({ percent }),
+    }).then(
       (folder) => stop.signal.aborted || setRead({ folder }),
       (error: unknown) => stop.signal.aborted || setRead({ error }),
     );
@@ -58,9 +79,9 @@ export function AddFolderDialog({ courseId, onClose, ...given }: AddFolderProps)
           {folder && <Skipped files={folder.skipped} />}
           {needsFiles && <FolderDrop onFiles={setPicked} />}
           <ErrorNotice error={error} />
-          <p className="soft" role="status">
-            {!needsFiles && error === null && text("folder.reading")}
-          </p>
+          {!needsFiles && error === null && (
+            <ProgressBar label={text("folder.reading")} percent={folder ? 100 : (read.percent ?? 0)} />
+          )}
           <div className="dialog-actions">
             <Button onPress={onClose}>{text("cancel")}</Button>
           </div>
@@ -128,7 +149,12 @@ function Proposal({ courseId, folder, course, onClose }: ProposalProps) {
       <PlannedModules plan={plan} course={course} onChange={setPlan} />
       <div className="folder-accept stack-tight">
         {limit !== null && (
-          <Notice tone="danger">{text(`folder.limit.${limit}`, { max: limits[limit] })}</Notice>
+          <Notice tone="danger">
+            {text(`folder.limit.${limit}`, {
+              max: limits[limit],
+              name: fullModule(destinations)?.title || text("module.general"),
+            })}
+          </Notice>
         )}
         <ErrorNotice error={error} />
         <p className="soft">
@@ -159,10 +185,16 @@ function Skipped({ files }: { readonly files: readonly SkippedFile[] }) {
   return (
     <Notice tone="warm" title={text("folder.skipped", { count: files.length })}>
       {[...Map.groupBy(files, ({ reason }) => reason)].map(([reason, same]) => (
-        <p key={reason} className="folder-skipped">
-          {text(`folder.skipped.${reason}`, limits)}{" "}
-          <bdi>{same.map(({ path }) => path.slice(-2).join("/")).join(", ")}</bdi>
-        </p>
+        <details key={reason} className="folder-skipped" open={same.length <= namesShownMax}>
+          <summary>{text(`folder.skipped.${reason}`, limits)}</summary>
+          <bdi>
+            {same
+              .map(({ path }) => path)
+              .sort(byPath)
+              .map((path) => path.slice(-2).join("/"))
+              .join(", ")}
+          </bdi>
+        </details>
       ))}
     </Notice>
   );

@@ -81,8 +81,9 @@ export function exceededLimit(destinations: readonly Destination[], course: Cour
   if (files.reduce((sum, { file }) => sum + file.size, 0) > course.bytesLeft) return "storage";
   if (files.length + course.materials > materialsMax) return "materials";
   if (destinations.filter(({ isNew }) => isNew).length > newModulesMax) return "modules";
-  const isFull = destinations.some(
-    ({ existing, files }) => (existing?.items ?? 0) + files.length > moduleItemsMax,
-  );
-  return isFull ? "moduleItems" : null;
+  return fullModule(destinations) ? "moduleItems" : null;
+}
+
+export function fullModule(destinations: readonly Destination[]): Destination | undefined {
+  return destinations.find(({ existing, files }) => (existing?.items ?? 0) + files.length > moduleItemsMax);
 }

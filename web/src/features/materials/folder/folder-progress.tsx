@@ -20,19 +20,20 @@ export function FolderProgress({ courseId }: { readonly courseId: string }) {
   return (
     <section className="folder-progress stack-tight" aria-label={text("folder.uploads")}>
       <div className="row">
-        <div className="grow" role="status">
-          {pending.length > 0 ? (
+        <div className="grow">
+          {pending.length > 0 && (
             <ProgressBar
               label={text("folder.adding")}
               percent={(done.length / items.length) * 100}
               detail={text("folder.progress", { done: done.length, total: items.length })}
             />
-          ) : (
-            <p>
-              {done.length > 0 && text("folder.added", { count: done.length })}{" "}
-              {failed.length > 0 && <strong>{text("folder.failed", { count: failed.length })}</strong>}
-            </p>
           )}
+          <p role="status">
+            {pending.length === 0 && done.length > 0 && text("folder.added", { count: done.length })}{" "}
+            {pending.length === 0 && failed.length > 0 && (
+              <strong>{text("folder.failed", { count: failed.length })}</strong>
+            )}
+          </p>
         </div>
         {failed.length > 1 && (
           <Button onPress={() => failed.map(({ id }) => queue.resume(id))}>{text("folder.retryAll")}</Button>

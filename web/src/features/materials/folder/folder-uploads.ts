@@ -24,7 +24,8 @@ const finish: Finish = async (uploadId, file, key) => {
     { ...target, uploadId, title: titleOfFile(file.name) },
     key,
   );
-  await refresh();
+  // The next file doesn't wait for the page.
+  void refresh();
 };
 
 export const useFolderUploads = (courseId: string) => useBackgroundUploads(queueName(courseId), finish);

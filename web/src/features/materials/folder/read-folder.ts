@@ -21,6 +21,8 @@ interface ReadOptions {
   /** The browser's language. It's the best guess for names in a ZIP that aren't in UTF-8. */
   readonly language: string;
   readonly signal: AbortSignal;
+  /** How much of the current ZIP is unpacked, from 0 to 100. */
+  readonly onProgress?: (percent: number) => void;
 }
 
 /** A ZIP among other files is a handout, such as the code for a lab, and stays packed. */
@@ -38,7 +40,10 @@ export async function readFolder(picked: readonly PickedFile[], options: ReadOpt
   return folder;
 }
 
-async function unpack(archives: readonly PickedFile[], { language, signal }: ReadOptions): Promise<Folder> {
+async function unpack(
+  archives: readonly PickedFile[],
+  { language, signal, onProgress }: ReadOptions,
+): Promise<Folder> {
   const zip = await import("@zip.js/zip.js/lib/zip-core-custom.js");
   const { files, skipped }: Folder = { files: [], skipped: [] };
   const left = { files: materialsMax, bytes: unpackedBytesMax };
@@ -58,8 +63,9 @@ async function unpack(archives: readonly PickedFile[], { language, signal }: Rea
     // Without one folder around everything, the name of the ZIP stands in for it.
     const isWrapped = entries.every(({ path }) => path.length > 1 && path[0] === entries[0]?.path[0]);
     const around = isWrapped ? [] : [archive.file.name.replace(/\.zip$/i, "")];
-    for (const { entry, path } of entries) {
+    for (const [at, { entry, path }] of entries.entries()) {
       signal.throwIfAborted();
+      onProgress?.(Math.floor((at / entries.length) * 100));
       if (path.includes("..") || entry.symlink) skipped.push({ path, reason: "unsafe" });
       else if (entry.encrypted) skipped.push({ path, reason: "locked" });
       else
