@@ -43,11 +43,11 @@ test("a deck shows the graph of a PDF and the picture of a document", async () =
     const folder = process.env.SCREENSHOTS;
     if (folder) await page.screenshot({ path: join(folder, `${name}.png`), fullPage: true });
   }
-  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), press(say("materials.choose"))]);
-  await chooser.setFiles([
+  await page.locator(".folder-drop input[multiple]").setInputFiles([
     { name: "Bogs.pdf", mimeType: "application/pdf", buffer: pdf },
     { name: "Constellations.html", mimeType: "text/html", buffer: Buffer.from(html) },
   ]);
+  await press(say("folder.accept", { count: 2 }));
   const titles = ["Bogs", "Constellations"];
   for (const name of titles) await page.getByRole("link", { name }).waitFor();
   const { items } = await demo.call<{ items: { materialId: string }[] }>(

@@ -50,10 +50,10 @@ test("a course with 2 modules, 12 published files and an assignment with a 3 × 
     const choosing = page.waitForEvent("filechooser");
     await page.getByRole("menuitem", { name: say("add.files") }).click();
     await (await choosing).setFiles(
-      titlesOf(title).map((heading, at) => ({
-        name: `${title}-0${at}.md`,
+      titlesOf(title).map((name) => ({
+        name: `${name}.md`,
         mimeType: "text/markdown",
-        buffer: Buffer.from(`# ${heading}\n\nSome text.\n`),
+        buffer: Buffer.from("# A heading\n\nSome text.\n"),
       })),
     );
     await lists(page, title, titlesOf(title));
@@ -193,7 +193,7 @@ test("uploads continue while the instructor is on another page", async () => {
   const hasLeft = Promise.withResolvers<void>();
   await page.route("**/api/v1/uploads", (route) => hasLeft.promise.then(() => route.continue()));
   const choosing = page.waitForEvent("filechooser");
-  await button(page, say("materials.choose")).click();
+  await button(page, say("folder.chooseFiles")).click();
   await (await choosing).setFiles(
     ["One", "Two"].map((name) => ({
       name: `${name}.md`,
@@ -201,6 +201,7 @@ test("uploads continue while the instructor is on another page", async () => {
       buffer: Buffer.from(name),
     })),
   );
+  await button(page, say("folder.accept", { count: 2 })).click();
   await page.locator(`main a[href="/courses/${courseId}/home"]`).click();
   await page.getByText(say("firstSteps.students")).waitFor();
   hasLeft.resolve();
