@@ -16,7 +16,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   games: ["activities", "tutor"],
   forum: ["tutor"],
   moderation: ["forum"],
-  courses: ["rosters", "tutor", "notifications", "progress", "materials"],
+  courses: ["rosters", "tutor", "notifications", "progress"],
   calendar: ["courses"],
   materials: ["courses", "forum", "tutor"],
   recommendations: ["courses"],

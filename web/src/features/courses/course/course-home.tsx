@@ -24,9 +24,7 @@ const TopDecisions = lazyPart(
   async () => (await import("../../progress/dashboard/list-decisions.tsx")).TopDecisions,
 );
 const JoinRequests = lazyPart(async () => (await import("../sign-up/list-join-requests.tsx")).JoinRequests);
-const AddSyllabus = lazyPart(
-  async () => (await import("../../materials/material/add-syllabus.tsx")).AddSyllabus,
-);
+const AddSyllabus = lazyPart(async () => (await import("./add-syllabus.tsx")).AddSyllabus);
 
 export function CourseHomePage() {
   const course = useCourse();

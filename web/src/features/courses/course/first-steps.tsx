@@ -1,16 +1,11 @@
 /** What to do with a course that has no students yet. */
 import type { Course } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
-import { lazyPart } from "../../../shared/lazy-part.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Line } from "../../../shared/short-list.tsx";
 import { Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import "../messages.ts";
-
-const StartFromFolder = lazyPart(
-  async () => (await import("../../materials/folder/start-from-folder.tsx")).StartFromFolder,
-);
 
 export function FirstSteps({ course }: { readonly course: Course }) {
   const { courseId } = course;
@@ -19,9 +14,8 @@ export function FirstSteps({ course }: { readonly course: Course }) {
 }
 
 function Steps({ course: { courseId, joinCode, state } }: { readonly course: Course }) {
-  const materials = useRead("materials.getCourseContents", { courseId, limit: 1 }).data?.items;
   const isDone = {
-    content: Boolean(materials?.length),
+    content: Boolean(useRead("materials.getCourseContents", { courseId, limit: 1 }).data?.items.length),
     assignment: Boolean(useRead("activities.listActivities", { courseId, limit: 1 }).data?.items.length),
     students: false,
   };
@@ -42,7 +36,6 @@ function Steps({ course: { courseId, joinCode, state } }: { readonly course: Cou
   return (
     <section className="section" aria-labelledby="first-steps">
       <h2 id="first-steps">{text("firstSteps.title")}</h2>
-      {materials?.length === 0 && <StartFromFolder courseId={courseId} />}
       <ul className="list">
         {steps.map(({ name, href, hint }) => (
           <li key={name}>

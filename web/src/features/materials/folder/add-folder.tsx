@@ -1,10 +1,8 @@
 /** Shows the modules that a folder would become, and adds them once the instructor accepts. */
-import { useRouter } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
 import { materialBytesMax, materialsMax, moduleItemsMax } from "../../../../../src/shared/material-limits.ts";
 import { useRead } from "../../../client/data.ts";
 import { askIfSignedOut } from "../../../client/session.ts";
-import { places } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { bytesText } from "../../../ui/elements.tsx";
@@ -108,7 +106,6 @@ interface ProposalProps extends Omit<AddFolderProps, "picked"> {
 }
 
 function Proposal({ courseId, folder, course, onClose }: ProposalProps) {
-  const router = useRouter();
   const [plan, setPlan] = useState(() => firstPlan(folder.files, course));
   const [keys] = useState(() => new Map<string, string>());
   const [error, setError] = useState<unknown>(null);
@@ -131,7 +128,6 @@ function Proposal({ courseId, folder, course, onClose }: ProposalProps) {
     try {
       await addFolder(courseId, { destinations, syllabusId: plan.syllabusId, keys });
       onClose();
-      if (location.pathname !== places.contents(courseId)) router.history.push(places.contents(courseId));
     } catch (failure) {
       askIfSignedOut(failure);
       setError(failure);

@@ -3,12 +3,14 @@ import { useState } from "react";
 import { FileTrigger } from "react-aria-components/FileTrigger";
 import { command } from "../../../client/client.ts";
 import type { Material } from "../../../client/contract.ts";
+import { refresh } from "../../../client/data.ts";
+import { askIfSignedOut } from "../../../client/session.ts";
 import { titleOfFile } from "../../../shared/files/file-kind.ts";
 import { uploadFile } from "../../../shared/files/upload-file.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
-import { attempt } from "../contents/contents-editor.ts";
+import { reasonOf, toast } from "../../../ui/toast.tsx";
 import "../messages.ts";
 
 interface AddSyllabusProps {
@@ -20,7 +22,12 @@ export function AddSyllabus({ courseId, draft }: AddSyllabusProps) {
   const [isPending, setPending] = useState(false);
   function run(work: () => Promise<unknown>) {
     setPending(true);
-    void attempt(work).finally(() => setPending(false));
+    void work()
+      .then(refresh, (error: unknown) => {
+        askIfSignedOut(error);
+        toast(text("syllabus.failed", { reason: reasonOf(error) }));
+      })
+      .finally(() => setPending(false));
   }
   function upload(file: File) {
     const input = { courseId, title: titleOfFile(file.name), isSyllabus: true };
@@ -39,9 +46,7 @@ export function AddSyllabus({ courseId, draft }: AddSyllabusProps) {
   const input = { courseId, materialIds: [draft.materialId], published: true };
   return (
     <>
-      <Badge tone="warm">
-        {text(draft.state === "scheduled" ? "materials.scheduled" : "materials.draft")}
-      </Badge>
+      <Badge tone="warm">{text("syllabus.draft")}</Badge>
       <Button
         look="link"
         isPending={isPending}
