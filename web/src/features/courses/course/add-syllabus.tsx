@@ -11,7 +11,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
-import "../messages.ts";
+import "../settings-messages.ts";
 
 interface AddSyllabusProps {
   readonly courseId: string;
