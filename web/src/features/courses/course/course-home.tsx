@@ -6,8 +6,10 @@ import type { Course } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
 import { lazyPart } from "../../../shared/lazy-part.ts";
+import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { NextStep } from "../../../shared/practice/next-step.tsx";
+import { useMedia } from "../../../ui/media.ts";
 import { text } from "../../../ui/text.ts";
 import { DueList } from "../../progress/due-list.tsx";
 import { LiveNow, News, ToDo, useIsDueFirst } from "../../progress/get-today.tsx";
@@ -22,12 +24,15 @@ const TopDecisions = lazyPart(
   async () => (await import("../../progress/dashboard/list-decisions.tsx")).TopDecisions,
 );
 const JoinRequests = lazyPart(async () => (await import("../sign-up/list-join-requests.tsx")).JoinRequests);
+const AddSyllabus = lazyPart(async () => (await import("./add-syllabus.tsx")).AddSyllabus);
 
 export function CourseHomePage() {
   const course = useCourse();
   const { courseId } = course;
   const today = useRead("progress.getToday", { courseId });
   const isDueFirst = useIsDueFirst(today.data);
+  // In one column, "About this course" is far down the page.
+  const isSyllabusFirst = useMedia("(max-width: 68rem)") && !course.mayTeach;
   return (
     <Loaded of={today}>
       {(data) => (
@@ -35,6 +40,7 @@ export function CourseHomePage() {
           <div className="stack-wide">
             <NoInstructor course={course} />
             <LiveNow today={data} isInCourse />
+            {isSyllabusFirst && <Syllabus course={course} />}
             {isDueFirst && <DueList today={data} isInCourse />}
             {course.mayManage && isOpen(course) && <JoinRequests courseId={courseId} />}
             {course.mayManage && isOpen(course) && <FirstSteps course={course} />}
@@ -51,6 +57,7 @@ export function CourseHomePage() {
                 <span>{course.term}</span>
                 <RoleBadge role={course.myRole} />
               </p>
+              {!isSyllabusFirst && <Syllabus course={course} />}
               {course.summary !== "" && (
                 <div className="course-summary">
                   <Markdown source={course.summary} />
@@ -63,6 +70,24 @@ export function CourseHomePage() {
         </div>
       )}
     </Loaded>
+  );
+}
+
+function Syllabus({ course }: { readonly course: Course }) {
+  const { courseId } = course;
+  const items = useRead("materials.getCourseContents", { courseId, onlySyllabus: true }).data?.items;
+  const syllabus = items?.[0];
+  const mayAdd = course.mayTeach && isOpen(course) && syllabus?.state !== "published";
+  if (items === undefined || (syllabus === undefined && !mayAdd)) return null;
+  return (
+    <div className="row">
+      {syllabus && (
+        <PlaceLink href={places.material(courseId, syllabus.materialId)} look="plain" icon="book">
+          {text("course.syllabus")}
+        </PlaceLink>
+      )}
+      {mayAdd && <AddSyllabus courseId={courseId} draft={syllabus} />}
+    </div>
   );
 }
 
