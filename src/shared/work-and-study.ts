@@ -60,9 +60,8 @@ export const workAndStudy = {
     ...all,
     slice: "paper-exams",
     activity: "Staff scan the papers, so Lyceum doesn't know when a student wrote one.",
-    search: notYet,
   },
-  handwritten_homework: { ...all, slice: "paper-exams", search: notYet },
+  handwritten_homework: { ...all, slice: "paper-exams" },
   scorm_package: { ...all, slice: "scorm", search: notYet, notifications: notYet, webhooks: notYet },
   tool_link: {
     ...all,

@@ -102,6 +102,7 @@ const notPersonal: Readonly<Record<string, string>> = {
   "live_classes.title": "course content",
   "live_classes.description": "course content",
   "quizzes.instructions": "course content",
+  "paper_exams.instructions": "course content",
   "quizzes.feedback_mode": "a setting",
   "grade_categories.title": "course content",
   "assignments.instructions": "course content",

@@ -389,7 +389,7 @@ test("a column's menu lets instructors release, give missing work 0 and curve", 
 
   await chooseInColumn(page, "Measure the Earth", "grid.zeros");
   await confirm("zeros.confirm");
-  await cell(page, /^Lena Fischer, Measure the Earth: 0.*overridden/).waitFor();
+  await cell(page, /^Lena Fischer, Measure the Earth: 0.*missing/).waitFor();
   await cell(page, /^Mira Osei, Measure the Earth: 3.25/).waitFor();
 
   await chooseInColumn(page, "Oral exam", "grid.curve");

@@ -17,7 +17,7 @@ const isInState = {
   replaced: (cell) => cell.replacedBy !== undefined,
   not_counted: (cell) =>
     countedPoints(cell) !== null && ["left_out", "weightless", "extra_alone"].includes(cell.fate),
-  overridden: (cell) => cell.isOverride,
+  overridden: (cell) => cell.isOverride && !cell.isZeroForMissing,
 } satisfies Record<string, (cell: GradeCell) => boolean>;
 
 /** A cell can be in several of these. */

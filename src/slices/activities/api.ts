@@ -36,6 +36,7 @@ export {
   setHidesNames,
   withActivities,
 } from "./activity/rows.ts";
+export { searchableTitles } from "./activity/searchable-titles.ts";
 export { saveCategory, saveChanges, saveInTotal } from "./activity/update-activity.ts";
 export {
   activitySubject,

@@ -21,6 +21,7 @@ import {
   papersReturned,
 } from "./events.ts";
 import { hasScans, questionsOf } from "./exam/exams.ts";
+import { announcesChanges, indexedExams } from "./exam/indexed.ts";
 import { fileNamed } from "./files.ts";
 import { deductionsFor } from "./grading/deductions.ts";
 import { openRegradeRequests } from "./grading/regrade-requests.ts";
@@ -153,6 +154,7 @@ const notificationsFor = (about: Subject) => [
 export const paperExamsContributions = [
   activityKind({
     about: examSubject,
+    ...announcesChanges,
     dates: ["dueAt"],
     isExam: true,
     isInPerson: true,
@@ -164,6 +166,7 @@ export const paperExamsContributions = [
   activityKind({
     about: homeworkSubject,
     ...homeworkTiming,
+    ...announcesChanges,
     facts: paperFacts,
     openRegradeRequests,
     loadText: async (database, exam) =>
@@ -182,6 +185,7 @@ export const paperExamsContributions = [
     line: (title) => `A file that you submitted couldn't be read: ${title}`,
     because: "you submitted this work",
   }),
+  ...indexedExams,
   taskFiles(async (database, { courseId, id }) => {
     const blank = await fileNamed(tables(database), { id, course_id: courseId }, "blank");
     return blank === undefined ? [] : [fileOf(blank)];

@@ -107,6 +107,29 @@ eachCourse("paper exams", used, (built) => {
     }
   });
 
+  test("search finds a paper exam and homework by their current titles, and students only once they're published", async () => {
+    const { test: school, people } = built();
+    async function found(who: Persona) {
+      await settle();
+      const { items } = await school.must<OutputOf<"search.search">>(people[who].token, "search.search", {
+        text: "quokka",
+      });
+      return items.map(({ kind }) => kind).sort();
+    }
+    const { examId: activityId } = await build();
+    await school.must(people.instructor.token, "activities.updateActivity", {
+      activityId,
+      title: "Quokka exam",
+    });
+    await send("instructor", "createPaperExam", {
+      courseId: courseId(),
+      title: "Quokka sheet",
+      isHomework: true,
+    });
+    assert.deepEqual(await found("instructor"), ["handwritten_homework", "paper_exam"]);
+    assert.deepEqual(await found("student"), ["paper_exam"]);
+  });
+
   test("two graders get different answers, and can't overwrite each other", async () => {
     const { examId, questionId } = await build();
     for (let count = 0; count < 5; count++) await buildPaper(built().test, examId, null);

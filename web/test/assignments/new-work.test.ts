@@ -187,7 +187,6 @@ test("a time limit leaves students their tutor, and Publish says when an exam ta
 
 test("Publish says if homework has no task, and if its questions aren't saved", async () => {
   await follow(page, `${(await saved("handwritten_homework"))?.path}/questions`);
-  await page.getByRole("button", { name: say("paper.addQuestion"), exact: true }).click();
   await page.getByRole("textbox", { name: "Points" }).fill("10");
   await page.getByRole("button", { name: say("save"), exact: true }).click();
   await page.locator(".page-head").getByText("10 points").waitFor();

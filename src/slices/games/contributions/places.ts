@@ -2,10 +2,9 @@
 
 import { notification } from "#contributions/notifications.ts";
 import { on } from "#kernel/declare/event.ts";
-import { editionOf, idsOf, type SourceChange, searchable } from "#kernel/declare/indexed-source.ts";
+import { idsOf } from "#kernel/declare/indexed-source.ts";
 import { actsOn } from "#kernel/declare/things.ts";
-import { activityThing, dueFor, dueSoon } from "#slices/activities/api.ts";
-import { audienceOfCourse } from "#slices/courses/api.ts";
+import { activityThing, dueFor, dueSoon, searchableTitles } from "#slices/activities/api.ts";
 import { gameAssigned, gameCreated, gameDeleted, gameUpdated } from "../events.ts";
 import { getGame } from "../game/get-game.ts";
 import { updateGame } from "../game/update-game.ts";
@@ -22,37 +21,9 @@ export const gameActs = actsOn({
   ],
 });
 
-/** Only titles, so that neither search nor the tutor can reveal what a game asks. */
-export const indexedGames = searchable({
-  kind,
-  path: about.path,
+export const indexedGames = searchableTitles(about, {
   changed: on([gameCreated, gameUpdated, gameDeleted], ({ gameId }) => gameId),
   idsAfter: idsOf<GamesTables>()("games"),
-  async changes(database, ids) {
-    const games = await activityThing(about).named(database, ids);
-    return ids.map((sourceId): SourceChange => {
-      const { title, courseId } = games.get(sourceId) ?? {};
-      if (title === undefined || courseId == null) return { kind, sourceId, change: "remove" };
-      const entries = [{ place: "", title, heading: "", body: "" }];
-      const audiences = [audienceOfCourse(courseId)];
-      return {
-        kind,
-        sourceId,
-        change: "replace",
-        part: "about",
-        audiences,
-        entries,
-        edition: editionOf(title),
-      };
-    });
-  },
-  readable: async (viewing, ids) =>
-    new Map(
-      [...(await about.seenBy(viewing, ids))].map(([id, game]) => [
-        id,
-        { ...game, edition: editionOf(game.title) },
-      ]),
-    ),
 });
 
 export const gameNotifications = [

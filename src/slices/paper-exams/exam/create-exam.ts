@@ -3,6 +3,7 @@ import { instantField } from "#kernel/declare/instant-field.ts";
 import { categoryIdField, newActivity, saveCategory } from "#slices/activities/api.ts";
 import { courseIdField, isCourseStaff, titleField } from "#slices/courses/api.ts";
 import { regradeRequestDaysUsual } from "#slices/grading/api.ts";
+import { examUpdated } from "../events.ts";
 import { examRows, examSubject, homeworkSubject } from "../policy.ts";
 import { operation } from "../tables.ts";
 
@@ -20,7 +21,7 @@ export const createExam = operation({
   output: z.object({ examId: z.string() }),
   policy: isCourseStaff,
   async handle(context) {
-    const { input, tx, newId } = context;
+    const { input, tx, newId, emit } = context;
     const row = newActivity(context, {
       id: newId(),
       course_id: input.courseId,
@@ -42,6 +43,7 @@ export const createExam = operation({
     });
     await examRows.insert(tx, row);
     await saveCategory(context, row, input.categoryId);
+    emit(examUpdated, { courseId: row.course_id, examId: row.id });
     return { examId: row.id };
   },
 });

@@ -22,8 +22,8 @@ const StudentGrades = lazyPart(async () => (await import("./get-student-grades.t
 const StudentPanel = lazyPart(async () => (await import("./student/student-panel.tsx")).StudentPanel);
 const CsvDialog = lazyPart(async () => (await import("./imports/csv-dialog.tsx")).CsvDialog);
 
-/** With more columns than fit a normal page, the gradebook fills the screen. */
-const columnsInPageMax = 9;
+/** With more columns and subtotals than fit a normal page, the gradebook fills the screen. */
+const columnsInPageMax = 7;
 
 export function GradesPage() {
   const course = useCourse();
@@ -52,7 +52,9 @@ function Gradebook({ courseId }: { readonly courseId: string }) {
       }),
     [navigate, courseId],
   );
-  const isWide = (book.data?.columns.length ?? 0) > columnsInPageMax;
+  const isWide =
+    book.data !== undefined &&
+    book.data.columns.length + book.data.scheme.categories.length > columnsInPageMax;
   return (
     <section className={isWide ? "stack gradebook-wide" : "stack"} aria-labelledby="gradebook">
       <div className="row row-apart">

@@ -64,6 +64,7 @@ export function wordsOf(cell: Cell | undefined, pending?: CellChange): CellWords
           ? text("gradebook.lateDays", { count: lateDays })
           : text(`gradebook.state.${state}`),
       ),
+      ...(cell.isZeroForMissing ? [text("gradebook.state.missing")] : []),
       ...(isUnassigned ? [text("gradebook.unassigned")] : []),
     ],
   };

@@ -1,6 +1,5 @@
-import grades from "./en/grades.json";
-import "../progress/messages.ts";
 import { addMessages } from "../../ui/text.ts";
+import grades from "./en/grades.json";
 
 addMessages(grades);
 

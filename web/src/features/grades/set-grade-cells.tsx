@@ -13,7 +13,7 @@ import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import type { Column, Row } from "./book.ts";
+import { type Column, type Row, takesZeroForMissing } from "./book.ts";
 import { wordsOf } from "./grade-text.ts";
 import "./messages.ts";
 import { pointsText } from "../../shared/numbers.ts";
@@ -54,7 +54,7 @@ export function SetGradeCellDialog({
       columnId: column.columnId,
       studentId: student.personId,
       version: cell.version,
-      isForMissing: cell.isZeroForMissing === true,
+      isForMissing: takesZeroForMissing(cell),
       ...values,
     };
     await run({ courseId, cells: [cellChange], reason }, key);

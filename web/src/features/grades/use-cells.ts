@@ -9,7 +9,7 @@ import { CallError } from "../../client/client.ts";
 import { useCommand } from "../../client/data.ts";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { type Book, type Cell, type Column, type Row, recalculated } from "./book.ts";
+import { type Book, type Cell, type Column, type Row, recalculated, takesZeroForMissing } from "./book.ts";
 import { ownPoints, type Table } from "./paste.ts";
 
 export interface CellChange {
@@ -104,8 +104,7 @@ export function useCellSaver(book: Book, studentCount: number): CellSaver {
             version: cell.version,
             points,
             excused,
-            // Excusing a student doesn't turn such a 0 into one that stays.
-            isForMissing: isForMissing ?? cell.isZeroForMissing === true,
+            isForMissing: isForMissing ?? takesZeroForMissing(cell),
           })),
         });
         show(cells);

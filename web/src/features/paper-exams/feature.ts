@@ -18,12 +18,15 @@ export const feature: Feature = {
     handwritten_homework: {
       under: "assignment",
       order: 11,
-      icon: "camera",
+      icon: "edit",
       needsWholeCourse: true,
       fills: async () => (await load()).newHomework,
     },
   },
-  things: { paper_exam: { icon: "file", release }, handwritten_homework: { icon: "camera", release } },
+  things: {
+    paper_exam: { icon: "file", release, searchOrder: 32 },
+    handwritten_homework: { icon: "edit", release, searchOrder: 31 },
+  },
   notifications: {
     paper_exam_returned: forStudents,
     paper_exam_regraded: forStudents,

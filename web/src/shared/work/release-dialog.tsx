@@ -11,6 +11,8 @@ import "./messages.ts";
 
 interface ReleaseDialogProps {
   readonly activityId: string;
+  /** If it releases something other than grades. */
+  readonly title?: string | undefined;
   /** Who will see what. */
   readonly children: ReactNode;
   /** Runs the kind's own command. */
@@ -18,7 +20,7 @@ interface ReleaseDialogProps {
   readonly onClose: () => void;
 }
 
-export function ReleaseDialog({ activityId, children, onRelease, onClose }: ReleaseDialogProps) {
+export function ReleaseDialog({ activityId, title, children, onRelease, onClose }: ReleaseDialogProps) {
   const { courseId = "" } = useParams({ strict: false });
   const gradebook = useRead("grades.getGradebook", { courseId });
   const isHidden = gradebook.data?.columns.find(({ columnId }) => columnId === activityId)?.posted === false;
@@ -32,7 +34,7 @@ export function ReleaseDialog({ activityId, children, onRelease, onClose }: Rele
   if (gradebook.isLoading) return null;
   return (
     <ConfirmDialog
-      title={text("grading.releaseTitle")}
+      title={title ?? text("grading.releaseTitle")}
       isOpen
       isLive
       onClose={onClose}

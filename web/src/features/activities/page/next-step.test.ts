@@ -21,6 +21,7 @@ const cases: readonly [
   ["papers without names", [4, 4, 0], { collect: scans, grade: "grading" }, instructor, "section"],
   ["partly graded work", [4, 1, 3], { grade: "grading" }, instructor, "grade"],
   ["graded work", [4, 0, 4], { grade: "grading" }, instructor, "release"],
+  ["released work with hidden answers", [4, 0, 0], { finish: questions }, instructor, "section"],
   ["graded work, for an assistant", [4, 0, 4], {}, { ...instructor, mayRelease: false }, undefined],
 ];
 

@@ -15,6 +15,8 @@ export interface Steps {
   readonly collect?: SectionStep | false;
   /** Where grading goes on: an address that follows the activity's path, or a function that opens the grader. */
   readonly grade?: string | (() => void);
+  /** What is left once all grades are out, such as releasing the correct answers. */
+  readonly finish?: SectionStep | false;
 }
 
 export type NextStep =
@@ -31,7 +33,7 @@ interface Rights {
 /** Null while staff have nothing to do. */
 export function nextStepOf(
   { counts }: Pick<Activity, "counts">,
-  { prepare, collect, grade }: Steps,
+  { prepare, collect, grade, finish }: Steps,
   { mayPublish, mayRelease }: Rights,
 ): NextStep | null {
   const { submitted = 0, toGrade = 0, toRelease = 0 } = counts ?? {};
@@ -40,5 +42,7 @@ export function nextStepOf(
   if (mayPublish && submitted === 0) return { name: "publish" };
   if (collect) return { name: "section", ...collect };
   if (toGrade > 0 && grade !== undefined) return { name: "grade", count: toGrade, how: grade };
-  return toRelease > 0 && mayRelease ? { name: "release", count: toRelease } : null;
+  if (!mayRelease) return null;
+  if (toRelease > 0) return { name: "release", count: toRelease };
+  return finish ? { name: "section", ...finish } : null;
 }

@@ -1,6 +1,6 @@
 /** An activity's page for people who teach: one filled button for the next step, and the tabs. */
 import { Navigate, useParams } from "@tanstack/react-router";
-import { useRef } from "react";
+import { useRef, useState } from "react";
 import type { Activity, Course } from "../../../client/contract.ts";
 import { isOpen } from "../../../shared/course/course-context.ts";
 import { useIsLimited } from "../../../shared/course/if-open.tsx";
@@ -26,6 +26,8 @@ export function StaffPage(
   const { activity, course, tabs, steps = {}, actions, buttons, beforePublishing, children } = props;
   const { section: address = "" } = useParams({ strict: false });
   const [dialog, setDialog] = useLinkedDialog(["publish"]);
+  const [editedAddress, setEditedAddress] = useState<string | null>(null);
+  const isEditing = editedAddress === address;
   const publishesOnceSaved = useRef<string | null>(null);
   const body = useRef<HTMLDivElement>(null);
   const mayChange = !useIsLimited(activity.activityId);
@@ -39,7 +41,8 @@ export function StaffPage(
   const next = isOpen(course) ? nextStepOf(activity, steps, { mayPublish, mayRelease }) : null;
   const step = next !== null && addressOf(next) !== address ? next : null;
   const isFilled =
-    step !== null && !(step.name === "publish" ? open?.comesBeforePublishing : open?.hasMainButton);
+    step !== null &&
+    !(step.name === "publish" ? open?.comesBeforePublishing : open?.hasMainButton && isEditing);
   // Grades can go out while others are still being graded.
   const hasUnreleased = mayRelease && (activity.counts?.toRelease ?? 0) > 0;
   const releasesEarly =
@@ -53,14 +56,16 @@ export function StaffPage(
     save.click();
   }
 
-  /** If that save fails and people go on editing, their next Save must only save. */
-  function forgetPublishing() {
+  function onEdited() {
+    setEditedAddress(address);
+    // If the save before publishing has failed and people go on editing, their next Save must only save.
     publishesOnceSaved.current = null;
   }
 
   function onSaved() {
+    setEditedAddress(null);
     if (publishesOnceSaved.current === address) setDialog("publish");
-    forgetPublishing();
+    publishesOnceSaved.current = null;
   }
 
   const isUnsaved = (section: PlacedSection) =>
@@ -100,7 +105,7 @@ export function StaffPage(
           <TabBar activity={activity} sections={sections} open={open} />
           {["", "submissions"].includes(address) && <WorkFigures activity={activity} />}
           {steps.prepare && !activity.isPublished && <p className="soft">{text("work.notReady")}</p>}
-          <div ref={body} key={address} className="stack-wide" onInput={forgetPublishing}>
+          <div ref={body} key={address} className="stack-wide" onInput={onEdited}>
             {open.content}
           </div>
         </div>

@@ -88,9 +88,11 @@ const Head = memo(
         </span>
         {column && <ColumnFacts book={book} column={column} isUnderBand />}
         {category && <span className="faint">{inOneLine(text("gradebook.subtotal"), weight)}</span>}
-        <span className="gradebook-dots">
-          <Icon name="more" />
-        </span>
+        {column && (
+          <span className="gradebook-dots">
+            <Icon name="more" />
+          </span>
+        )}
       </AriaButton>
     );
     return (

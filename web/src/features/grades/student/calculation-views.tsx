@@ -37,7 +37,11 @@ export function CalculationViews({ book, row, asStudent, children }: ViewsProps)
         />
       </div>
       {hasRecord && view !== "student" && <Record book={book} row={row} isShown={view === "record"} />}
-      {view === "all" && <Calculation grades={{ ...asStudent, ...book, ...row }}>{children}</Calculation>}
+      {view === "all" && (
+        <Calculation grades={{ ...asStudent, ...book, ...row }} hasLinks>
+          {children}
+        </Calculation>
+      )}
       {view === "student" && <Calculation grades={asStudent} />}
     </>
   );

@@ -41,7 +41,10 @@ function Editor({ saved, isHomework }: { readonly saved: Layout; readonly isHome
   const [history, setHistory] = useState<readonly Edited[]>(() =>
     [(draftOf(draft).edited as Edited | undefined) ?? []].flat(),
   );
-  const edited = { ...editedOf(saved), ...history.at(-1) };
+  const first = editedOf(saved);
+  // Homework without a sheet starts with one question to fill in.
+  const start = isHomework && first.questions.length === 0 ? withNewQuestion(first, "first", null) : first;
+  const edited = { ...start, ...history.at(-1) };
   const [selectedKey, select] = useState("");
   const saving = useCommand("paper-exams.savePaperQuestions");
   const { questions, numberGrid, regradeRequestDays } = edited;

@@ -22,7 +22,8 @@ interface AnswerPicturesProps {
 
 export function AnswerPictures({ answer, notes, onNote }: AnswerPicturesProps) {
   const { paperId, label, pictures, boxes, missingPages, otherPages } = answer;
-  const [isWhole, setWhole] = useState(false);
+  // If the student didn't say where the answer is, the grader has to look for it.
+  const [isWhole, setWhole] = useState(pictures.length === 0 && otherPages > 0);
   const paper = useRead("paper-exams.getPaper", { paperId }, { enabled: isWhole });
   const name = text("paper.question", { label });
   useKeys((event) => {

@@ -15,6 +15,7 @@ import { toast } from "../../../ui/toast.tsx";
 import { urlOf, useExam } from "../exam-page.tsx";
 import type { Answer } from "./answer-pictures.tsx";
 import { GradeAnswer } from "./grade-paper-answer.tsx";
+import { labelIn, useOpenGrader } from "./question-queues.tsx";
 import "../../../shared/files/reader.css";
 import "../../../shared/grading/grading.css";
 
@@ -80,12 +81,21 @@ function Grader({ answer }: { readonly answer: Answer }) {
     ? claimed.slice(claimed.indexOf(answerId) + 1)
     : all.slice(at + 1, at + 2).map((each) => each.answerId);
 
-  /** Leads to the next answer that isn't graded. After one that was, it leads to the next paper. */
+  const openGrader = useOpenGrader();
+  /** Leads to the next answer that isn't graded, also of another question. After one that was, it leads to the next paper. */
   async function goOn() {
     if (answer.regradeRequests.some(({ state }) => state === "open")) return history.push(`${path}/grading`);
     const rest = upcoming.length > 0 || !isWaiting ? { answerIds: upcoming, withOthers: 0 } : await claim();
     const step = goTo(rest.answerIds[0]);
     if (step !== null) return step();
+    const following = found.data?.progress?.questions.find(
+      (each) => each.questionId !== questionId && each.graded < each.answers,
+    );
+    if (isWaiting && rest.withOthers === 0 && following !== undefined && found.data !== undefined) {
+      toast(text("paper.nextQuestion", { label: labelIn(found.data, following.questionId) }));
+      await refresh();
+      return openGrader(following.questionId, false);
+    }
     toast(text(rest.withOthers > 0 ? "paper.withOthers" : "paper.lastAnswer"));
     await refresh();
     history.push(`${path}/grading`);
@@ -105,9 +115,6 @@ function Grader({ answer }: { readonly answer: Answer }) {
           <PageTitle title={text("paper.answerName", { label, number: paperNumber })} />
         </div>
         <div className="row">
-          <span className="faint paper-keys" aria-hidden="true">
-            <kbd className="level-key">←</kbd> <kbd className="level-key">→</kbd>
-          </span>
           <IconButton
             icon="back"
             label={text("paper.previous")}

@@ -11,7 +11,7 @@ import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { type Exam, orToast, type StaffProps, useExam } from "../exam-page.tsx";
 
-const labelIn = (exam: Exam, id: string) =>
+export const labelIn = (exam: Exam, id: string) =>
   exam.questions.find(({ questionId }) => questionId === id)?.label ?? "";
 
 export function QuestionQueues(props: StaffProps) {

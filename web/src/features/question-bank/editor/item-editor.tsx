@@ -155,7 +155,7 @@ export function ItemEditor(props: ItemEditorProps) {
                   <ProblemList problems={problems} />
                 </Notice>
               )}
-              <div className="row">
+              <div className="row save-bar">
                 <Button type="submit" look="primary" isPending={isPending}>
                   {props.submitLabel}
                 </Button>

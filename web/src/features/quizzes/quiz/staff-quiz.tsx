@@ -41,6 +41,13 @@ export function StaffQuiz() {
     { enabled },
   ).data;
   const ungraded = asked?.pages[0]?.items.find(({ toGrade }) => toGrade > 0);
+  // Without a closing date, the correct answers never appear by themselves.
+  const keysNeedRelease =
+    counts !== null &&
+    counts.submitted >= Math.max(1, counts.students) &&
+    !quiz.review.solutions &&
+    reviewTimesOf(quiz.settings).reviewSolutions === "on_release" &&
+    !quiz.keysWaitFor?.until;
   const play = { id: "play", label: text("games.playLive"), run: () => setPlaying(true) };
   return (
     <>
@@ -58,6 +65,7 @@ export function StaffQuiz() {
         steps={{
           prepare: itemCount === 0 && { label: text("quiz.addQuestions"), address: "questions" },
           grade: ungraded ? `grade/${ungraded.itemId}` : "grading",
+          finish: keysNeedRelease && { label: text("results.releaseKeys"), address: "submissions" },
         }}
         beforePublishing={<BeforePublishing />}
         tabs={{

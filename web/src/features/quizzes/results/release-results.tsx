@@ -92,7 +92,12 @@ function ReleaseResults({ quiz, onClose }: DialogProps) {
     toast(text("results.released"));
   }
   return (
-    <ReleaseDialog activityId={quizId} onRelease={release} onClose={onClose}>
+    <ReleaseDialog
+      activityId={quizId}
+      title={shown === "nothing" ? undefined : text("results.releaseKeysTitle")}
+      onRelease={release}
+      onClose={onClose}
+    >
       <p>
         {holdsKeys
           ? text("results.release.holdsKeys", { title: keysUsableIn })
