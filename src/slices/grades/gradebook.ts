@@ -166,6 +166,7 @@ function cellOf({ columnId, assignmentId }: GradeColumn, own: Standing, isStaff:
     version: own.cellVersion,
     ...(isToGrade && { isToGrade }),
     ...(own.isZeroForMissing && { isZeroForMissing: true }),
+    ...(isStaff && own.hasNoPaper && { hasNoPaper: true }),
     ...(own.isLate && { isLate: true }),
     ...(isOpen && !own.isSubmitted && isExpected && !own.isOptional && { isOwed: true }),
     ...(own.isOptional && { isOptional: true }),

@@ -199,6 +199,9 @@ export const GradeCell = z
     isZeroForMissing: mark.meta({
       description: "True for a 0 that only counts while the work is missing. It isn't curved.",
     }),
+    hasNoPaper: mark.meta({
+      description: "For staff: true if an exam on paper has had its day, and they have no paper.",
+    }),
     isLate: mark.meta({ description: "True if the work was submitted late." }),
     isOwed: mark.meta({
       description: "True if there is neither work nor a grade yet, although there should be in the end.",

@@ -73,7 +73,9 @@ export const setGradeCells = operation({
       const after = {
         hundredths: request.points === null ? null : Math.round(request.points * 100),
         excused: request.excused,
-        is_for_missing: request.isForMissing && request.points === 0,
+        // A 0 that stays can't become one that goes away, because the history wouldn't show that.
+        is_for_missing:
+          request.isForMissing && request.points === 0 && (before?.hundredths !== 0 || before.is_for_missing),
       } as const;
       await writeCell(
         { tx, now, newId, emit },

@@ -67,7 +67,21 @@ eachCourse(
       await teach("assignments.releaseGrades", { assignmentId: columnId });
       assert.equal((await seen()).points, 9);
       await giveZero(false);
+      await giveZero(true);
       assert.equal((await seen()).points, 0);
+    });
+
+    test("it goes away once the work is only assigned to others", async () => {
+      const { courseId, columnId: activityId } = await missed();
+      const { test: school, people } = built();
+      await teach("activities.updateActivity", {
+        activityId,
+        assignTo: { everyoneElse: false, assignees: [{ kind: "student", id: people.classmate.id }] },
+      });
+      const own = await school.must<{ cells: GradeCell[] }>(people.student.token, "grades.getStudentGrades", {
+        courseId,
+      });
+      assert(own.cells.every(({ columnId }) => columnId !== activityId));
     });
 
     test("a curve leaves it at 0", async () => {

@@ -5,7 +5,7 @@ import type { OutputOf } from "#app/client-types.ts";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { startOfToday } from "#base/time.ts";
-import { dayMs } from "#base/time-units.ts";
+import { dayMs, hourMs } from "#base/time-units.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { buildPaper } from "./fixtures.ts";
@@ -128,6 +128,36 @@ eachCourse("paper exams", used, (built) => {
     });
     assert.deepEqual(await found("instructor"), ["handwritten_homework", "paper_exam"]);
     assert.deepEqual(await found("student"), ["paper_exam"]);
+  });
+
+  test("a 0 for having no paper only counts from the exam's day, and until a paper is matched", async () => {
+    const { test: school, people } = built();
+    const dueAt = school.clock.now() + dayMs + hourMs;
+    const { examId: columnId } = await build({ dueAt });
+    const place = { courseId: courseId(), studentId: idOf("student") };
+    const teach = <Name extends "grades.setGradeCells" | "grades.listGradebookRows">(
+      name: Name,
+      input: JsonObject,
+    ) => school.must<OutputOf<Name>>(people.instructor.token, name, input);
+    const cell = async () =>
+      (await teach("grades.listGradebookRows", place)).items[0]?.cells.find(
+        (each) => each.columnId === columnId,
+      );
+    assert.equal((await cell())?.hasNoPaper, undefined);
+    school.clock.advance(2 * hourMs);
+    assert.equal((await cell())?.hasNoPaper, true);
+    const zero = {
+      columnId,
+      studentId: place.studentId,
+      version: 1,
+      points: 0,
+      excused: false,
+      isForMissing: true,
+    };
+    await teach("grades.setGradeCells", { courseId: courseId(), cells: [zero] });
+    assert.equal((await cell())?.points, 0);
+    await buildPaper(school, columnId, place.studentId);
+    assert.partialDeepStrictEqual(await cell(), { points: null, isToGrade: true });
   });
 
   test("two graders get different answers, and can't overwrite each other", async () => {

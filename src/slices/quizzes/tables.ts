@@ -42,7 +42,7 @@ export const quizzesTables = declareTables({
       /** What a proctor types to quit Safe Exam Browser during an attempt. Null unless the quiz requires it. */
       quit_password: text.orNull,
       regrade_request_days: integer.withDefault(14),
-      /** Whether its release was only for the grades, so that the correct answers still wait until it has closed. */
+      /** Whether its release was only for the grades, so that the answers and their key still wait until it has closed. */
       holds_keys: flag.withDefault(false),
       /** What staff have sent to everyone who takes it, oldest first. Null for nothing. */
       messages: json(z.array(z.object({ at: z.int(), text: z.string() }))).orNull,

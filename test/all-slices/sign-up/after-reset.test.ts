@@ -66,6 +66,16 @@ eachEngine("after an instructor's password link", (engine) => {
     assert.equal(await outcome(own, "identity.confirmTotp", { enrollmentId, code: "0" }), "enrollment_ended");
   });
 
+  onSqlite().test("merging a made-up account into a student's gives its observers no view of the student", async (t) => {
+    const { must, teacher, admin, student, join, kernel } = await openSchool(t, engine);
+    const { personId: fromId, token } = await join("Mia");
+    const { code } = await must<{ code: string }>(token, "observers.createPairingCode", {});
+    await must(teacher, "observers.redeemPairingCode", { code });
+    await must(admin.token, "identity.mergePeople", { fromId, intoId: student.id, confirmName: "Mia" });
+    await kernel.settle();
+    assert.deepEqual((await must<{ items: [] }>(teacher, "observers.listObserved", {})).items, []);
+  });
+
   onSqlite().test("the account can add nothing that outlasts a new password, until it uses an admin's link", async (t) => {
     const school = await openSchool(t, engine);
     const { must, call } = school;

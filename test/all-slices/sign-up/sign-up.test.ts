@@ -306,6 +306,8 @@ eachEngine("signing up with a join code", (engine) => {
       name: "Lab",
     });
     const { address } = await link({ sectionId, usesMax: 1 });
+    const { requestId } = await school.ask("Stranger", { joinCode: address });
+    await must(teacher, "courses.declineJoinRequests", { courseId, requestIds: [requestId] });
     const mia = await school.ask("Mia", { joinCode: address });
     assert.equal(await opens(address), "unknown_join_code", "someone who waits has used it");
     await school.admit(mia);

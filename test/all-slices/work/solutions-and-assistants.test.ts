@@ -190,6 +190,15 @@ test("a solution opens when all papers are returned, and students can ask about 
   assert.ok(JSON.stringify(items).includes(materialId));
 });
 
+test("a 0 for having no paper opens no solution, because the student may still take the exam", async () => {
+  const { examId } = await buildPaperExam(built.test, built.people.instructor.token, { courseId });
+  await call("activities.updateActivity", { activityId: examId, assignTo: onlyFor("student") });
+  const materialId = await solutions.material(examId);
+  const zero = { columnId: examId, studentId: built.people.student.id, points: 0, excused: false };
+  await call("grades.setGradeCells", { courseId, cells: [{ ...zero, version: 1, isForMissing: true }] });
+  assert.equal(await isLocked(materialId), true);
+});
+
 test("neither everyone's first score nor its due date ends a package, which accepts better scores", async () => {
   const sample = { courseId, title: "Safety", isPublished: true, number: 1 };
   const packageId = await addSamplePackage(built.test.kernel, sample);

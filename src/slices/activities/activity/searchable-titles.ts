@@ -1,6 +1,5 @@
 /** Makes a kind of work searchable by its title alone, so that neither search nor the tutor can reveal what it asks. */
 
-import type { Subject } from "#contributions/subject.ts";
 import {
   editionOf,
   type IndexedKind,
@@ -9,9 +8,13 @@ import {
 } from "#kernel/declare/indexed-source.ts";
 import { audienceOfCourse } from "#slices/courses/api.ts";
 import { activitiesByIds } from "./rows.ts";
+import type { activitySubject } from "./visibility.ts";
 
 /** `changed` has the events after which one may be new, renamed or gone. */
-export function searchableTitles(about: Subject, source: Pick<IndexedKind, "changed" | "idsAfter">) {
+export function searchableTitles(
+  about: ReturnType<typeof activitySubject>,
+  source: Pick<IndexedKind, "changed" | "idsAfter">,
+) {
   const { kind, path } = about;
   return searchable({
     kind,

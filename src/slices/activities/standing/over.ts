@@ -170,11 +170,14 @@ async function hasSameTask(school: School, work: ActivityRow, duplicate: Activit
     : other.text.includes(one.text);
 }
 
-/** For kinds that students don't submit themselves, such as an exam on paper: anyone without a grade or an excuse may still take it. */
+/**
+ * For kinds that students don't submit themselves, such as an exam on paper: anyone without a grade or an excuse may still take it,
+ * and so may someone with a 0 for having no paper.
+ */
 async function isReturnedToAll(looking: Looking, work: ActivityRow): Promise<boolean> {
   const students = await loadClass(looking.database, work.course_id);
   const studentIds = students.studentIds.filter(students.isEnrolled);
   const standings = await loadStandings(looking, [work], { studentIds, reader: "counter" });
   const all = studentIds.map((id) => standings(work, id)).filter((own) => own.isAssigned && !own.isExcused);
-  return all.length > 0 && all.every((own) => own.isReleased);
+  return all.length > 0 && all.every((own) => own.isReleased && !own.isZeroForMissing);
 }

@@ -4,6 +4,7 @@
  */
 
 import { hasCome, hasPassed, type Time } from "#base/time.ts";
+import { dayMs } from "#base/time-units.ts";
 import type { Dates } from "#contributions/assigned.ts";
 import type { GradebookCell } from "#contributions/gradebook.ts";
 import type { LateDays } from "#shared/grade-totals/late-days.ts";
@@ -67,6 +68,8 @@ export interface Standing extends Dates {
   /** When it becomes missing. Null if it never does for this student. */
   readonly missingAfter: number | null;
   readonly isMissing: boolean;
+  /** Whether work that is done in person has had its day, and nothing of theirs has been scanned. They may have been absent. */
+  readonly hasNoPaper: boolean;
   readonly isInProgress: boolean;
   readonly isSubmitted: boolean;
   readonly submittedAt: number | null;
@@ -151,8 +154,10 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
 
   const isShown =
     facts.hundredths !== null && facts.released_at !== null && hasCome(situation.shownFrom, now);
-  // Work that is done in person has no deadline that could be extended.
-  const isAbsent = !facts.is_submitted && facts.hundredths === null && (isOverdue || kind.isInPerson);
+  // Work that is done in person can be graded on its day, and a day without a time is stored as its end.
+  const isPast = kind.isInPerson ? deadline === null || hasCome(deadline - dayMs, now) : isOverdue;
+  const isAbsent =
+    situation.isAssigned && !isConcealed && isPast && !facts.is_submitted && facts.hundredths === null;
   const entered = cell?.is_for_missing && !isAbsent ? null : (cell?.hundredths ?? null);
   const override = isStudents && !activity.posted ? null : entered;
   const isReleased = activity.posted && (override !== null || isShown);
@@ -197,6 +202,7 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
     isExtended,
     missingAfter: isExpected ? deadline : null,
     isMissing,
+    hasNoPaper: kind.isInPerson === true && isAbsent && !isDone,
     isInProgress: facts.is_in_progress,
     isSubmitted: facts.is_submitted,
     submittedAt: facts.submitted_at,

@@ -57,7 +57,7 @@ export async function submissionListLines(
   const cells = hidesNames ? [] : await cellsOfActivity(school, assignment);
   const isOneOf = (some: readonly GradebookCell[]) =>
     isAmong("studentId", new Set(some.map((cell) => cell.student_id)));
-  const entered = isOneOf(cells.filter((cell) => cell.hundredths !== null));
+  const entered = isOneOf(cells.filter((cell) => cell.hundredths !== null && !cell.is_for_missing));
   const excused = isOneOf(cells.filter((cell) => cell.excused));
   const waiting = await membersToGrade(db, assignment);
   const toRegrade = db

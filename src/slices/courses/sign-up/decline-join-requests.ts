@@ -13,11 +13,20 @@ export const declineJoinRequests = operation({
   output: z.object({}),
   policy: managesCourse,
   async handle({ input, tx }) {
-    await tx
+    const declined = await tx
       .deleteFrom("join_requests")
       .where("course_id", "=", input.courseId)
       .where("id", "in", input.requestIds)
+      .returning("link_id")
       .execute();
+    // A request counted as a use of its link. Otherwise, strangers could use a link up.
+    for (const [linkId, requests] of Map.groupBy(declined, (row) => row.link_id))
+      if (linkId !== null)
+        await tx
+          .updateTable("course_links")
+          .set((each) => ({ uses: each("uses", "-", requests.length) }))
+          .where("id", "=", linkId)
+          .execute();
     return {};
   },
 });

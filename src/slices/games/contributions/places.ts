@@ -4,7 +4,7 @@ import { notification } from "#contributions/notifications.ts";
 import { on } from "#kernel/declare/event.ts";
 import { idsOf } from "#kernel/declare/indexed-source.ts";
 import { actsOn } from "#kernel/declare/things.ts";
-import { activityThing, dueFor, dueSoon, searchableTitles } from "#slices/activities/api.ts";
+import { dueFor, dueSoon, searchableTitles } from "#slices/activities/api.ts";
 import { gameAssigned, gameCreated, gameDeleted, gameUpdated } from "../events.ts";
 import { getGame } from "../game/get-game.ts";
 import { updateGame } from "../game/update-game.ts";

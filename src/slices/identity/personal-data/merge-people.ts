@@ -5,6 +5,7 @@ import { demandSignInForAdmins } from "../access-tokens/admins-by-token.ts";
 import { personDeactivated } from "../events.ts";
 import { fillStudentNumber, requireAnotherAdmin } from "../people/people.ts";
 import { nameLengthMax } from "../schema.ts";
+import { endAddedAccess } from "../sign-up/end-earlier-access.ts";
 import { operation } from "../tables.ts";
 import { closeAccount } from "./close-account.ts";
 import {
@@ -52,6 +53,7 @@ export const mergePeople = operation({
       .execute();
     await fillStudentNumber(tx, into.id, from.studentNumber);
     await closeAccount(context, from.id);
+    await endAddedAccess(context, from.id);
     if (from.active) emit(personDeactivated, { personId: from.id });
     const id = newId();
     await tx

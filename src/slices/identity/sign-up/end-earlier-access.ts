@@ -26,5 +26,13 @@ export async function endEarlierAccess(
   await clearSecondSteps(step.tx, personId);
   // The address from signing up may be the instructor's, and could get a link by email once it's confirmed.
   await forgetEmailChange(step.tx, personId);
+  await endAddedAccess(step, personId);
+}
+
+/** Also for an account that is merged into another, because an instructor may have made it in a student's name. */
+export async function endAddedAccess(
+  step: Step<IdentityTables> & WithSlices,
+  personId: string,
+): Promise<void> {
   for (const end of addedAccess.of(step.slices)) await end(step, personId);
 }

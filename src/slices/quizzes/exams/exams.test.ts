@@ -161,7 +161,13 @@ eachCourse("the monitor of an exam", [materialsSlice, questionBankSlice, quizzes
     for (const reviewSolutions of ["after_submit", "after_close", "on_release"]) {
       const { itemId } = await buildItem(built(), content);
       const closesAt = school.clock.now() + minuteMs;
-      const settings = { closesAt, attemptsMax: 2, reviewGrade: "on_release", reviewSolutions };
+      const settings = {
+        closesAt,
+        attemptsMax: 2,
+        reviewGrade: "on_release",
+        reviewAnswers: reviewSolutions,
+        reviewSolutions,
+      };
       const quizId = await buildQuiz(built(), [{ itemId }], settings);
       await buildAttempt(built(), quizId);
       const quiz = () => school.must<Quiz>(people.instructor.token, "quizzes.getQuiz", { quizId });
@@ -171,10 +177,36 @@ eachCourse("the monitor of an exam", [materialsSlice, questionBankSlice, quizzes
       await release(false);
       assert.partialDeepStrictEqual((await quiz()).review, { grade: true, solutions: true });
       await release(true);
-      assert.partialDeepStrictEqual((await quiz()).review, { grade: true, solutions: false });
+      assert.partialDeepStrictEqual((await quiz()).review, { grade: true, answers: false, solutions: false });
       school.clock.advance(10 * minuteMs);
       assert.partialDeepStrictEqual(await quiz(), { review: { solutions: true }, keysUsableIn: null });
     }
+  });
+
+  test("an assistant can't end the extension that held answers are waiting for", async () => {
+    const { test: school, people } = built();
+    const { itemId } = await buildItem(built(), {
+      type: "short_text",
+      text: "Blue?",
+      answers: [{ text: "Neptune" }],
+    });
+    const closesAt = school.clock.now() + minuteMs;
+    const quizId = await buildQuiz(built(), [{ itemId }], { closesAt, reviewGrade: "on_release" });
+    await buildAttempt(built(), quizId);
+    const teach = (name: string, input: object) =>
+      school.must<{ extensionId: string }>(people.instructor.token, name, { ...input });
+    const { extensionId } = await teach("activities.setExtension", {
+      courseId: built().course.courseId,
+      activityId: quizId,
+      studentId: people.classmate.id,
+      closesAt: closesAt + 60 * minuteMs,
+    });
+    school.clock.advance(10 * minuteMs);
+    await teach("quizzes.releaseResults", { quizId, holdsKeys: true });
+    assert.equal(
+      codeOf(await school.call(people.assistant.token, "activities.removeExtension", { extensionId })),
+      "forbidden",
+    );
   });
 
   test("minutes add up, reopen an attempt that ran out of time, and are refused if they wouldn't help", async () => {

@@ -49,7 +49,7 @@ export async function loadReview(looking: Looking, quiz: ReviewedQuiz): Promise<
   const solutions = answers && hasCome(shownAt(quiz.review_solutions, quiz, rules), now);
   const answersWait = answers && answersWaitForEnd(quiz, rules);
   const isHeld =
-    (answersWait || (solutions && (quiz.review_solutions === "after_close" || quiz.holds_keys))) &&
+    (answersWait || (solutions && quiz.review_solutions === "after_close")) &&
     !areKeysReleased(quiz) &&
     !hasCome((await overWithRepeats(looking, quiz)).at, now);
   return { grade, answers: answers && !(isHeld && answersWait), solutions: solutions && !isHeld };
@@ -94,14 +94,16 @@ export async function overWithRepeats(
 }
 
 /** For staff: the quiz in which students could still use the correct answers, and whether those wait for it by themselves. */
-export async function loadKeyUse(looking: Looking, quiz: ReviewedQuiz, { solutions }: Review) {
+export async function loadKeyUse(looking: Looking, quiz: ReviewedQuiz, review: Review) {
   const times = [quiz.grade_release, quiz.review_answers, quiz.review_solutions];
-  if (solutions || times.includes("never")) return { keysWaitFor: null, keysUsableIn: null };
+  const isAllShown = quiz.review_solutions === "never" ? review.answers : review.solutions;
+  if (isAllShown || times.slice(0, 2).includes("never")) return { keysWaitFor: null, keysUsableIn: null };
   const { at, last } = await overWithRepeats(looking, quiz);
   const title = last?.title ?? "";
   const waitsForRelease = times.includes("on_release") && quiz.released_at === null;
   return {
-    keysWaitFor: waitsForRelease ? null : { title, until: at === Infinity ? null : at },
+    keysWaitFor:
+      waitsForRelease || times.includes("never") ? null : { title, until: at === Infinity ? null : at },
     keysUsableIn: hasCome(at, looking.now) ? null : title,
   };
 }
@@ -164,8 +166,10 @@ export function answersShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number 
 /**
  * Whatever its settings say, a graded quiz's answers wait for the last section if it opens or closes at different times.
  * In a room, they wait until it closes or is released, because early finishers sit next to students who are still writing.
+ * After a release of only the grades, they wait until it closes, because the marks for each question give the key away too.
  */
 function heldUntil(quiz: ReviewedQuiz, rules: ClassRules): number {
+  if (quiz.holds_keys) return rules.overAt({ ...quiz, released_at: null });
   const sittings = new Set(
     rules.assigned
       .allDates(quiz.id, datesOfQuiz(quiz))

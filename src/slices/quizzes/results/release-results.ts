@@ -16,7 +16,7 @@ export const releaseResults = operation({
     released: z.boolean().default(true).meta({ description: "False undoes the release." }),
     holdsKeys: z.boolean().default(false).meta({
       description:
-        "True releases the grades, while the correct answers wait until no one can use them anymore.",
+        "True releases the grades, while the marks for each question and the correct answers wait until no one can use them anymore.",
     }),
   }),
   output: SavedQuiz,

@@ -8,7 +8,7 @@ import { Skeleton } from "../../../ui/elements.tsx";
 import { listText } from "../../../ui/list-text.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { type Book, type Column, cellIn, hasState, type Row } from "../book.ts";
+import { type Book, type Column, cellIn, type Row } from "../book.ts";
 import { ColumnCurveDialog } from "../final/curve-grade-column.tsx";
 import { GradeColumnDialog } from "../update-grade-column.tsx";
 import type { CellSaver } from "../use-cells.ts";
@@ -81,7 +81,7 @@ function GiveZeros(props: Props) {
   const wasHeld = isInPerson && rows.some((row) => typeof cellIn(row, column.columnId)?.points === "number");
   const zeros = rows.flatMap((row) => {
     const cell = cellIn(row, column.columnId);
-    return cell && (cell.isMissing || (wasHeld && hasState(cell, "empty")))
+    return cell && (cell.isMissing || (wasHeld && cell.hasNoPaper))
       ? { column, student: row.student, cell, points: 0, excused: false, isForMissing: true }
       : [];
   });

@@ -50,3 +50,12 @@ test("the course's limits count for all files together", () => {
   assert.equal(exceededLimit(destinations, { ...course, bytesLeft: 8 }), "storage");
   assert.equal(exceededLimit(destinations, { ...course, materials: 1_998 }), "materials");
 });
+
+test("the syllabus is the file at the top with the shortest such name", () => {
+  const paths = ["Week 1/Syllabus.pdf", "Syllabus quiz answers.pdf", "Syllabus.docx"].map((path) =>
+    path.split("/"),
+  );
+  const files = paths.map((path) => ({ path: ["Term", ...path], file: new File(["x"], path.at(-1) ?? "") }));
+  const plan = firstPlan(files, { ...course, hasSyllabus: false });
+  assert.equal(plan.files.find(({ id }) => id === plan.syllabusId)?.file.name, "Syllabus.docx");
+});

@@ -54,7 +54,13 @@ export function firstPlan(picked: readonly PickedFile[], course: CourseSoFar): P
   const named = files.filter(
     ({ file, isChosen }) => isChosen && /s[iíy]ll?ab(us|o)(?!\p{Ll})/iu.test(file.name),
   );
-  const syllabus = named.find(({ file }) => /\.pdf$/i.test(file.name)) ?? named[0];
+  // "Week 1/Syllabus quiz" and "Old/Syllabus" are less likely than a short name at the top.
+  const lengthOf = ({ file }: PickedFile) => file.name.replace(/\.\w+$/, "").length;
+  const isPdf = ({ file }: PickedFile) => Number(/\.pdf$/i.test(file.name));
+  const [syllabus] = named.sort(
+    (one, other) =>
+      one.path.length - other.path.length || lengthOf(one) - lengthOf(other) || isPdf(other) - isPdf(one),
+  );
   return { titles, files, syllabusId: course.hasSyllabus ? null : (syllabus?.id ?? null) };
 }
 
