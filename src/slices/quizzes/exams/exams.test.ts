@@ -198,7 +198,7 @@ eachCourse("the monitor of an exam", [materialsSlice, questionBankSlice, quizzes
     const { extensionId } = await teach("activities.setExtension", {
       courseId: built().course.courseId,
       activityId: quizId,
-      studentId: people.classmate.id,
+      studentId: people.student.id,
       closesAt: closesAt + 60 * minuteMs,
     });
     school.clock.advance(10 * minuteMs);
