@@ -95,6 +95,10 @@ async function readReadme(machine: Machine, shell: Shell): Promise<string[]> {
       },
       // There is no terminal at which the reader could accept the terms.
       instead: () => ({ "lyceum serve": `${withPebble} lyceum serve --acme-terms accept` }),
+    },
+    {
+      begins: "lyceum doctor",
+      instead: () => ({ "lyceum doctor": `${withPebble} lyceum doctor` }),
       after: () => done(shell, "systemctl stop pebble"),
     },
     { begins: "npm run cluster", before: () => shell.interrupt() },

@@ -203,7 +203,7 @@ test("uploads continue while the instructor is on another page", async () => {
   );
   await button(page, say("folder.accept", { count: 2 })).click();
   await page.locator(`main a[href="/courses/${courseId}/home"]`).click();
-  await page.getByText(say("firstSteps.students")).waitFor();
+  await page.getByText(say("firstSteps.title")).waitFor();
   hasLeft.resolve();
   await page.goBack();
   await lists(page, say("materials.list"), ["One", "Two"]);

@@ -91,6 +91,11 @@ test("a teacher sets up a school, admits students who only had the code, and res
   }
   await picture(mia, "home");
 
+  // The course has students now, but nothing for them.
+  const people = teacher.url();
+  await teacher.goto(people.replace(/people$/, "home"));
+  await teacher.getByRole("link", { name: say("firstSteps.assignmentAction") }).waitFor();
+  await teacher.goto(people);
   await press(teacher, say("actionsFor", { name: "Mia Núñez" }));
   await teacher.getByRole("menuitem", { name: say("studentReset.menu") }).click();
   // The page behind the dialog has a button of the same name.
@@ -105,4 +110,7 @@ test("a teacher sets up a school, admits students who only had the code, and res
   await fill(mia, { email: username, password: "four calm badgers" });
   await press(mia, say("signIn.title"));
   await mia.getByRole("link", { name: title }).first().waitFor();
+  await mia.getByRole("link", { name: say("locked.unlock") }).click();
+  await mia.getByText(say("unlock.afterLink")).waitFor();
+  assert.equal(await mia.getByLabel(say("unlock.password")).count(), 0);
 });

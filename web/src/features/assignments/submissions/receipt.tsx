@@ -19,7 +19,7 @@ export function Receipt(props: { readonly receipt: SubmissionReceipt; readonly t
           {fileName} · {bytesText(bytes)}
         </p>
       ))}
-      {receipt.textSha256 !== null && <p>{text("submit.answer")}</p>}
+      {receipt.textSha256 !== null && <p>{text("submit.withText")}</p>}
       <details>
         <summary>{text("submit.showReceipt")}</summary>
         <div className="stack-tight">

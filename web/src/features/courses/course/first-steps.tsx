@@ -1,4 +1,4 @@
-/** What to do with a course that has no students yet. */
+/** What to do with a new course. The list goes away once the course has students, and something for them to read or do. */
 import type { Course } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
@@ -7,18 +7,14 @@ import { Badge } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
-export function FirstSteps({ course }: { readonly course: Course }) {
-  const { courseId } = course;
+export function FirstSteps({ course: { courseId, joinCode, state } }: { readonly course: Course }) {
   const students = useRead("courses.listEnrollments", { courseId, role: "student", limit: 1 }).data?.items;
-  return students?.length === 0 && <Steps course={course} />;
-}
-
-function Steps({ course: { courseId, joinCode, state } }: { readonly course: Course }) {
-  const isDone = {
-    content: Boolean(useRead("materials.getCourseContents", { courseId, limit: 1 }).data?.items.length),
-    assignment: Boolean(useRead("activities.listActivities", { courseId, limit: 1 }).data?.items.length),
-    students: false,
-  };
+  const contents = useRead("materials.getCourseContents", { courseId, limit: 1 }).data?.items;
+  const enabled = students?.length === 0 || contents?.length === 0;
+  const work = useRead("activities.listActivities", { courseId, limit: 1 }, { enabled }).data?.items;
+  if (!students || !contents || !work) return null;
+  const isDone = { content: contents.length > 0, assignment: work.length > 0, students: students.length > 0 };
+  if (isDone.students && (isDone.content || isDone.assignment)) return null;
   const canJoin = joinCode !== null && state === "published";
   const steps = [
     { name: "content", href: places.contents(courseId), hint: text("firstSteps.contentHint") },

@@ -91,6 +91,7 @@ function Poster({
   children,
 }: PosterProps & { readonly address: string | null; readonly children: ReactNode }) {
   const poster = useRef<HTMLElement>(null);
+  const isLocal = ["localhost", "127.0.0.1", "[::1]"].includes(location.hostname);
   return (
     <div className="stack">
       <div className="row row-apart">
@@ -101,6 +102,7 @@ function Poster({
           <Button onPress={() => void poster.current?.requestFullscreen()}>{text("qr.fullScreen")}</Button>
         )}
       </div>
+      {isLocal && <Notice tone="warm">{text("qr.onlyHere")}</Notice>}
       <section ref={poster} className="poster" aria-label={text("qr.title", { title })}>
         <div className="poster-words">
           <p className="soft">{code}</p>

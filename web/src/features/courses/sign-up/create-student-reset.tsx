@@ -1,5 +1,6 @@
 /** Lets an instructor hand a student a link for choosing a new password. */
 import { useState } from "react";
+import { useMe } from "../../../app/frame/me.ts";
 import type { CommandOutput, Enrollment } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { CopyField } from "../../../shared/copy-field.tsx";
@@ -20,6 +21,8 @@ interface StudentResetDialogProps {
 
 export function StudentResetDialog({ student, onClose }: StudentResetDialogProps) {
   const { courseId, personId, name } = student;
+  // A link from an admin takes nothing away from the account.
+  const isAdmin = useMe().roles.includes("admin");
   const create = useCommand("courses.createStudentReset");
   const [made, setMade] = useState<CommandOutput<"courses.createStudentReset"> | null>(null);
   return (
@@ -28,6 +31,7 @@ export function StudentResetDialog({ student, onClose }: StudentResetDialogProps
         <>
           <p>{text("studentReset.text", { name, username: student.email })}</p>
           <p className="soft">{text("studentReset.effects")}</p>
+          {!isAdmin && <p className="soft">{text("studentReset.limits")}</p>}
           <ErrorNotice error={create.error} />
           <div className="dialog-actions">
             <Button onPress={onClose}>{text("cancel")}</Button>

@@ -35,7 +35,7 @@ export function ForgotPasswordPage() {
     <Gate school={school}>
       <h1>{title}</h1>
       <ErrorNotice error={error} />
-      {school !== null && !school.sendsMail && <Notice tone="warm">{text("forgot.noMail")}</Notice>}
+      {school !== null && !school.sendsMail && <p className="soft">{text("forgot.noMail")}</p>}
       {school?.sendsMail === true &&
         (asked === null ? (
           <>

@@ -19,6 +19,8 @@ export function UnlockSection() {
   const hasPassword = useHasPassword();
   const isChosen = useRead("identity.getSignInMethods", {}).data?.requiresOwnSignIn === true;
   if (!isLocked) return null;
+  // Without an address, no one can get a password that unlocks it, so starting over is the only way.
+  const hasNoAddress = !person.email.includes("@") && !isChosen;
 
   async function unlock(input: Parameters<typeof command.run>[0], key: string) {
     await command.run(input, key);
@@ -29,10 +31,14 @@ export function UnlockSection() {
     <section className="section" aria-labelledby="unlock">
       <h2 id="unlock">{text("unlock.title")}</h2>
       <p className="soft prose">
-        {isChosen ? text("ownSignIn.on") : text("unlock.lead", { email: person.email })}
+        {isChosen
+          ? text("ownSignIn.on")
+          : hasNoAddress
+            ? text("unlock.afterLink")
+            : text("unlock.lead", { email: person.email })}
       </p>
       <div className="card prose stack">
-        {hasPassword && (
+        {hasPassword && !hasNoAddress && (
           <Form
             form={form}
             refusals={{ wrong_password: "currentPassword", password_untrusted: "currentPassword" }}
@@ -57,7 +63,7 @@ export function UnlockSection() {
             )}
           </Form>
         )}
-        {!isChosen && (
+        {!isChosen && !hasNoAddress && (
           <p>
             {text("unlock.noPassword")} <a href="/forgot-password">{text("unlock.byMail")}</a>
           </p>

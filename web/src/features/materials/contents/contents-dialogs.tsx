@@ -19,6 +19,7 @@ import type { ContentsEditor, OpenDialog } from "./contents-editor.ts";
 import { focusMovedRow } from "./drag-and-drop.ts";
 import { titleOfModule } from "./module-card.tsx";
 import { PlaceAssignmentDialog } from "./place-assignment.tsx";
+import { PublishDraftsDialog } from "./publish-drafts.tsx";
 import { MaterialReleaseDialog } from "./set-material-release.tsx";
 import type { Contents } from "./use-contents.ts";
 import "../messages.ts";
@@ -48,6 +49,8 @@ export function ContentsDialog({ dialog, editor, contents, onClose }: DialogsPro
       return <DownloadMaterialsDialog courseId={courseId} materials={materials} onClose={onClose} />;
     case "folder":
       return <AddFolderDialog courseId={courseId} onClose={onClose} />;
+    case "publish":
+      return <PublishDraftsDialog drafts={dialog.drafts} editor={editor} onClose={onClose} />;
     case "move":
       return <MoveDialog ids={dialog.ids} editor={editor} contents={contents} onClose={onClose} />;
     case "activity":

@@ -23,6 +23,7 @@ export const keysHintId = "contents-keys";
 
 export type OpenDialog =
   | { readonly about: "edit" | "release" | "history" | "captions"; readonly material: Material }
+  | { readonly about: "publish"; readonly drafts: readonly Material[] }
   | { readonly about: "move"; readonly ids: readonly string[] }
   | { readonly about: "page" | "link" | "activity" | "assignment"; readonly moduleId: string | null }
   | { readonly about: "module" | "heading" | "download" | "folder" };

@@ -49,10 +49,15 @@ export function EditableModule({ editor, outline, selectedIds, isAlone, ...props
   const [isPublishing, setPublishing] = useState(false);
 
   // Assignments and quizzes need a look of their own before they are published.
-  const draftIds = items.filter(({ material }) => material?.state === "draft").map(({ id }) => id);
+  const drafts = items.flatMap(({ material }) => (material?.state === "draft" ? material : []));
   function publishDrafts() {
+    // People know the files that they have just put into this module themselves.
+    const uploaded = new Set(uploads.map(({ file }) => file.name));
+    if (!drafts.every(({ file }) => file !== null && uploaded.has(file.fileName)))
+      return editor.open({ about: "publish", drafts });
     setPublishing(true);
-    void editor.publish(draftIds, true).finally(() => setPublishing(false));
+    const ids = drafts.map(({ materialId }) => materialId);
+    void editor.publish(ids, true).finally(() => setPublishing(false));
   }
   const chooseFiles = () => fileInput.current?.click();
   const additions: MenuAction[] = [
@@ -84,9 +89,9 @@ export function EditableModule({ editor, outline, selectedIds, isAlone, ...props
   ];
   const tools = (
     <div className="contents-tools">
-      {draftIds.length > 1 && (
+      {drafts.length > 1 && (
         <Button look="quiet" isPending={isPublishing} onPress={publishDrafts}>
-          {text("materials.publishAll", { count: draftIds.length })}
+          {text("materials.publishAll", { count: drafts.length })}
         </Button>
       )}
       <Menu

@@ -82,17 +82,14 @@ function Editor({ saved, isHomework }: { readonly saved: Layout; readonly isHome
     <>
       <div className={isHomework ? "stack prose" : "paper-editor"}>
         {isHomework ? (
-          <>
-            <TextField
-              label={text("paper.instructions")}
-              rows={3}
-              maxLength={limitOf("paper-exams.savePaperQuestions", "instructions")}
-              value={edited.instructions}
-              onChange={(instructions) => change({ ...edited, instructions })}
-              isKept={false}
-            />
-            <p className="soft">{text("paper.questionsLead.homework")}</p>
-          </>
+          <TextField
+            label={text("paper.instructions")}
+            rows={2}
+            maxLength={limitOf("paper-exams.savePaperQuestions", "instructions")}
+            value={edited.instructions}
+            onChange={(instructions) => change({ ...edited, instructions })}
+            isKept={false}
+          />
         ) : (
           <div className="stack">
             <p className="soft">{text("paper.questionsLead.exam")}</p>
@@ -130,10 +127,11 @@ function Editor({ saved, isHomework }: { readonly saved: Layout; readonly isHome
             ))}
           </ol>
           {isHomework && (
-            <div>
+            <div className="row">
               <Button icon="plus" onPress={() => change(withNewQuestion(edited, crypto.randomUUID(), null))}>
                 {text("paper.addQuestion")}
               </Button>
+              <p className="faint">{text("paper.questionsLead.homework")}</p>
             </div>
           )}
           {numberGrid !== null && (

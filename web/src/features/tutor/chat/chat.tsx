@@ -3,6 +3,7 @@
 import { useEffect, useLayoutEffect, useRef } from "react";
 import { cellsOf, markdownBlocks } from "../../../../../src/shared/text/markdown-blocks.ts";
 import { plainText } from "../../../../../src/shared/text/plain-text.ts";
+import { useMe } from "../../../app/frame/me.ts";
 import { isNotFound } from "../../../client/client.ts";
 import { usePages, useRead } from "../../../client/data.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
@@ -39,10 +40,12 @@ export function Chat({ courseId, about, opening }: ChatProps) {
   const isRunning = liveTurns.some((turn) => turn.isRunning);
   const mayAsk = liveTurns.every((turn) => !turn.isRunning || isExplaining(turn));
   const isStoring = liveTurns.some((turn) => !turn.hasEnded);
+  // While private data is locked, the tutor answers, but its conversations can't be read back.
+  const { isLocked } = useMe();
   const stored = useRead(
     "tutor.getConversation",
     { conversationId: conversationId ?? "" },
-    { enabled: conversationId !== null && !isStoring },
+    { enabled: conversationId !== null && !isStoring && !isLocked },
   );
   // After a reload, the first answer may not be stored yet. A refused read isn't live, but the list is.
   const isMissing = isNotFound(stored.error);
