@@ -5,7 +5,7 @@
 import type { Database } from "#engines/store/port.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { EventRule, EventType } from "#kernel/declare/event.ts";
-import type { Subject } from "./subject.ts";
+import type { Looking, Subject } from "./subject.ts";
 
 /** One answer, one graded criterion, or one material that was read. */
 export interface Evidence {
@@ -33,7 +33,7 @@ export interface CourseEvidence extends Evidence {
   readonly courseId: string;
 }
 
-export interface EvidenceQuestion {
+export interface EvidenceQuestion extends Omit<Looking, "database"> {
   /** Never empty. */
   readonly courseIds: readonly string[];
   /** Never empty, and at most 100. */

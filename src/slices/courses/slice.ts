@@ -105,7 +105,7 @@ import { setSectionsOfPeople } from "./sections/set-sections-of-people.ts";
 import { admitStudents } from "./sign-up/admit-students.ts";
 import { askToJoin } from "./sign-up/ask-to-join.ts";
 import { beginJoinPasskey } from "./sign-up/begin-join-passkey.ts";
-import { beyondOwnCourses, createStudentReset } from "./sign-up/create-student-reset.ts";
+import { beyondOwnCourses, createStudentReset, signedUpWaysIn } from "./sign-up/create-student-reset.ts";
 import { declineJoinRequests } from "./sign-up/decline-join-requests.ts";
 import { getJoinRequest } from "./sign-up/get-join-request.ts";
 import { forgetJoinRequests } from "./sign-up/join-requests.ts";
@@ -338,6 +338,7 @@ export const coursesSlice = {
     sectionGuard,
     workOfSection,
     beyondOwnCourses,
+    signedUpWaysIn,
     ...coursesWebhooks,
     ...coursesActs,
     ...coursesNotifications,

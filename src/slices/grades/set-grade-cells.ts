@@ -6,7 +6,7 @@ import { translatable } from "#shared/languages.ts";
 import { changedBy, courseIdField, loadCourseAccess, manages } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { gradesOfCells } from "./changes/scopes.ts";
-import { type Book, loadBook, loadLines, requireColumn } from "./gradebook.ts";
+import { type Book, type Line, loadBook, loadLines, requireColumn } from "./gradebook.ts";
 import { keepsGradebook } from "./policy.ts";
 import {
   cellsPerCallMax,
@@ -68,6 +68,11 @@ export const setGradeCells = operation({
       requirePoints(book, request, at);
       const reserved = lines && whyInstructorOnly(book, lines.get(request.studentId), request.columnId);
       if (reserved && request.points !== null) throw new Refusal("forbidden", reserved);
+      if (lines && endsWaitForPapers(book, lines.get(request.studentId), request.columnId))
+        throw new Refusal(
+          "forbidden",
+          "This student may still take the exam, so only an instructor can decide about their grade.",
+        );
       const before = await cellAt(tx, request);
       if ((before?.version ?? 1) !== request.version) throw await changedMeanwhile(tx, book, request);
       const after = {
@@ -97,6 +102,13 @@ export const setGradeCells = operation({
 });
 
 type Input = z.output<typeof CellChange>;
+
+/** Solutions wait until everyone has a returned paper, a grade or an excuse, so a change to any other cell could open them. */
+function endsWaitForPapers({ columns }: Book, line: Line | undefined, columnId: string): boolean {
+  const own = line?.standingIn(columnId);
+  const isOnPaper = columns.some((each) => each.columnId === columnId && each.work?.isInPerson);
+  return isOnPaper && (!own?.isReleased || own.isZeroForMissing);
+}
 
 function requireDistinct(cells: readonly Input[]): void {
   const keys = cells.map(({ columnId, studentId }) => `${columnId} ${studentId}`);

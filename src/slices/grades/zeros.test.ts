@@ -84,6 +84,16 @@ eachCourse(
       assert(own.cells.every(({ columnId }) => columnId !== activityId));
     });
 
+    test("on a make-up that no one owes, it doesn't replace the original's grade", async () => {
+      const { columnId: activityId, seen } = await missed();
+      const original = await setting(built(), {});
+      await teach("activities.updateActivity", {
+        activityId,
+        replaces: { rule: "make_up", activityIds: [original.assignmentId] },
+      });
+      assert.partialDeepStrictEqual(await seen(), { points: null, isOptional: true });
+    });
+
     test("a curve leaves it at 0", async () => {
       const { courseId, columnId, seen } = await missed();
       const curve = { method: "add", amount: 3, isCapped: true };

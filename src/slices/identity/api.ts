@@ -79,7 +79,7 @@ export { placeOf, tooManyAttempts } from "./sessions/guessing.ts";
 export { recentSignInRefusals, requireRecentSignIn } from "./sessions/recent-sign-in.ts";
 export { BegunView, viewRefusals } from "./sessions/views.ts";
 export { addStudent } from "./sign-up/add-student.ts";
-export { addedAccess } from "./sign-up/end-earlier-access.ts";
+export { addedAccess, forgetWaysIn } from "./sign-up/end-earlier-access.ts";
 export {
   beginFirstPasskey,
   checkFirstCredential,

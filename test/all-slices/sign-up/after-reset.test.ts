@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
-import { linkExternal } from "#slices/identity/api.ts";
+import { linkExternal, personByEmail, personOfExternal } from "#slices/identity/api.ts";
 import { chosen, openSchool, password, type School } from "./school.ts";
 
 /** What an account can add that a new password doesn't end. */
@@ -66,14 +66,20 @@ eachEngine("after an instructor's password link", (engine) => {
     assert.equal(await outcome(own, "identity.confirmTotp", { enrollmentId, code: "0" }), "enrollment_ended");
   });
 
-  onSqlite().test("merging a made-up account into a student's gives its observers no view of the student", async (t) => {
-    const { must, teacher, admin, student, join, kernel } = await openSchool(t, engine);
+  onSqlite().test("merging a made-up account into a student's leaves its maker no view of the student and no way in", async (t) => {
+    const { must, teacher, admin, student, join, kernel, inStep, inStore } = await openSchool(t, engine);
     const { personId: fromId, token } = await join("Mia");
     const { code } = await must<{ code: string }>(token, "observers.createPairingCode", {});
     await must(teacher, "observers.redeemPairingCode", { code });
+    const identity = { protocol: "oidc", issuer: "idp", subject: "maker", signer: "keys" } as const;
+    await inStep((step) => linkExternal(step, identity, { personId: fromId, label: "Campus", causes: [] }));
+    const email = "maker@home.example";
+    await inStore((db) => db.updateTable("people").set({ email }).where("id", "=", fromId).execute());
     await must(admin.token, "identity.mergePeople", { fromId, intoId: student.id, confirmName: "Mia" });
     await kernel.settle();
     assert.deepEqual((await must<{ items: [] }>(teacher, "observers.listObserved", {})).items, []);
+    assert.equal(await inStore((db) => personOfExternal(db, identity)), null);
+    assert.equal(await inStore((db) => personByEmail(db, email)), null);
   });
 
   onSqlite().test("the account can add nothing that outlasts a new password, until it uses an admin's link", async (t) => {

@@ -197,6 +197,52 @@ test("a 0 for having no paper opens no solution, because the student may still t
   const zero = { columnId: examId, studentId: built.people.student.id, points: 0, excused: false };
   await call("grades.setGradeCells", { courseId, cells: [{ ...zero, version: 1, isForMissing: true }] });
   assert.equal(await isLocked(materialId), true);
+  for (const change of [{}, { points: null, excused: true }])
+    await assert.rejects(
+      call("grades.setGradeCells", { courseId, cells: [{ ...zero, version: 2, ...change }] }, "assistant"),
+      { code: "forbidden" },
+    );
+});
+
+const onRelease = { reviewGrade: "on_release", reviewAnswers: "on_release", reviewSolutions: "on_release" };
+const mars = { type: "short_text", text: "Red?", answers: [{ text: "Mars" }] };
+
+test("releasing an exam that is still open doesn't show the key of a quiz with the same question", async () => {
+  const { itemId } = await buildItem(built, mars);
+  const attemptId = await buildAttempt(built, await buildQuiz(built, [{ itemId }], { closesAt: inHours(1) }));
+  const quizId = await buildQuiz(built, [{ itemId }], { isExam: true, ...onRelease });
+  await wait(2);
+  await call("quizzes.releaseResults", { quizId, holdsKeys: true });
+  assert.partialDeepStrictEqual(await call("quizzes.reviewAttempt", { attemptId }, "student"), {
+    showsSolutions: false,
+  });
+});
+
+test("skills show no marks that are held for another sitting", async () => {
+  const { itemId } = await buildItem(built, mars);
+  const { skillId } = await built.test.must<{ skillId: string }>(
+    built.people.instructor.token,
+    "skills.createSkill",
+    { courseId, title: "Planets" },
+  );
+  await call("skills.setTaskSkill", { courseId, taskId: itemId, skillId });
+  const sitting = (who: "student" | "classmate", hours: number) =>
+    buildQuiz(built, [{ itemId }], { closesAt: inHours(hours), assignTo: onlyFor(who), ...onRelease });
+  const quizId = await sitting("student", 1);
+  await sitting("classmate", 4);
+  await buildAttempt(built, quizId, { responses: [{ text: "Mars" }] });
+  await wait(2);
+  await call("quizzes.releaseResults", { quizId, holdsKeys: true });
+  const sessions = async () =>
+    (
+      await built.test.must<{ sessions: [] }>(built.people.student.token, "skills.explainMastery", {
+        courseId,
+        skillId,
+      })
+    ).sessions.length;
+  assert.equal(await sessions(), 0);
+  await wait(3);
+  assert.equal(await sessions(), 1);
 });
 
 test("neither everyone's first score nor its due date ends a package, which accepts better scores", async () => {

@@ -12,7 +12,7 @@ import type { Reader, Standing } from "./standing.ts";
 
 type StandingIn = (activityId: string, studentId: string) => Standing;
 
-const notMissed = { isMissing: false, missingAfter: null } as const;
+const notMissed = { isMissing: false, hasNoPaper: false, missingAfter: null } as const;
 
 /** Work that a make-up replaces is like excused work. What the student has done in it stays. */
 function madeUp(standing: Standing, makeUpId: string): Standing {
@@ -21,10 +21,20 @@ function madeUp(standing: Standing, makeUpId: string): Standing {
   return { ...standing, ...notMissed, state, isExcused: true, isDone: true, makeUpId };
 }
 
-/** No one owes a make-up that is for the whole class. */
+const withoutGrade = {
+  hundredths: null,
+  isOverride: false,
+  isZeroForMissing: false,
+  isReleased: false,
+  earlierHundredthsMax: null,
+} as const;
+
+/** No one owes a make-up that is for the whole class, so a 0 for missing it doesn't count either. */
 function optional(standing: Standing): Standing {
-  const state = standing.state === "missing" ? "closed" : standing.state;
-  return { ...standing, ...notMissed, state, isOptional: true };
+  const { isZeroForMissing, isExcused } = standing;
+  const state = standing.state === "missing" || isZeroForMissing ? "closed" : standing.state;
+  const grade = isZeroForMissing && { ...withoutGrade, isDone: isExcused };
+  return { ...standing, ...notMissed, ...grade, state, isOptional: true };
 }
 
 /** The make-ups that have a column and count, newest first. */
@@ -70,9 +80,10 @@ export async function loadMakeUps(
     activities.map((row) => [row.id, row.due_after_ms === null ? row.id : topIdOf(row)]),
   );
 
-  function isUntaken(row: ActivityRow, { isSubmitted, hundredths }: Standing): boolean {
+  function isUntaken(row: ActivityRow, { isSubmitted, hundredths, isZeroForMissing }: Standing): boolean {
+    const hasGrade = hundredths !== null && !isZeroForMissing;
     // Otherwise the original's counts would tell who has submitted anonymously.
-    const hasTaken = (isSubmitted || hundredths !== null) && !(reader === "counter" && row.hides_names);
+    const hasTaken = (isSubmitted || hasGrade) && !(reader === "counter" && row.hides_names);
     return assigned.isFor(topIdOf(row), everyoneElse) && !hasTaken;
   }
 

@@ -86,7 +86,7 @@ export async function loadOver(
     const isRepeat = isMakeUp(work, other) || isDuplicate(work, other);
     if (isRepeat && other.deleted_at === null) return endOf(other);
     if (!isRepeat && (asksSame === undefined || !other.published)) return 0;
-    const end = overAt(anyTiming, { ...other, deleted_at: null }, allDates(other));
+    const end = overAt(anyTiming, { ...other, deleted_at: null, released_at: null }, allDates(other));
     if (isRepeat) return end === Infinity ? 0 : end;
     if ((end === Infinity && !other.is_exam) || hasCome(end, now)) return 0;
     if (!hasCome(opensAt(other), now) && !isOtherSitting(assigned, work, other)) return 0;

@@ -3,7 +3,9 @@ import { tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { notByToken, personOf } from "#kernel/declare/policy.ts";
 import {
+  addedAccess,
   CreatedPasswordReset,
+  forgetWaysIn,
   insertInstructorReset,
   resetLink,
   resetObjection,
@@ -69,4 +71,11 @@ export const beyondOwnCourses = resetObjection(async (database, { instructorId, 
     theirs.some((row) => row.absences.some(({ taught }) => taught)) ||
     theirs.every((row) => row.ended_at !== null)
   );
+});
+
+/** Anyone can have made an account with a join code, so nothing that it signs in with may follow it into a merge. */
+export const signedUpWaysIn = addedAccess(async ({ tx }, personId) => {
+  const admissions = tablesOf<CoursesTables>(tx).selectFrom("admissions").select("course_id");
+  if ((await admissions.where("person_id", "=", personId).executeTakeFirst()) !== undefined)
+    await forgetWaysIn(tx, personId);
 });

@@ -33,9 +33,14 @@ export async function mergeInGradebooks(
       .where("student_id", "=", from.student_id)
       .execute();
     if (after.hundredths === into.hundredths && after.excused === into.excused) continue;
+    const isForMissing = [into, from].every((cell) => cell.hundredths === null || cell.is_for_missing);
     await tx
       .updateTable("grade_cells")
-      .set((each) => ({ ...after, is_for_missing: false, version: each("version", "+", 1) }))
+      .set((each) => ({
+        ...after,
+        is_for_missing: isForMissing && after.hundredths === 0,
+        version: each("version", "+", 1),
+      }))
       .where("column_id", "=", key.column_id)
       .where("student_id", "=", key.student_id)
       .execute();

@@ -1,10 +1,12 @@
 /** An instructor can sign up in a student's name and hand the account over with a link, so the link must leave them nothing. */
-import type { Database } from "#engines/store/port.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { forgetEmailChange } from "../people/email-changes.ts";
+import { findPerson } from "../people/people.ts";
 import type { IdentityTables } from "../tables.ts";
 import { clearSecondSteps } from "../two-step/two-step.ts";
+import { isAddress } from "./usernames.ts";
 
 type WithSlices = { readonly slices: Contributors };
 
@@ -35,4 +37,13 @@ export async function endAddedAccess(
   personId: string,
 ): Promise<void> {
   for (const end of addedAccess.of(step.slices)) await end(step, personId);
+}
+
+/** Removes an account's linked accounts and its address, because a merge would make both lead to the kept account. */
+export async function forgetWaysIn(database: Database, personId: string): Promise<void> {
+  const tx = tablesOf<IdentityTables>(database);
+  await tx.deleteFrom("external_identities").where("person_id", "=", personId).execute();
+  const person = await findPerson(tx, personId);
+  if (person !== null && isAddress(person.email))
+    await tx.updateTable("people").set({ email: personId }).where("id", "=", personId).execute();
 }

@@ -2,6 +2,7 @@
 
 import { type CourseEvidence, learningEvidence } from "#contributions/evidence.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { gather } from "#kernel/contributions/point.ts";
 import { on } from "#kernel/declare/event.ts";
 import { loadVisibility } from "#slices/activities/api.ts";
 import { outlineChanged } from "#slices/courses/api.ts";
@@ -10,12 +11,13 @@ import {
   accommodationGranted,
   attemptRescored,
   attemptSubmitted,
+  quizDeleted,
   quizUpdated,
   resultsHidden,
   resultsReleased,
 } from "../events.ts";
 import { correctionsOf, quizzesByIds } from "../quiz/quizzes.ts";
-import { answersShownFrom } from "../quiz/review.ts";
+import { loadMarksShownFrom } from "../quiz/review.ts";
 import { quizSubject } from "../subjects.ts";
 import type { QuizAnswersTable, QuizzesTables } from "../tables.ts";
 
@@ -28,13 +30,13 @@ export const quizEvidence = learningEvidence({
       studentIds: [studentId],
     })),
     on(
-      [quizUpdated, resultsReleased, resultsHidden, accommodationGranted, outlineChanged],
+      [quizUpdated, quizDeleted, resultsReleased, resultsHidden, accommodationGranted, outlineChanged],
       ({ courseId }) => ({
         courseId,
       }),
     ),
   ],
-  async ofStudents(database, { courseIds, studentIds }) {
+  async ofStudents(database, { courseIds, studentIds, slices, now }) {
     const db = tablesOf<QuizzesTables>(database);
     const rows = await db
       .selectFrom("quiz_attempts as attempt")
@@ -50,13 +52,12 @@ export const quizEvidence = learningEvidence({
     const rules = await loadClassRules(db, courseIds);
     const isVisible = await loadVisibility(db, quizzes);
     const facts = new Map(
-      quizzes.map((quiz) => [
-        quiz.id,
-        {
-          shownFrom: isVisible(quiz) ? answersShownFrom(quiz, rules) : Infinity,
-          corrections: correctionsOf(quiz),
-        },
-      ]),
+      await gather(quizzes, async (quiz) => {
+        const shownFrom = isVisible(quiz)
+          ? await loadMarksShownFrom({ database, slices, now }, quiz, rules)
+          : Infinity;
+        return [[quiz.id, { shownFrom, corrections: correctionsOf(quiz) }] as const];
+      }),
     );
     // As in the review, earlier results would give away the answer to what is being asked right now.
     const open = rows.filter((row) => row.submitted_at === null);

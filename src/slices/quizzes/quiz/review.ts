@@ -59,6 +59,17 @@ export async function loadReview(looking: Looking, quiz: ReviewedQuiz): Promise<
 export const areKeysReleased = (quiz: Pick<ReviewedQuiz, "released_at" | "holds_keys">) =>
   quiz.released_at !== null && !quiz.holds_keys;
 
+/** `answersShownFrom`, but also after other sittings have closed, as in `loadReview`. For what shows the marks in another form. */
+export async function loadMarksShownFrom(
+  looking: Looking,
+  quiz: ReviewedQuiz,
+  rules: ClassRules,
+): Promise<number> {
+  const own = answersShownFrom(quiz, rules);
+  if (own === Infinity || areKeysReleased(quiz) || !answersWaitForEnd(quiz, rules)) return own;
+  return Math.max(own, (await overWithRepeats(looking, quiz)).at);
+}
+
 const answersWaitForEnd = (quiz: ReviewedQuiz, rules: ClassRules) =>
   [quiz.grade_release, quiz.review_answers].includes("after_close") || heldUntil(quiz, rules) > 0;
 

@@ -31,7 +31,8 @@ export const releaseResults = operation({
     slices,
   }) {
     const saved = await quizRows.update({ tx, actor, now }, row, {
-      released_at: released ? (row.released_at ?? now) : null,
+      // The time for regrade requests begins when students see their marks.
+      released_at: !released ? null : row.holds_keys && !holdsKeys ? now : (row.released_at ?? now),
       holds_keys: released && holdsKeys,
     });
     const before = await loadReview({ database: tx, slices, now }, row);

@@ -59,7 +59,12 @@ export async function shownEvidenceByCourse(
   for (const source of learningEvidence.of(slices)) {
     if (onlyKinds?.includes(source.kind) === false) continue;
     const seen = new Set<string>();
-    for (const { courseId, ...observation } of await source.ofStudents(database, { courseIds, studentIds })) {
+    for (const { courseId, ...observation } of await source.ofStudents(database, {
+      courseIds,
+      studentIds,
+      slices,
+      now,
+    })) {
       const student = courses.get(courseId)?.get(observation.studentId);
       const key = courseId + observation.studentId + observation.id;
       if (student === undefined || seen.has(key)) continue;
