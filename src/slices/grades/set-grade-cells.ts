@@ -6,7 +6,7 @@ import { translatable } from "#shared/languages.ts";
 import { changedBy, courseIdField, loadCourseAccess, manages } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { gradesOfCells } from "./changes/scopes.ts";
-import { type Book, type Line, loadBook, loadLines, requireColumn } from "./gradebook.ts";
+import { type Book, loadBook, loadLines, requireColumn } from "./gradebook.ts";
 import { keepsGradebook } from "./policy.ts";
 import {
   cellsPerCallMax,
@@ -66,13 +66,9 @@ export const setGradeCells = operation({
     const lines = isInstructor ? null : await loadLines(tx, book, { studentIds, reader: "staff", now });
     for (const [at, request] of cells.entries()) {
       requirePoints(book, request, at);
-      const reserved = lines && whyInstructorOnly(book, lines.get(request.studentId), request.columnId);
-      if (reserved && request.points !== null) throw new Refusal("forbidden", reserved);
-      if (lines && endsWaitForPapers(book, lines.get(request.studentId), request.columnId))
-        throw new Refusal(
-          "forbidden",
-          "This student may still take the exam, so only an instructor can decide about their grade.",
-        );
+      const change = { columnId: request.columnId, hasPoints: request.points !== null };
+      const reserved = lines && whyInstructorOnly(book, lines.get(request.studentId), change);
+      if (reserved) throw new Refusal("forbidden", reserved);
       const before = await cellAt(tx, request);
       if ((before?.version ?? 1) !== request.version) throw await changedMeanwhile(tx, book, request);
       const after = {
@@ -102,13 +98,6 @@ export const setGradeCells = operation({
 });
 
 type Input = z.output<typeof CellChange>;
-
-/** Solutions wait until everyone has a returned paper, a grade or an excuse, so a change to any other cell could open them. */
-function endsWaitForPapers({ columns }: Book, line: Line | undefined, columnId: string): boolean {
-  const own = line?.standingIn(columnId);
-  const isOnPaper = columns.some((each) => each.columnId === columnId && each.work?.isInPerson);
-  return isOnPaper && (!own?.isReleased || own.isZeroForMissing);
-}
 
 function requireDistinct(cells: readonly Input[]): void {
   const keys = cells.map(({ columnId, studentId }) => `${columnId} ${studentId}`);

@@ -20,16 +20,25 @@ export interface CellChange {
   readonly importId: string | null;
 }
 
-/** Why an assistant can't enter points in this cell, or null. Students see an override immediately, so it would release a grade. */
+/** Why an assistant can't make this change, or null. `hasPoints` is false for clearing a cell, or for only excusing. */
 export function whyInstructorOnly(
   { columns }: Book,
   line: Line | undefined,
-  columnId: string,
+  { columnId, hasPoints }: { readonly columnId: string; readonly hasPoints: boolean },
 ): string | null {
-  const isShown = columns.some((each) => each.columnId === columnId && each.work !== null && each.posted);
-  return isShown && !line?.cells.some((cell) => cell.columnId === columnId && cell.isReleased)
-    ? translatable("This grade isn't released yet, so only an instructor can enter it in the gradebook.")
-    : null;
+  const column = columns.find((each) => each.columnId === columnId);
+  const cell = line?.cells.find((each) => each.columnId === columnId);
+  // Students see an override immediately, so it would release a grade.
+  if (hasPoints && column?.work && column.posted && !cell?.isReleased)
+    return translatable(
+      "This grade isn't released yet, so only an instructor can enter it in the gradebook.",
+    );
+  // Solutions wait until everyone has a returned paper, a grade or an excuse, so a change to any other cell could open them.
+  if (column?.work?.isInPerson && (!cell?.isReleased || cell.isZeroForMissing))
+    return translatable(
+      "This student may still take the exam, so only an instructor can decide about their grade.",
+    );
+  return null;
 }
 
 /** Does nothing if the cell already has this value. */

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
+import { hourMs } from "#base/time-units.ts";
 import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
 import { linkExternal, personByEmail, personOfExternal } from "#slices/identity/api.ts";
 import { chosen, openSchool, password, type School } from "./school.ts";
@@ -67,7 +68,8 @@ eachEngine("after an instructor's password link", (engine) => {
   });
 
   onSqlite().test("merging a made-up account into a student's leaves its maker no view of the student and no way in", async (t) => {
-    const { must, teacher, admin, student, join, kernel, inStep, inStore } = await openSchool(t, engine);
+    const { must, teacher, admin, student, join, kernel, clock, courseId, inStep, inStore } =
+      await openSchool(t, engine);
     const { personId: fromId, token } = await join("Mia");
     const { code } = await must<{ code: string }>(token, "observers.createPairingCode", {});
     await must(teacher, "observers.redeemPairingCode", { code });
@@ -75,6 +77,17 @@ eachEngine("after an instructor's password link", (engine) => {
     await inStep((step) => linkExternal(step, identity, { personId: fromId, label: "Campus", causes: [] }));
     const email = "maker@home.example";
     await inStore((db) => db.updateTable("people").set({ email }).where("id", "=", fromId).execute());
+    // Deleting the course for good must not hide where the account came from.
+    await must(teacher, "courses.trashCourse", { courseId });
+    await inStore((db) =>
+      db.updateTable("courses").set({ trashed_at: 1 }).where("id", "=", courseId).execute(),
+    );
+    clock.advance(hourMs);
+    await kernel.settle();
+    assert.deepEqual(
+      await inStore((db) => db.selectFrom("courses").select("id").where("id", "=", courseId).execute()),
+      [],
+    );
     await must(admin.token, "identity.mergePeople", { fromId, intoId: student.id, confirmName: "Mia" });
     await kernel.settle();
     assert.deepEqual((await must<{ items: [] }>(teacher, "observers.listObserved", {})).items, []);

@@ -110,6 +110,41 @@ eachCourse("work that replaces other work", used, (built) => {
     await trash(oral, assignmentId);
   });
 
+  test("a peer review is only missing, and a 0 for that only counts, while its assignment was owed", async () => {
+    const { test: school, people } = built();
+    const { assignmentId } = await setting(built(), { dueAt: school.clock.now() + hourMs });
+    const round = {
+      assignmentId,
+      title: "Review",
+      version: 0,
+      reviewsEach: 1,
+      days: 1,
+      anonymous: true,
+      points: 5,
+    };
+    const { roundId: review } = await call<{ roundId: string }>("reviews.setReviewRound", round);
+    school.clock.advance(26 * hourMs);
+    const cellOf = async (who: Persona) =>
+      (await grades(who)).cells.find(({ columnId }) => columnId === review);
+    const set = (columnId: string, version: number, cell: JsonObject) =>
+      inCourse("grades.setGradeCells", {
+        cells: [{ columnId, studentId: people.student.id, version, ...cell }],
+      });
+    for (const id of [assignmentId, review])
+      await set(id, 1, { points: 0, excused: false, isForMissing: true });
+    assert.equal((await cellOf("student"))?.points, 0);
+    await set(assignmentId, 2, { points: null, excused: true });
+    assert.partialDeepStrictEqual(await cellOf("student"), { points: null, isMissing: false });
+
+    assert.equal((await cellOf("classmate"))?.isMissing, true);
+    const exam = await column("Exam");
+    await enter(exam, "classmate", 9);
+    await update(assignmentId, makeUpFor(exam));
+    assert.equal((await cellOf("classmate"))?.isMissing, false);
+    assert.equal((await grades("classmate")).total.percent, 90);
+    await trash(exam, assignmentId);
+  });
+
   test("a make-up for the whole class only counts for students who take it, and is never missing", async () => {
     const exam = await column("Exam", 100);
     const { assignmentId: retake } = await setting(built(), { dueAt: built().test.clock.now() + hourMs });

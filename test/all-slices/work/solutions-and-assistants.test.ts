@@ -190,10 +190,22 @@ test("a solution opens when all papers are returned, and students can ask about 
   assert.ok(JSON.stringify(items).includes(materialId));
 });
 
-test("a 0 for having no paper opens no solution, because the student may still take the exam", async () => {
+test("a student without a paper may still take the exam, so neither a 0 for that nor an assistant opens its solution", async () => {
   const { examId } = await buildPaperExam(built.test, built.people.instructor.token, { courseId });
   await call("activities.updateActivity", { activityId: examId, assignTo: onlyFor("student") });
   const materialId = await solutions.material(examId);
+  const file = Buffer.from(`Email,Midterm\n${built.people.student.email},EX`);
+  const uploadId = await built.test.upload(`person:${built.people.assistant.id}`, "grades.csv", file);
+  const { importId } = await built.test.must<{ importId: string }>(
+    built.people.assistant.token,
+    "grades.uploadGradeImport",
+    { courseId, uploadId },
+  );
+  await built.test.kernel.settle();
+  await call("grades.applyGradeImport", { importId }, "assistant");
+  await built.test.kernel.settle();
+  assert.equal(await isLocked(materialId), true);
+
   const zero = { columnId: examId, studentId: built.people.student.id, points: 0, excused: false };
   await call("grades.setGradeCells", { courseId, cells: [{ ...zero, version: 1, isForMissing: true }] });
   assert.equal(await isLocked(materialId), true);

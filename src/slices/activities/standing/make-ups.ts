@@ -93,6 +93,13 @@ export async function loadMakeUps(
       const standing = before(id, studentId);
       const own = byId.get(id);
       if (own !== undefined && isUntaken(own.row, standing)) return optional(standing);
+      // No one owes the peer review of a make-up that they didn't have to take.
+      const followed = own === undefined ? byId.get(followedIds.get(id) ?? id) : undefined;
+      if (
+        followed &&
+        [before(followed.row.id, studentId), standing].every((each) => isUntaken(followed.row, each))
+      )
+        return optional(standing);
       const isTheirs = (each: Standing) => each.isAssigned || each.hundredths !== null;
       const originalIds = own === undefined ? [id, followedIds.get(id) ?? id] : [own.original.id];
       const counting = originalIds

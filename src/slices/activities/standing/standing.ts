@@ -154,15 +154,6 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
 
   const isShown =
     facts.hundredths !== null && facts.released_at !== null && hasCome(situation.shownFrom, now);
-  // Work that is done in person can be graded on its day, and a day without a time is stored as its end.
-  const isPast = kind.isInPerson ? deadline === null || hasCome(deadline - dayMs, now) : isOverdue;
-  const isAbsent =
-    situation.isAssigned && !isConcealed && isPast && !facts.is_submitted && facts.hundredths === null;
-  const entered = cell?.is_for_missing && !isAbsent ? null : (cell?.hundredths ?? null);
-  const override = isStudents && !activity.posted ? null : entered;
-  const isReleased = activity.posted && (override !== null || isShown);
-  const isExcused = cell?.excused === true;
-  const isDone = facts.is_submitted || facts.hundredths !== null || override !== null || isExcused;
   const seesGrade = !isStudents || isShown;
   const kept =
     isConcealed || (!seesGrade && facts.hundredths !== null) ? null : keptFor(facts, situation.kept);
@@ -170,6 +161,16 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
     kept?.hundredths === null
       ? kept.is_missing
       : !isConcealed && isExpectedOf(situation, facts, dates, isAfter);
+  // Work that is done in person can be graded on its day, and a day without a time is stored as its end.
+  const wasOwed = kind.isInPerson
+    ? situation.isAssigned && !isConcealed && (deadline === null || hasCome(deadline - dayMs, now))
+    : isExpected && isOverdue;
+  const isAbsent = wasOwed && !facts.is_submitted && facts.hundredths === null;
+  const entered = cell?.is_for_missing && !isAbsent ? null : (cell?.hundredths ?? null);
+  const override = isStudents && !activity.posted ? null : entered;
+  const isReleased = activity.posted && (override !== null || isShown);
+  const isExcused = cell?.excused === true;
+  const isDone = facts.is_submitted || facts.hundredths !== null || override !== null || isExcused;
   const isMissing = isExpected && isOverdue && !isDone;
   // The group that submitted it. The student may be in another one now.
   const ownerId = facts.group_id ?? situation.ownerId;
@@ -314,6 +315,9 @@ function isExpectedOf(
   if (activity.due_after_ms === null)
     return !isAfter(since, deadline) && !(activity.ended_at !== null && isAfter(opensAt ?? 0, deadline));
   // A student who was given nothing to do has only missed it if they missed the work that it follows.
-  const hasMissedParent = parent !== undefined && parent.missingAfter !== null && !parent.isDone;
+  const hasMissedParent =
+    parent !== undefined &&
+    parent.missingAfter !== null &&
+    (parent.isZeroForMissing ? !parent.isExcused : !parent.isDone);
   return facts.own_due_at !== null || (activity.graded && hasMissedParent);
 }

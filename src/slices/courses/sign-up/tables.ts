@@ -31,10 +31,11 @@ export const signUpTables = {
     person: { named: ["name", "email"], inView: true },
   }),
 
-  /** An account that a course's code created. */
+  /** An account that a course's code created. The row outlives the course, because a merge must still know that. */
   admissions: table({
     columns: { person_id: text, course_id: text, request_id: text },
     key: ["person_id"],
+    outlivesCourse: true,
     indexes: { admissions_by_course: ["course_id"], admissions_by_request: ["request_id"] },
     personal: ["person_id"],
     person: {

@@ -56,9 +56,9 @@ async function setCells(
   const results: Partial<Cell>[] = [];
   for (const cell of cells) {
     const line = lines.get(cell.student_id);
-    const isAllowed = isInstructor || cell.hundredths === null;
+    const change = { columnId: cell.column_id, hasPoints: cell.hundredths !== null };
     const problem = present.has(cell.student_id)
-      ? (changedSince(cell, book, line) ?? (isAllowed ? null : whyInstructorOnly(book, line, cell.column_id)))
+      ? (changedSince(cell, book, line) ?? (isInstructor ? null : whyInstructorOnly(book, line, change)))
       : "This student is no longer in the course.";
     results.push(problem === null ? {} : { skipped: problem });
     if (problem !== null) continue;
