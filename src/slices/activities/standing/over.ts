@@ -51,12 +51,13 @@ export function endWith(work: ActivityRow, assigned: Assigned, extensions: reado
 /**
  * Returns a function that finds when work of these courses is over, along with its make-ups and duplicates. `last` is the one
  * that ends last. `asksSame` is for a kind that can tell which work has the same answers. Other graded work then counts too,
- * once it has opened or if it's for other or fewer students.
+ * once it has opened or if it's for other or fewer students. `idsWithHeldKeys` is work whose release was only for its grades, and so ends nothing.
  */
 export async function loadOver(
   { database, slices, now }: Omit<Viewing, "actor">,
   courseIds: readonly string[],
   asksSame?: (work: ActivityRow, other: ActivityRow) => Promise<boolean>,
+  idsWithHeldKeys: readonly string[] = [],
 ) {
   const activities = await allActivitiesIn(database, courseIds);
   const assigned = await loadAssigned(database, courseIds);
@@ -86,7 +87,8 @@ export async function loadOver(
     const isRepeat = isMakeUp(work, other) || isDuplicate(work, other);
     if (isRepeat && other.deleted_at === null) return endOf(other);
     if (!isRepeat && (asksSame === undefined || !other.published)) return 0;
-    const end = overAt(anyTiming, { ...other, deleted_at: null, released_at: null }, allDates(other));
+    const releasedAt = idsWithHeldKeys.includes(other.id) ? null : other.released_at;
+    const end = overAt(anyTiming, { ...other, deleted_at: null, released_at: releasedAt }, allDates(other));
     if (isRepeat) return end === Infinity ? 0 : end;
     if ((end === Infinity && !other.is_exam) || hasCome(end, now)) return 0;
     if (!hasCome(opensAt(other), now) && !isOtherSitting(assigned, work, other)) return 0;

@@ -96,11 +96,23 @@ export async function overWithRepeats(
     return usesOfItems(looking, quiz.course_id, [...ids]);
   }
   let uses: ReturnType<typeof loadUses> | undefined;
-  const overOf = await loadOver({ database, now }, [quiz.course_id], async (_quiz, other) => {
+  async function asksSame(_quiz: unknown, other: { readonly id: string }) {
     if (among?.has(other.id) === false) return false;
     uses ??= loadUses();
     return (await uses).some(({ id }) => id === other.id);
-  });
+  }
+  const holding = await db
+    .selectFrom("quizzes")
+    .select("id")
+    .where("course_id", "=", quiz.course_id)
+    .where("holds_keys", "=", true)
+    .execute();
+  const overOf = await loadOver(
+    { database, now },
+    [quiz.course_id],
+    asksSame,
+    holding.map(({ id }) => id),
+  );
   return overOf(quiz.id);
 }
 
