@@ -211,13 +211,13 @@ test("the dialogs that release grades and results count what happens meanwhile",
     courseId,
   });
   const quizId = quizzes.items[0]?.quizId;
-  // The gradebook asks the same question as the quiz's own page.
+  // The quiz already shows its grades, so the gradebook doesn't offer to release its correct answers.
   await page.goto(`/courses/${courseId}/grades?column=${quizId}`);
   await page.locator("th[data-current] button").click();
   await page.getByRole("menuitem", { name: say("grid.release") }).click();
-  await page.getByText(say("results.notDone", { count: 2 })).waitFor();
+  await page.getByText(say("column.nothingToRelease")).waitFor();
   await page.goto(`/courses/${courseId}/quizzes/${quizId}/results`);
-  await page.getByRole("button", { name: say("results.release"), exact: true }).click();
+  await page.getByRole("button", { name: say("results.releaseKeys"), exact: true }).click();
   await page.getByText(say("results.notDone", { count: 2 })).waitFor();
   const { attemptId } = await demo.call<{ attemptId: string }>("mira", "quizzes.startAttempt", { quizId });
   await demo.call("ines", "quizzes.releaseResults", { quizId });

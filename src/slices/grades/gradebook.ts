@@ -63,7 +63,11 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
     hidesNames: row.hides_names,
     work: isOwnColumn(row)
       ? null
-      : { kind: row.kind, isInPerson: row.declared.isInPerson === true, ...pathsOf(row.declared, row) },
+      : {
+          kind: row.kind,
+          ...(row.declared.isInPerson && { isInPerson: true }),
+          ...pathsOf(row.declared, row),
+        },
   }));
   return { courseId, slices, scheme, activities, columns };
 }

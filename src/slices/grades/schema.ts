@@ -120,7 +120,8 @@ export const GradeColumn = z
         kind: subjectKindField,
         isInPerson: z
           .boolean()
-          .meta({ description: "Whether it's done outside Lyceum, and so is never missing." }),
+          .optional()
+          .meta({ description: "True if it's done outside Lyceum, and so is never missing." }),
         path: pathField,
         gradingPath: z.string().meta({ description: "The path of the page where it's graded." }),
       })

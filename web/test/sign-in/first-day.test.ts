@@ -103,6 +103,8 @@ test("a teacher sets up a school, admits students who only had the code, and res
   await press(teacher, say("links.make"));
   const link = new URL(await teacher.getByRole("textbox", { name: say("links.address") }).inputValue());
   await picture(teacher, "reset");
+  // Someone who has forgotten their password is signed out.
+  await mia.context().clearCookies();
   await mia.goto(link.pathname + link.hash);
   await fill(mia, { password: "four calm badgers" });
   await press(mia, say("reset.submit"));

@@ -76,7 +76,7 @@ export function GradebookTable({
     <>
       {mayManage && isOpenCourse && hasEarlierMaximums && <EarlierMaximums book={book} rows={all} />}
       <div className="progress-filters gradebook-filters">
-        <TextField label={text("gradebook.search")} type="search" value={typed} onChange={setTyped} />
+        <TextField label={text("progress.search")} type="search" value={typed} onChange={setTyped} />
         <Select
           label={text("show")}
           options={filters.map((value) => ({ value, label: text(`grid.filter.${value}`) }))}
@@ -110,8 +110,8 @@ export function GradebookTable({
             {rows.length === 0 && loaded.isWhole ? (
               <EmptyState
                 icon="people"
-                title={text(isFiltered ? "gradebook.noneFound" : "noStudents")}
-                hint={text(isFiltered ? "gradebook.noneFoundText" : "noStudentsHint")}
+                title={text(isFiltered ? "progress.noneFound" : "noStudents")}
+                hint={text(isFiltered ? "progress.noneFoundText" : "noStudentsHint")}
               />
             ) : (
               <p className="faint">

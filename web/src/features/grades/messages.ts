@@ -1,5 +1,6 @@
-import { addMessages } from "../../ui/text.ts";
 import grades from "./en/grades.json";
+import "../progress/messages.ts";
+import { addMessages } from "../../ui/text.ts";
 
 addMessages(grades);
 

@@ -14,6 +14,7 @@ import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { type Column, Table } from "../../ui/table.tsx";
 import { text } from "../../ui/text.ts";
+import "./dashboard/messages.ts";
 import "./messages.ts";
 
 type Listed = ReadOutput<"progress.listStudentProgress">;

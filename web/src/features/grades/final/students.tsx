@@ -52,7 +52,7 @@ export function StudentList({ book, rows, overrides }: Props & { readonly overri
         />
       </div>
       {found.length === 0 ? (
-        <p className="soft">{text("gradebook.noneFound")}</p>
+        <p className="soft">{text("progress.noneFound")}</p>
       ) : (
         <GradeTable book={book} rows={found} overrides={overrides} />
       )}
