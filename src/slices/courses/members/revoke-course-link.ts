@@ -8,8 +8,8 @@ import { linksOf } from "./course-links.ts";
 import { managesCourseOfLink } from "./member-policy.ts";
 
 /**
- * Revokes an invitation link. No one can join with it anymore, not even people waiting to be admitted. Those who have
- * joined stay. It's safe to repeat.
+ * Revokes an invitation link. No one can join with it anymore, even if they're already waiting to be admitted. People who
+ * have joined stay in the course. It's safe to repeat.
  */
 export const revokeCourseLink = operation({
   name: "courses.revokeCourseLink",

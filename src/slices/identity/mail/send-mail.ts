@@ -46,7 +46,7 @@ export const sendMail = job({
     const translate = translator(draft.language);
     const mail: Mail = {
       to: addressOf(draft),
-      // Whoever signs up chooses both the name and the address, so the name could be a message to a stranger.
+      // A confirmation leaves out the name. Someone could sign up with a stranger's address, and type a message as the name.
       ...(draft.kind !== "confirm_address" && { toName: draft.name }),
       subject: translate(subject),
       text: translate(text),

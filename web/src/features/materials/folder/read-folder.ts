@@ -60,7 +60,7 @@ async function unpack(
       skipped.push({ path: archive.path, reason: entries });
       continue;
     }
-    // Without one folder around everything, the name of the ZIP stands in for it.
+    // If the ZIP has no single top folder, its own name is used as that folder.
     const isWrapped = entries.every(({ path }) => path.length > 1 && path[0] === entries[0]?.path[0]);
     const around = isWrapped ? [] : [archive.file.name.replace(/\.zip$/i, "")];
     for (const [at, { entry, path }] of entries.entries()) {
