@@ -95,6 +95,16 @@ eachEngine("after an instructor's password link", (engine) => {
     assert.equal(await inStore((db) => personByEmail(db, email)), null);
   });
 
+  onSqlite().test("a merged username's password doesn't reveal the address of the kept account", async (t) => {
+    const school = await openSchool(t, engine);
+    const { personId: fromId, username } = await school.join("Mia");
+    const merge = { fromId, intoId: school.student.id, confirmName: "Mia" };
+    await school.must(school.admin.token, "identity.mergePeople", merge);
+    const told = JSON.stringify(await school.call(null, "identity.signIn", { email: username, password }));
+    assert.match(told, /account_merged/);
+    assert.doesNotMatch(told, /@/);
+  });
+
   onSqlite().test("the account can add nothing that outlasts a new password, until it uses an admin's link", async (t) => {
     const school = await openSchool(t, engine);
     const { must, call } = school;

@@ -11,6 +11,7 @@ import { setPassword } from "../passwords/set-password.ts";
 import { foldEmail } from "../people/names.ts";
 import { findPerson } from "../people/people.ts";
 import type { Person } from "../schema.ts";
+import { isAddress } from "../sign-up/usernames.ts";
 import type { IdentityTables } from "../tables.ts";
 import { credentialOf } from "../trust/trusted-credentials.ts";
 import { beginAttempt, placeOf } from "./guessing.ts";
@@ -64,8 +65,9 @@ export async function checkCredentials(
   const right = await asCaller(caller, () => verifyPassword(input.password, stored));
   if (account === null || stored === null || !right) throw wrongCredentials();
   succeeded();
-  // Only someone who knows the old password learns where the account has moved.
-  if (isMerged) throw accountMerged(account.mergedIntoEmail ?? "");
+  // Only someone who knows the old password learns where the account has moved. With a username that proves nothing,
+  // because anyone with a join code can have made the account in a student's name.
+  if (isMerged) throw accountMerged(isAddress(email) ? account.mergedIntoEmail : null);
   const upgradedHash = isOutdated(stored) ? await hashPassword(input.password, random) : null;
   const party = relyingPartyOf(services.publicUrl());
   return { personId: account.id, passwordVersion: account.passwordVersion, upgradedHash, deviceId, party };
@@ -95,10 +97,12 @@ export async function confirmCredentials(
   return person;
 }
 
-function accountMerged(email: string): Refusal {
+function accountMerged(email: string | null): Refusal {
   return new Refusal(
     "account_merged",
-    `Your two accounts were merged. Sign in with ${email} and that account's password.`,
+    email === null
+      ? "Your two accounts were merged. Sign in with the other one."
+      : `Your two accounts were merged. Sign in with ${email} and that account's password.`,
     { kind: "unauthenticated" },
   );
 }
