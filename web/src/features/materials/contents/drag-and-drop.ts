@@ -3,7 +3,7 @@ import { type RefObject, useState } from "react";
 import { useDrag } from "react-aria-components/useDrag";
 import { useDrop } from "react-aria-components/useDrop";
 import type { UploadQueue } from "../../../shared/files/upload-queue.ts";
-import { droppedFiles } from "../folder/picked-files.ts";
+import { droppedFiles, hiddenPartOf } from "../folder/picked-files.ts";
 import { byPath } from "../folder/propose-modules.ts";
 import type { ContentsEditor } from "./contents-editor.ts";
 import type { Position } from "./contents-order.ts";
@@ -62,7 +62,9 @@ export function useDropTarget(
     async onDrop({ items, y }) {
       const [first] = items;
       if (first?.kind !== "text" || !first.types.has(itemsType)) {
-        const files = (await droppedFiles(items)).sort((one, other) => byPath(one.path, other.path));
+        const files = (await droppedFiles(items))
+          .filter(({ path }) => path.length === 1 || !hiddenPartOf(path))
+          .sort((one, other) => byPath(one.path, other.path));
         return queue.add(files.map(({ file }) => file));
       }
       const ids = (await first.getText(itemsType)).split(" ");

@@ -90,7 +90,9 @@ export function AddFolderDialog({ courseId, onClose, ...given }: AddFolderProps)
 }
 
 function courseSoFar(courseId: string, { groups, materials }: Contents, bytesLeft: number): CourseSoFar {
-  const files = materials.flatMap(({ file }) => (file ? { name: file.fileName, size: file.bytes } : []));
+  const files = materials.flatMap(({ file, moduleId }) =>
+    file ? { name: file.fileName, size: file.bytes, moduleId } : [],
+  );
   return {
     modules: groups.flatMap(({ module, items }) => (module ? { ...module, items: items.length } : [])),
     files: [...files, ...filesOnTheirWay(courseId)],
@@ -113,7 +115,7 @@ function Proposal({ courseId, folder, course, onClose }: ProposalProps) {
   const destinations = destinationsOf(plan, course);
   const count = destinations.flatMap(({ files }) => files).length;
   const newModules = destinations.filter(({ isNew }) => isNew).length;
-  const known = plan.files.filter(({ isKnown }) => isKnown).length;
+  const known = plan.files.filter(({ knownIn }) => knownIn !== null).length;
   const limit = exceededLimit(destinations, course);
   const limits = {
     storage: bytesText(course.bytesLeft),

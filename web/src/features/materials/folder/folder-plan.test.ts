@@ -9,7 +9,7 @@ const picked = ["week_01/data.csv", "week_02/data.csv", "Syllables.pdf", "BIO_Sy
 });
 const course: CourseSoFar = {
   modules: [{ moduleId: "first", title: "Week 1", items: 1 }],
-  files: [{ name: "data.csv", size: 3 }],
+  files: [{ name: "data.csv", size: 3, moduleId: "first" }],
   materials: 1,
   hasSyllabus: false,
   bytesLeft: 9,
@@ -23,6 +23,25 @@ test("a folder that is added again only adds what is missing, and finds the syll
   );
   assert.equal(files.find(({ id }) => id === syllabusId)?.file.name, "BIO_Syllabus.pdf");
   assert.equal(firstPlan(picked, { ...course, hasSyllabus: true }).syllabusId, null);
+});
+
+test("of two files with the same name and size, the course has the one of its module", () => {
+  const { files } = firstPlan(picked, {
+    ...course,
+    modules: [{ moduleId: "first", title: "Week 2", items: 1 }],
+  });
+  assert.deepEqual(
+    files.flatMap(({ knownIn, path }) => (knownIn === null ? [] : `${path.join("/")} in ${knownIn}`)),
+    ["week_02/data.csv in Week 2"],
+  );
+});
+
+test("a module's title has no control characters, which the server would refuse", () => {
+  const file = new File(["x"], "a.md");
+  assert.deepEqual(firstPlan([{ path: ["Cells\u0007and\ttissue", "a.md"], file }], course).titles, [
+    "",
+    "Cells and tissue",
+  ]);
 });
 
 test("modules of the same name are one, also with the course's own", () => {

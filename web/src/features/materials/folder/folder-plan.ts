@@ -13,8 +13,8 @@ export interface PlannedFile extends PickedFile {
   /** An index into the plan's titles. */
   readonly group: number;
   readonly isChosen: boolean;
-  /** Whether the course has a file of this name and size. */
-  readonly isKnown: boolean;
+  /** The title of the module in which the course has a file of this name and size. Empty outside all modules. */
+  readonly knownIn: string | null;
 }
 
 export interface Plan {
@@ -24,17 +24,19 @@ export interface Plan {
   readonly syllabusId: number | null;
 }
 
+type NamedFile = Pick<File, "name" | "size">;
+
 /** The course as it is. */
 export interface CourseSoFar {
   readonly modules: readonly { readonly moduleId: string; readonly title: string; readonly items: number }[];
   /** Includes those that are still on their way. */
-  readonly files: readonly { readonly name: string; readonly size: number }[];
+  readonly files: readonly (NamedFile & { readonly moduleId: string | null })[];
   readonly materials: number;
   readonly hasSyllabus: boolean;
   readonly bytesLeft: number;
 }
 
-const fileKey = ({ name, size }: CourseSoFar["files"][number]) => `${size}:${name.normalize()}`;
+const fileKey = ({ name, size }: NamedFile) => `${size}:${name.normalize()}`;
 
 /** Leaves out what the course already has, so that adding a folder again only adds the rest. */
 export function firstPlan(picked: readonly PickedFile[], course: CourseSoFar): Plan {
@@ -43,14 +45,16 @@ export function firstPlan(picked: readonly PickedFile[], course: CourseSoFar): P
     course.modules.map(({ title }) => title),
   );
   const titles = [...new Set(["", ...modules.map(({ title }) => title)])];
-  const known = Map.groupBy(course.files, fileKey);
-  const files = modules
-    .flatMap(({ title, files }) => files.map((file) => ({ ...file, group: titles.indexOf(title) })))
-    .map((file, id) => {
-      // Each of the course's files stands for only one, because every week may have the same `data.csv`.
-      const isKnown = known.get(fileKey(file.file))?.pop() !== undefined;
-      return { ...file, id, isKnown, isChosen: !isKnown };
-    });
+  const placed = modules.flatMap(({ title, files }) =>
+    files.map((file) => ({ ...file, group: titles.indexOf(title) })),
+  );
+  const knownIn = findKnown(placed, titles, course);
+  const files = placed.map((file, id) => ({
+    ...file,
+    id,
+    knownIn: knownIn[id] ?? null,
+    isChosen: knownIn[id] === undefined,
+  }));
   const named = files.filter(
     ({ file, isChosen }) => isChosen && /s[iíy]ll?ab(us|o)(?!\p{Ll})/iu.test(file.name),
   );
@@ -62,6 +66,30 @@ export function firstPlan(picked: readonly PickedFile[], course: CourseSoFar): P
       one.path.length - other.path.length || lengthOf(one) - lengthOf(other) || isPdf(other) - isPdf(one),
   );
   return { titles, files, syllabusId: course.hasSyllabus ? null : (syllabus?.id ?? null) };
+}
+
+/**
+ * For each file, the title of the module that already has it. Every week may have its own `data.csv`, so each of the course's
+ * files stands for only one, and first for the one of its own module. The others may have been moved, or their module renamed.
+ */
+function findKnown(
+  files: readonly Pick<PlannedFile, "file" | "group">[],
+  titles: readonly string[],
+  course: CourseSoFar,
+) {
+  const titleOf = new Map<string | null, string>(
+    course.modules.map(({ moduleId, title }) => [moduleId, title]),
+  );
+  const left = Map.groupBy(course.files, fileKey);
+  function take(file: File, title?: string): string | undefined {
+    const same = left.get(fileKey(file)) ?? [];
+    const places = same.map(({ moduleId }) => titleOf.get(moduleId) ?? "");
+    const at = places.findIndex((place) => title === undefined || nameKey(place) === nameKey(title));
+    if (at !== -1) same.splice(at, 1);
+    return places[at];
+  }
+  const inOwn = files.map(({ file, group }) => take(file, titles[group]));
+  return files.map(({ file }, at) => inOwn[at] ?? take(file));
 }
 
 export function existingModule({ modules }: CourseSoFar, title: string) {

@@ -4,7 +4,7 @@ import { refresh } from "../../../client/data.ts";
 import { backgroundQueue, useBackgroundUploads } from "../../../shared/files/background-uploads.ts";
 import { titleOfFile } from "../../../shared/files/file-kind.ts";
 import type { Finish } from "../../../shared/files/upload-queue.ts";
-import type { Destination } from "./folder-plan.ts";
+import type { CourseSoFar, Destination } from "./folder-plan.ts";
 
 interface Target {
   readonly courseId: string;
@@ -31,10 +31,14 @@ const finish: Finish = async (uploadId, file, key) => {
 export const useFolderUploads = (courseId: string) => useBackgroundUploads(queueName(courseId), finish);
 
 /** The files that haven't arrived yet, and still may. */
-export function filesOnTheirWay(courseId: string): File[] {
+export function filesOnTheirWay(courseId: string): CourseSoFar["files"] {
   return backgroundQueue(queueName(courseId))
     .items()
-    .flatMap(({ state, file }) => (state === "done" || state === "failed" ? [] : file));
+    .flatMap(({ state, file }) =>
+      state === "done" || state === "failed"
+        ? []
+        : { name: file.name, size: file.size, moduleId: targets.get(file)?.moduleId ?? null },
+    );
 }
 
 interface Accepted {

@@ -7,10 +7,17 @@ export interface PickedFile {
   readonly file: File;
 }
 
-/** Hidden files, the lock files of Office, and what file managers and programming tools leave behind. */
-const junk = /^(\.|~\$|(__MACOSX|Thumbs\.db|desktop\.ini|Icon\r|node_modules|__pycache__)$)/i;
+/** The lock files of Office, and what file managers and programming tools leave behind. No one misses these. */
+const junk =
+  /^(\._|~\$|(\.DS_Store|\.git|__MACOSX|Thumbs\.db|desktop\.ini|Icon\r|node_modules|__pycache__)$)/i;
 
 export const isJunk = (name: string) => junk.test(name);
+
+/** The path up to its first hidden name, or null. Such files are usually settings, and may be secrets. */
+export function hiddenPartOf(path: Path): Path | null {
+  const at = path.findIndex((name) => name.startsWith(".") && name !== "..");
+  return at === -1 ? null : path.slice(0, at + 1);
+}
 
 /** From an input for files or for a folder. */
 export function chosenFiles(files: Iterable<File>): PickedFile[] {

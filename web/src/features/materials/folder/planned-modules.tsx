@@ -100,8 +100,12 @@ function PlannedModule({ group, files, ...props }: ModuleProps) {
 
 function FileRow({ planned, ...props }: PlanProps & { readonly planned: PlannedFile }) {
   const { plan, onChange } = props;
-  const { id, file, folder, isChosen, isKnown } = planned;
-  const facts = [folder && `${folder}/`, bytesText(file.size), isKnown && text("folder.isKnown")];
+  const { id, file, folder, isChosen, knownIn } = planned;
+  const facts = [
+    folder && `${folder}/`,
+    bytesText(file.size),
+    knownIn !== null && text("folder.knownIn", { name: knownIn || text("module.general") }),
+  ];
   return (
     <li className="folder-row">
       <label className="folder-choice grow">

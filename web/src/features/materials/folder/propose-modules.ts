@@ -1,5 +1,5 @@
 /** Proposes modules for a term's files, from their folders and from the numbers in their names. It knows no words. */
-import { foldText } from "../../../../../src/base/folding.ts";
+import { cleanLine, foldText } from "../../../../../src/base/folding.ts";
 
 /** A file's folders, and then its name. */
 export type Path = readonly string[];
@@ -50,7 +50,7 @@ export function proposeModules<File extends { readonly path: Path }>(
   const placed = files.map((file) => ({ file, ...placeOf(file.path) }));
   return [...Map.groupBy(placed, ({ title }) => nameKey(title)).values()]
     .map((group) => ({
-      title: (group[0]?.title ?? "").slice(0, titleLengthMax),
+      title: cleanLine((group[0]?.title ?? "").replaceAll(/\p{Cc}/gu, " ")).slice(0, titleLengthMax),
       files: group.map(({ file, depth }) => ({ ...file, folder: file.path.slice(depth, -1).join("/") })),
     }))
     .sort((one, other) => naturally(one.title, other.title));

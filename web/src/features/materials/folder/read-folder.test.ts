@@ -31,10 +31,13 @@ function forged(offset: number, value: number, bytes: number) {
 
 test("junk is left out, and what can't be added has a reason", async () => {
   const names = ["1\\a.md", "/2/b.md", "../c.md", "__MACOSX/._a.md", "1/.DS_Store", "Thumbs.db", "~$a.docx"];
-  const zip = zipOf({ ...Object.fromEntries(names.map((name) => [name, "text"])), "d.md": "" });
+  const hidden = { "1/.NET.pdf": "text", ".venv/a.py": "1", ".venv/b.py": "2" };
+  const zip = zipOf({ ...Object.fromEntries(names.map((name) => [name, "text"])), "d.md": "", ...hidden });
   assert.deepEqual(await read({ "t.zip": zip }), [
     "t/1/a.md",
     "t/2/b.md",
+    "1/.NET.pdf: hidden",
+    ".venv: hidden",
     "../c.md: unsafe",
     "t/d.md: empty",
   ]);

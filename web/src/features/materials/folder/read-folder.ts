@@ -1,7 +1,7 @@
 /** Unpacks ZIP files in the browser, and sets aside what a course can't take. Nothing is sent to the server. */
 import type { FileEntry } from "@zip.js/zip.js/lib/zip-core-custom.js";
 import { materialBytesMax, materialsMax } from "../../../../../src/shared/material-limits.ts";
-import { isJunk, type PickedFile } from "./picked-files.ts";
+import { hiddenPartOf, isJunk, type PickedFile } from "./picked-files.ts";
 import type { Path } from "./propose-modules.ts";
 
 /** The browser holds all that is unpacked until it's uploaded. */
@@ -9,7 +9,15 @@ export const unpackedBytesMax = 2 * 1024 ** 3;
 
 export interface SkippedFile {
   readonly path: Path;
-  readonly reason: "empty" | "tooLarge" | "tooMany" | "unpacksTooLarge" | "locked" | "damaged" | "unsafe";
+  readonly reason:
+    | "hidden"
+    | "empty"
+    | "tooLarge"
+    | "tooMany"
+    | "unpacksTooLarge"
+    | "locked"
+    | "damaged"
+    | "unsafe";
 }
 
 export interface Folder {
@@ -28,7 +36,7 @@ interface ReadOptions {
 /** A ZIP among other files is a handout, such as the code for a lab, and stays packed. */
 export async function readFolder(picked: readonly PickedFile[], options: ReadOptions): Promise<Folder> {
   const areArchives = picked.every(({ path }) => path.length === 1 && /\.zip$/i.test(path[0] ?? ""));
-  const { files, skipped } = areArchives ? await unpack(picked, options) : { files: picked, skipped: [] };
+  const { files, skipped } = areArchives ? await unpack(picked, options) : withoutHidden(picked);
   const folder: Folder = { files: [], skipped };
   if (files.length > materialsMax)
     return { files: [], skipped: [{ path: files[0]?.path.slice(0, 1) ?? [], reason: "tooMany" }] };
@@ -38,6 +46,17 @@ export async function readFolder(picked: readonly PickedFile[], options: ReadOpt
     else folder.files.push({ path, file });
   }
   return folder;
+}
+
+/** A hidden folder is reported once, because it may have thousands of files. */
+function withoutHidden<File extends { readonly path: Path }>(all: readonly File[]) {
+  const hidden = new Map<string, SkippedFile>();
+  const files = all.filter((file) => {
+    const path = hiddenPartOf(file.path);
+    if (path !== null) hidden.set(path.join("/"), { path, reason: "hidden" });
+    return path === null;
+  });
+  return { files, skipped: [...hidden.values()] };
 }
 
 async function unpack(
@@ -55,11 +74,13 @@ async function unpack(
       filenameValidation: "tolerant",
       decodeText: (bytes, encoding) => (encoding === "cp437" ? legacyName(bytes, language) : undefined),
     });
-    const entries = await listEntries(reader.getEntriesGenerator(), left).catch(() => "damaged" as const);
-    if (typeof entries === "string") {
-      skipped.push({ path: archive.path, reason: entries });
+    const listed = await listEntries(reader.getEntriesGenerator(), left).catch(() => "damaged" as const);
+    if (typeof listed === "string") {
+      skipped.push({ path: archive.path, reason: listed });
       continue;
     }
+    const { files: entries, skipped: hidden } = withoutHidden(listed);
+    skipped.push(...hidden);
     // If the ZIP has no single top folder, its own name is used as that folder.
     const isWrapped = entries.every(({ path }) => path.length > 1 && path[0] === entries[0]?.path[0]);
     const around = isWrapped ? [] : [archive.file.name.replace(/\.zip$/i, "")];
@@ -88,17 +109,18 @@ async function listEntries(
   left: { files: number; bytes: number },
 ) {
   const entries: { readonly entry: FileEntry; readonly path: Path }[] = [];
-  let bytes = 0;
+  let [files, bytes] = [0, 0];
   for await (const entry of all) {
     if (entry.directory) continue;
     const path = entry.filename.split(/[/\\]/).filter((name) => name !== "" && name !== ".");
-    if (path.length === 0 || path.some((name) => name !== ".." && isJunk(name))) continue;
+    if (path.length === 0 || path.some(isJunk)) continue;
     entries.push({ entry, path });
+    if (hiddenPartOf(path) !== null) continue;
     bytes += entry.uncompressedSize;
-    if (entries.length > left.files) return "tooMany";
+    if (++files > left.files) return "tooMany";
     if (bytes > left.bytes) return "unpacksTooLarge";
   }
-  left.files -= entries.length;
+  left.files -= files;
   left.bytes -= bytes;
   return entries;
 }
