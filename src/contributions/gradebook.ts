@@ -57,6 +57,12 @@ export type CategoryOf = (activity: { readonly id: string; readonly category_id:
   readonly isWeightless: boolean;
 };
 
+/** A grade in an activity after its column's curve. Both are in points. */
+export type AfterCurve = (
+  activity: { readonly id: string; readonly points_max_hundredths: number },
+  points: number,
+) => number;
+
 /** Without a gradebook, no one is excused, and there are no categories and no totals. */
 export const gradebookFacts = contributionPoint<{
   /** The cells of these students, or of everyone for null. Neither list is empty. */
@@ -74,6 +80,7 @@ export const gradebookFacts = contributionPoint<{
   hasGrades(database: Database, columnId: string): Promise<boolean>;
   categoryIds(database: Database, courseId: string): Promise<readonly string[]>;
   loadCategoryOf(database: Database, courseId: string): Promise<CategoryOf>;
+  loadAfterCurve(database: Database, courseId: string): Promise<AfterCurve>;
   /** By student. */
   totals(database: Database, question: TotalsQuestion): Promise<ReadonlyMap<string, GradeStanding>>;
   /**

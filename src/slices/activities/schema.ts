@@ -97,7 +97,10 @@ const shownDate = (description: string) =>
 const OwnStanding = z
   .object({
     state: WorkState,
-    points: z.number().nullable().meta({ description: "Null until you may see your grade." }),
+    points: z
+      .number()
+      .nullable()
+      .meta({ description: "After any curve. Null until you may see your grade." }),
     latePercent: z.int().meta({ description: "The late deduction that has come off these points." }),
     latePoints: latePointsField,
     isExtended: z.boolean().meta({ description: "Whether you have an extension." }),

@@ -8,7 +8,7 @@ import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { activityGradeChanged } from "#slices/activities/api.ts";
 import { cellChanged, columnUpdated } from "./events.ts";
-import { loadBook, loadLines } from "./gradebook.ts";
+import { loadAfterCurve, loadBook, loadLines } from "./gradebook.ts";
 import { loadCategoryOf, loadScheme } from "./scheme.ts";
 import type { GradesTables } from "./tables.ts";
 
@@ -112,6 +112,7 @@ export const factsOfGradebook = gradebookFacts({
   categoryIds: async (database, courseId) =>
     (await loadScheme(database, courseId)).categories.map(({ categoryId }) => categoryId),
   loadCategoryOf,
+  loadAfterCurve,
   totals: totalsOfStudents,
   shownGrades,
   gradeEvents: [cellChanged, columnUpdated, activityGradeChanged],

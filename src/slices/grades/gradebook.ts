@@ -3,10 +3,12 @@
 import type { Kysely } from "kysely";
 import type { Time } from "#base/time.ts";
 import { classAbsences } from "#contributions/absences.ts";
+import type { AfterCurve } from "#contributions/gradebook.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { BareCell } from "#shared/grade-totals/calculation.ts";
-import { calculator } from "#shared/grade-totals/calculation.ts";
+import { calculator, curved } from "#shared/grade-totals/calculation.ts";
 import type { Activity, Standing, StandingsQuestion } from "#slices/activities/api.ts";
 import {
   activitiesIn,
@@ -45,7 +47,7 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
   const all = await activitiesIn(db, [courseId]);
   const categoryOf = categoryIn(scheme, all);
   const replacements = replacementsIn(all);
-  const curves = await db.selectFrom("grade_curves").selectAll().where("course_id", "=", courseId).execute();
+  const curves = await loadCurves(db, courseId);
   const columns = activities.map((row) => ({
     columnId: row.id,
     assignmentId: isOwnColumn(row) ? null : row.id,
@@ -55,10 +57,7 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
     dueAt: isDue(row.declared, row) ? dueAtOf(row) : null,
     posted: row.posted,
     counts: row.in_total,
-    curve: curveAt(
-      curves.find(({ column_id }) => column_id === row.id),
-      row.points_max_hundredths,
-    ),
+    curve: curveAt(curves.get(row.id), row.points_max_hundredths),
     ...(replacements.has(row.id) && { replaces: replacements.get(row.id) }),
     hidesNames: row.hides_names,
     work: isOwnColumn(row)
@@ -70,6 +69,18 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
         },
   }));
   return { courseId, slices, scheme, activities, columns };
+}
+
+async function loadCurves(db: Db, courseId: string) {
+  const rows = await db.selectFrom("grade_curves").selectAll().where("course_id", "=", courseId).execute();
+  return new Map(rows.map((row) => [row.column_id, row]));
+}
+
+/** For lists of work, which show grades without loading a gradebook. */
+export async function loadAfterCurve(database: Database, courseId: string): Promise<AfterCurve> {
+  const curves = await loadCurves(tablesOf<GradesTables>(database), courseId);
+  return ({ id, points_max_hundredths: max }, points) =>
+    curved(points, { curve: curveAt(curves.get(id), max), pointsMax: max / 100 });
 }
 
 function curveAt(row: GradesTables["grade_curves"] | undefined, hundredthsMax: number): GradeCurve | null {

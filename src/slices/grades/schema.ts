@@ -201,7 +201,7 @@ export const GradeCell = z
       description: "True for a 0 that only counts while the work is missing. It isn't curved.",
     }),
     hasNoPaper: mark.meta({
-      description: "For staff: true if an exam on paper has had its day, and they have no paper.",
+      description: "For staff: true if their date for an exam on paper has passed, and they have no paper.",
     }),
     isLate: mark.meta({ description: "True if the work was submitted late." }),
     isOwed: mark.meta({

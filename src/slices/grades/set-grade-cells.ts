@@ -66,9 +66,6 @@ export const setGradeCells = operation({
     const lines = isInstructor ? null : await loadLines(tx, book, { studentIds, reader: "staff", now });
     for (const [at, request] of cells.entries()) {
       requirePoints(book, request, at);
-      const change = { columnId: request.columnId, hasPoints: request.points !== null };
-      const reserved = lines && whyInstructorOnly(book, lines.get(request.studentId), change);
-      if (reserved) throw new Refusal("forbidden", reserved);
       const before = await cellAt(tx, request);
       if ((before?.version ?? 1) !== request.version) throw await changedMeanwhile(tx, book, request);
       const after = {
@@ -78,6 +75,10 @@ export const setGradeCells = operation({
         is_for_missing:
           request.isForMissing && request.points === 0 && (before?.hundredths !== 0 || before.is_for_missing),
       } as const;
+      const keepsZero = after.is_for_missing && before?.is_for_missing === true;
+      const change = { columnId: request.columnId, hasPoints: request.points !== null && !keepsZero };
+      const reserved = lines && whyInstructorOnly(book, lines.get(request.studentId), change);
+      if (reserved) throw new Refusal("forbidden", reserved);
       await writeCell(
         { tx, now, newId, emit },
         {

@@ -20,7 +20,7 @@ export interface CellChange {
   readonly importId: string | null;
 }
 
-/** Why an assistant can't make this change, or null. `hasPoints` is false for clearing a cell, or for only excusing. */
+/** Why an assistant can't make this change, or null. `hasPoints` is false if it enters no new grade. */
 export function whyInstructorOnly(
   { columns }: Book,
   line: Line | undefined,
@@ -28,13 +28,15 @@ export function whyInstructorOnly(
 ): string | null {
   const column = columns.find((each) => each.columnId === columnId);
   const cell = line?.cells.find((each) => each.columnId === columnId);
+  // A 0 for missing work only stands in for the grade.
+  const isReleased = cell?.isReleased && !cell.isZeroForMissing;
   // Students see an override immediately, so it would release a grade.
-  if (hasPoints && column?.work && column.posted && !cell?.isReleased)
+  if (hasPoints && column?.work && column.posted && !isReleased)
     return translatable(
       "This grade isn't released yet, so only an instructor can enter it in the gradebook.",
     );
   // Solutions wait until everyone has a returned paper, a grade or an excuse, so a change to any other cell could open them.
-  if (column?.work?.isInPerson && (!cell?.isReleased || cell.isZeroForMissing))
+  if (column?.work?.isInPerson && !isReleased)
     return translatable(
       "This student may still take the exam, so only an instructor can decide about their grade.",
     );

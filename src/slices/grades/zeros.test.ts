@@ -94,11 +94,40 @@ eachCourse(
       assert.partialDeepStrictEqual(await seen(), { points: null, isOptional: true });
     });
 
-    test("a curve leaves it at 0", async () => {
+    test("an assistant can excuse the student, but can't replace it with a grade that stays", async () => {
       const { courseId, columnId, seen } = await missed();
+      const { test: school, people } = built();
+      const cell = {
+        columnId,
+        studentId: people.student.id,
+        version: (await seen()).version,
+        excused: false,
+      };
+      const set = (change: object) =>
+        school.must(people.assistant.token, "grades.setGradeCells", {
+          courseId,
+          cells: [{ ...cell, ...change }],
+        });
+      for (const points of [0, 5]) await assert.rejects(set({ points }), { code: "forbidden" });
+      await set({ points: 0, isForMissing: true, excused: true });
+      assert.equal((await seen()).isExcused, true);
+    });
+
+    test("a curve leaves it at 0, and the list of work shows what the gradebook does", async () => {
+      const { assignment, courseId, columnId, seen } = await missed();
+      const { test: school, people } = built();
+      const listed = async () =>
+        (
+          await school.must<{ mine: { points: number } }>(people.student.token, "activities.getActivity", {
+            activityId: columnId,
+          })
+        ).mine.points;
       const curve = { method: "add", amount: 3, isCapped: true };
       await teach("grades.curveGradeColumn", { courseId, columnId, curve });
-      assert.equal((await seen()).curvedPoints, undefined);
+      assert.deepEqual([(await seen()).curvedPoints, await listed()], [undefined, 0]);
+      await buildGrade(built(), await buildSubmission(built(), assignment), { points: 5 });
+      await teach("assignments.releaseGrades", { assignmentId: columnId });
+      assert.deepEqual([(await seen()).curvedPoints, await listed()], [8, 8]);
     });
   },
 );

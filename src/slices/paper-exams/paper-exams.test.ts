@@ -130,9 +130,9 @@ eachCourse("paper exams", used, (built) => {
     assert.deepEqual(await found("student"), ["paper_exam"]);
   });
 
-  test("a 0 for having no paper only counts from the exam's day, and until a paper is matched", async () => {
+  test("a 0 for having no paper only counts after the student's date, and until a paper is matched", async () => {
     const { test: school, people } = built();
-    const dueAt = school.clock.now() + dayMs + hourMs;
+    const dueAt = school.clock.now() + hourMs;
     const { examId: columnId } = await build({ dueAt });
     const place = { courseId: courseId(), studentId: idOf("student") };
     const teach = <Name extends "grades.setGradeCells" | "grades.listGradebookRows">(

@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import { present } from "#base/assert.ts";
-import { gradebookFacts } from "#contributions/gradebook.ts";
+import { type AfterCurve, gradebookFacts } from "#contributions/gradebook.ts";
 import type { Asking } from "#contributions/subject.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import type { InCourse } from "#slices/courses/api.ts";
@@ -30,7 +30,7 @@ import { activityIdField, CourseActivity, type ExtensionPart } from "../schema.t
 import { countWork } from "../standing/counts.ts";
 import { settableDates, usualDates } from "../standing/dates.ts";
 import { ownStandings } from "../standing/load-standings.ts";
-import { lateDeductionIn } from "../standing/standing.ts";
+import { lateDeductionIn, type Standing } from "../standing/standing.ts";
 import type { ActivityRow } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { workSeenBy } from "./course-work.ts";
@@ -65,7 +65,9 @@ export async function shownActivities(
   const staffDatesOf = await loadStaffDates(database, [found]);
   const isInHiddenModule = await loadIsInHiddenModule(database, rows);
   const timeZone = await courseTimeZone(database, courseId);
-  const categoryOf = await gradebookFacts.of(slices)[0]?.loadCategoryOf(database, courseId);
+  const [gradebook] = gradebookFacts.of(slices);
+  const categoryOf = await gradebook?.loadCategoryOf(database, courseId);
+  const afterCurve = standingIn ? await gradebook?.loadAfterCurve(database, courseId) : undefined;
   const replacements = replacementsIn(isStaff ? await activitiesIn(database, [courseId]) : []);
   const suggestedOriginalOf = await loadSuggestedOriginals(database, isStaff ? rows : []);
   return rows.map((row) => {
@@ -112,7 +114,7 @@ export async function shownActivities(
           ? null
           : {
               state: own.state,
-              points: own.hundredths === null ? null : own.hundredths / 100,
+              points: pointsThatCount(row, own, afterCurve),
               ...shownDeduction(own.isOverride ? undefined : lateDeductionIn(own)),
               isExtended: own.isExtended,
             },
@@ -122,6 +124,12 @@ export async function shownActivities(
       version: row.version,
     };
   });
+}
+
+function pointsThatCount(row: ActivityRow, own: Standing, afterCurve: AfterCurve | undefined): number | null {
+  if (own.hundredths === null) return null;
+  const points = own.hundredths / 100;
+  return own.isZeroForMissing ? points : (afterCurve?.(row, points) ?? points);
 }
 
 /** One activity as it is now, after a command. */

@@ -4,7 +4,6 @@
  */
 
 import { hasCome, hasPassed, type Time } from "#base/time.ts";
-import { dayMs } from "#base/time-units.ts";
 import type { Dates } from "#contributions/assigned.ts";
 import type { GradebookCell } from "#contributions/gradebook.ts";
 import type { LateDays } from "#shared/grade-totals/late-days.ts";
@@ -68,7 +67,7 @@ export interface Standing extends Dates {
   /** When it becomes missing. Null if it never does for this student. */
   readonly missingAfter: number | null;
   readonly isMissing: boolean;
-  /** Whether work that is done in person has had its day, and nothing of theirs has been scanned. They may have been absent. */
+  /** Whether work that is done in person is past their date, and nothing of theirs has been scanned. They may have been absent. */
   readonly hasNoPaper: boolean;
   readonly isInProgress: boolean;
   readonly isSubmitted: boolean;
@@ -161,9 +160,8 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
     kept?.hundredths === null
       ? kept.is_missing
       : !isConcealed && isExpectedOf(situation, facts, dates, isAfter);
-  // Work that is done in person can be graded on its day, and a day without a time is stored as its end.
   const wasOwed = kind.isInPerson
-    ? situation.isAssigned && !isConcealed && (deadline === null || hasCome(deadline - dayMs, now))
+    ? situation.isAssigned && !isConcealed && (deadline === null || isOverdue)
     : isExpected && isOverdue;
   const isAbsent = wasOwed && !facts.is_submitted && facts.hundredths === null;
   const entered = cell?.is_for_missing && !isAbsent ? null : (cell?.hundredths ?? null);
