@@ -129,5 +129,30 @@ eachCourse(
       await teach("assignments.releaseGrades", { assignmentId: columnId });
       assert.deepEqual([(await seen()).curvedPoints, await listed()], [8, 8]);
     });
+
+    // This comes last, because the classmate's account ends.
+    test("after two accounts are merged, it's still for missing work, unless either had a typed 0", async () => {
+      const { test: school, people, course } = built();
+      const { student, classmate, admin } = people;
+      const [bothMissing, typedInOther, typedInKept] = [await missed(), await missed(), await missed()];
+      await typedInKept.giveZero(false);
+      const all = [bothMissing, typedInOther, typedInKept];
+      const zero = { studentId: classmate.id, version: 1, points: 0, excused: false };
+      await teach("grades.setGradeCells", {
+        courseId: course.courseId,
+        cells: all.map((each) => ({ ...zero, columnId: each.columnId, isForMissing: each !== typedInOther })),
+      });
+      const merge = { fromId: classmate.id, intoId: student.id, confirmName: classmate.name };
+      await school.must(admin.token, "identity.mergePeople", merge);
+      await school.kernel.settle();
+      const dueAt = school.clock.now() + hourMs;
+      const points = [];
+      for (const { assignment, seen } of all) {
+        assert.equal((await seen()).points, 0);
+        await buildExtension(built(), assignment, { dueAt });
+        points.push((await seen()).points);
+      }
+      assert.deepEqual(points, [null, 0, 0]);
+    });
   },
 );

@@ -185,6 +185,22 @@ eachCourse("grading as a team", usedSlices, (built) => {
     });
   });
 
+  test("if a release holds back the marks, the days for regrade requests begin when they're shown", async () => {
+    const { clock } = built().test;
+    const { quizId, answerId, reviewed } = await essayQuiz();
+    await call("quizzes.gradeAnswer", { answerId, version: 0, points: 5 });
+    const until = (await reviewed())?.regradeRequestUntil ?? assert.fail();
+    await call("quizzes.updateQuiz", {
+      quizId,
+      version: (await call("quizzes.getQuiz", { quizId })).version,
+      reviewAnswers: "on_release",
+    });
+    await call("quizzes.releaseResults", { quizId, holdsKeys: true });
+    clock.advance(dayMs);
+    await call("quizzes.releaseResults", { quizId });
+    assert.equal((await reviewed())?.regradeRequestUntil, until + dayMs);
+  });
+
   test("staff submit for a student after the closing date, and it's recorded", async () => {
     const { test: kernel, people } = built();
     const dueAt = kernel.clock.now() + 1_000;

@@ -32,13 +32,16 @@ export async function mergeInGradebooks(
       .where("column_id", "=", from.column_id)
       .where("student_id", "=", from.student_id)
       .execute();
-    if (after.hundredths === into.hundredths && after.excused === into.excused) continue;
-    const isForMissing = [into, from].every((cell) => cell.hundredths === null || cell.is_for_missing);
+    // A typed 0 stays a grade, whichever account had it.
+    const isForMissing =
+      after.hundredths === 0 && [into, from].every((cell) => cell.hundredths === null || cell.is_for_missing);
+    const isSameGrade = after.hundredths === into.hundredths && after.excused === into.excused;
+    if (isSameGrade && isForMissing === into.is_for_missing) continue;
     await tx
       .updateTable("grade_cells")
       .set((each) => ({
         ...after,
-        is_for_missing: isForMissing && after.hundredths === 0,
+        is_for_missing: isForMissing,
         version: each("version", "+", 1),
       }))
       .where("column_id", "=", key.column_id)
