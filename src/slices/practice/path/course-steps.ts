@@ -31,21 +31,22 @@ const minutesFor = (count: number, eachMs: number) => Math.ceil((count * eachMs)
 /**
  * The steps that the student hasn't postponed. Courses take turns: the one that they practiced longest ago comes first.
  * Work that is due soon comes before any other step, so then we don't look for others. A locked session gets the
- * steps that need no private data.
+ * steps that need no private data. `courses` has what was loaded on the way, for callers that need it too.
  */
-export async function possibleSteps({ courseIds, ...student }: Attending, actor: Actor): Promise<NextStep[]> {
-  if (courseIds.length === 0) return [];
+export async function possibleSteps({ courseIds, ...student }: Attending, actor: Actor) {
+  if (courseIds.length === 0) return { steps: [], courses: [] };
   const isLocked = !seesPrivateRows(actor);
   const isPostponed = isLocked ? () => false : await loadPostponed({ ...student, courseIds });
   const due = (await workSteps({ ...student, courseIds })).filter((step) => !isPostponed(step));
-  if (due.length > 0) return due;
+  if (due.length > 0) return { steps: due, courses: [] };
   const courses = [];
   for (const own of await loadOwnFacts({ ...student, courseIds }, isLocked))
     courses.push(await studySteps({ ...student, courseId: own.courseId }, actor, own));
-  return courses
+  const steps = courses
     .sort((one, other) => one.practicedAt - other.practicedAt)
-    .flatMap(({ steps }) => steps)
+    .flatMap((course) => course.steps)
     .filter((step) => !isPostponed(step));
+  return { steps, courses };
 }
 
 function completed(courseId: string, { subjectId, ...step }: Step): NextStep {
@@ -94,6 +95,7 @@ async function studySteps(
     ...(dueDates === null ? [] : await cardSteps(practicing, student, dueDates)),
   ];
   return {
+    studying,
     steps: steps.map((step) => completed(practicing.courseId, step)),
     practicedAt: student.isPersonalized ? (recent[0]?.answered_at ?? 0) : 0,
   };

@@ -80,10 +80,11 @@ export async function chooseNextStep(
     .map((course) => course.courseId)
     .filter((id) => !closed.some((book) => book.courseId === id));
   const locked = isLocked(actor);
-  const steps = await possibleSteps({ db, slices, courseIds, studentId, now, isForGraders: false }, actor);
+  const possible = await possibleSteps({ db, slices, courseIds, studentId, now, isForGraders: false }, actor);
   const personalized = !locked && (await isPersonalized(db, studentId));
   const profile = locked ? null : await loadProfile(db, studentId);
   const week = locked ? { minutes: 0, goalMinutes: null } : await loadWeek({ db, studentId, now }, profile);
-  const step = firstStep(steps, { goal: personalized ? (profile?.goal ?? null) : null, week });
-  return { step, courses, personalized, profile, week };
+  const step = firstStep(possible.steps, { goal: personalized ? (profile?.goal ?? null) : null, week });
+  const studying = courseId === undefined ? undefined : possible.courses[0]?.studying;
+  return { step, courses, personalized, profile, week, studying };
 }

@@ -82,13 +82,14 @@ export const getStudy = operation({
     const { db, actor, now } = context;
     const practicing = practicingOf(db, context);
     const { courseId } = practicing;
-    const loaded = await loadTopics(practicing, actor, await loadStudying(practicing, actor));
+    const chosen = isToldToOthers(actor) ? null : await chooseNextStep(context, courseId);
+    const studying = chosen?.studying ?? (await loadStudying(practicing, actor));
+    const loaded = await loadTopics(practicing, actor, studying);
     const tasks = tasksOf(loaded, practicing);
     const exams = seesPrivateRows(actor)
       ? await examsByCourse({ ...practicing, courseIds: [courseId] })
       : null;
     const exam = exams?.get(courseId);
-    const step = isToldToOthers(actor) ? null : (await chooseNextStep(context, courseId)).step;
     const titles = await moduleTitles(db, courseId, { drafts: teaches(context.found.access) });
     return {
       topics: loaded.topics,
@@ -96,7 +97,7 @@ export const getStudy = operation({
         title: own[0]?.sheetTitle ?? "",
         problemIds: own.map(({ problemId }) => problemId),
       })),
-      next: step && asTask(step),
+      next: chosen?.step ? asTask(chosen.step) : null,
       modules: [...titles].flatMap(([moduleId, title]) =>
         tasks.some((task) => task.moduleId === moduleId) ? { moduleId, title } : [],
       ),
