@@ -5,7 +5,7 @@ import type { JsonObject } from "#base/json.ts";
 import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
 import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
 import { peoplePerCallMax } from "#shared/people-per-call.ts";
-import { waitingPerNetworkMax } from "#slices/courses/sign-up/schema.ts";
+import { joinRequestMs, waitingPerNetworkMax } from "#slices/courses/sign-up/schema.ts";
 import { personByEmail } from "#slices/identity/api.ts";
 import { Authenticator, publicUrl } from "#slices/identity/passkeys/test-authenticator.ts";
 import { type Asked, type Begun, openSchool, password, type School } from "./school.ts";
@@ -338,6 +338,17 @@ eachEngine("signing up with a join code", (engine) => {
       assert.equal(await opens(joinCode), "unknown_join_code", close);
       await must(teacher, `courses.${open}Course`, { courseId });
     }
+  });
+
+  test("a request that expires gives its use of a link back", async (t) => {
+    const { must, outcome, ask, teacher, courseId, clock, kernel } = await openSchool(t, engine);
+    const link = { courseId, label: "A link", usesMax: 1 };
+    const { address: joinCode } = await must<{ address: string }>(teacher, "courses.createCourseLink", link);
+    await ask("Stranger", { joinCode });
+    assert.equal(await outcome(null, "courses.openJoinCode", { joinCode }), "unknown_join_code");
+    clock.advance(joinRequestMs + hourMs);
+    await kernel.settle();
+    assert.equal(await outcome(null, "courses.openJoinCode", { joinCode }), "done");
   });
 
   test("an account with a username can be erased, and leaves no admission", async (t) => {

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { managesCourse } from "../policy.ts";
 import { courseIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { returnLinkUses } from "./join-requests.ts";
 import { requestIdsField } from "./schema.ts";
 
 /** Deletes the requests. People can ask again for as long as the code works. */
@@ -19,14 +20,7 @@ export const declineJoinRequests = operation({
       .where("id", "in", input.requestIds)
       .returning("link_id")
       .execute();
-    // A request counted as a use of its link. Otherwise, strangers could use a link up.
-    for (const [linkId, requests] of Map.groupBy(declined, (row) => row.link_id))
-      if (linkId !== null)
-        await tx
-          .updateTable("course_links")
-          .set((each) => ({ uses: each("uses", "-", requests.length) }))
-          .where("id", "=", linkId)
-          .execute();
+    await returnLinkUses(tx, declined);
     return {};
   },
 });

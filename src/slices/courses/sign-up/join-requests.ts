@@ -12,6 +12,20 @@ export function waitingIn(db: Kysely<CoursesTables>, courseId: string, now: numb
   return db.selectFrom("join_requests").where("course_id", "=", courseId).where("expires_at", ">", now);
 }
 
+/** Gives back the uses that deleted requests took from their links. Otherwise, strangers could use a link up. */
+export async function returnLinkUses(
+  tx: Kysely<CoursesTables>,
+  deleted: readonly { readonly link_id: string | null }[],
+): Promise<void> {
+  for (const [linkId, requests] of Map.groupBy(deleted, (row) => row.link_id))
+    if (linkId !== null)
+      await tx
+        .updateTable("course_links")
+        .set((each) => ({ uses: each("uses", "-", requests.length) }))
+        .where("id", "=", linkId)
+        .execute();
+}
+
 /** Deletes expired requests, with their names and passwords. */
 export const forgetJoinRequests = scheduleFor<CoursesTables>()({
   name: "courses.forgetJoinRequests",
@@ -20,10 +34,12 @@ export const forgetJoinRequests = scheduleFor<CoursesTables>()({
     write(async ({ tx, now }) => {
       if (!(await hasMigration(tx, "courses/0003-sign-up"))) return false;
       const expired = tx.selectFrom("join_requests").select("id").where("expires_at", "<=", now);
-      const { numDeletedRows } = await tx
+      const deleted = await tx
         .deleteFrom("join_requests")
         .where("id", "in", expired.limit(forgottenAtOnceMax))
-        .executeTakeFirst();
-      return Number(numDeletedRows) === forgottenAtOnceMax;
+        .returning("link_id")
+        .execute();
+      await returnLinkUses(tx, deleted);
+      return deleted.length === forgottenAtOnceMax;
     }),
 });

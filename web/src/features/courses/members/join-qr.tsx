@@ -35,7 +35,7 @@ export function JoinQrPage() {
           )
         }
       </Loaded>
-      {course.data?.mayManage && isOpen(course.data) && <JoinRequests courseId={courseId} />}
+      {course.data?.mayManage && isOpen(course.data) && <JoinRequests courseId={courseId} isProjected />}
     </div>
   );
 }

@@ -13,7 +13,13 @@ import "../course-pages.css";
 import "../messages.ts";
 import "../members/joining-messages.ts";
 
-export function JoinRequests({ courseId }: { readonly courseId: string }) {
+interface JoinRequestsProps {
+  readonly courseId: string;
+  /** Leaves out usernames, because students sign in with them and the whole class can see the page. */
+  readonly isProjected?: boolean;
+}
+
+export function JoinRequests({ courseId, isProjected = false }: JoinRequestsProps) {
   const { data } = useRead("courses.listJoinRequests", { courseId });
   const admitting = useCommand("courses.admitStudents");
   const declining = useCommand("courses.declineJoinRequests");
@@ -68,7 +74,8 @@ export function JoinRequests({ courseId }: { readonly courseId: string }) {
               <span className="item-title">
                 <bdi>{name}</bdi> {hasNamesake && <Badge tone="warm">{text("waiting.namesake")}</Badge>}
               </span>
-              <span className="faint">{username}</span>
+              {!isProjected && <span className="faint">{username}</span>}
+              {isProjected && hasNamesake && <span className="faint">{text("waiting.checkUsername")}</span>}
             </span>
             <span className="row">
               <Button
