@@ -54,6 +54,12 @@ test("a ZIP becomes modules of drafts once it's accepted, adds nothing twice, an
     .first()
     .click();
   await student.getByRole("heading", { name: "Fun facts" }).waitFor();
+  const materialId = new URL(student.url()).pathname.split("/").at(-1) ?? "";
+  const hidden = { courseId, title: "Later", published: false };
+  const { moduleId } = await demo.call<{ moduleId: string }>("ines", "courses.createModule", hidden);
+  assert.equal(await page.getByText(say("hiddenByModule")).count(), 0);
+  await demo.call("ines", "materials.moveMaterial", { materialId, moduleId });
+  await page.getByText(say("hiddenByModule")).waitFor();
 
   await page.goto(`/courses/${courseId}`);
   const week = page.getByRole("region", { name: "Week 2" });

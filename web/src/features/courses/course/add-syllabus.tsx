@@ -3,7 +3,7 @@ import { useState } from "react";
 import { FileTrigger } from "react-aria-components/FileTrigger";
 import { command } from "../../../client/client.ts";
 import type { Material } from "../../../client/contract.ts";
-import { refresh } from "../../../client/data.ts";
+import { refresh, useRead } from "../../../client/data.ts";
 import { askIfSignedOut } from "../../../client/session.ts";
 import { titleOfFile } from "../../../shared/files/file-kind.ts";
 import { uploadFile } from "../../../shared/files/upload-file.ts";
@@ -15,10 +15,10 @@ import "../settings-messages.ts";
 
 interface AddSyllabusProps {
   readonly courseId: string;
-  readonly draft: Material | undefined;
+  readonly syllabus: Material | undefined;
 }
 
-export function AddSyllabus({ courseId, draft }: AddSyllabusProps) {
+export function AddSyllabus({ courseId, syllabus }: AddSyllabusProps) {
   const [isPending, setPending] = useState(false);
   function run(work: () => Promise<unknown>) {
     setPending(true);
@@ -35,7 +35,7 @@ export function AddSyllabus({ courseId, draft }: AddSyllabusProps) {
       command("materials.courseMaterialUpload", { ...input, uploadId }, key),
     );
   }
-  if (draft === undefined)
+  if (syllabus === undefined)
     return (
       <FileTrigger onSelect={(files) => Array.from(files ?? [], (file) => run(() => upload(file)))}>
         <Button icon="upload" isPending={isPending}>
@@ -43,7 +43,9 @@ export function AddSyllabus({ courseId, draft }: AddSyllabusProps) {
         </Button>
       </FileTrigger>
     );
-  const input = { courseId, materialIds: [draft.materialId], published: true };
+  if (syllabus.state === "published")
+    return syllabus.moduleId !== null && <IfHidden courseId={courseId} moduleId={syllabus.moduleId} />;
+  const input = { courseId, materialIds: [syllabus.materialId], published: true };
   return (
     <>
       <Badge tone="warm">{text("syllabus.draft")}</Badge>
@@ -56,4 +58,14 @@ export function AddSyllabus({ courseId, draft }: AddSyllabusProps) {
       </Button>
     </>
   );
+}
+
+/** Students can't see a published syllabus while its module, or that module's heading, is a draft. */
+function IfHidden({ courseId, moduleId }: { readonly courseId: string; readonly moduleId: string }) {
+  const outline = useRead("courses.getOutline", { courseId }).data;
+  if (outline === undefined) return null;
+  const isShown = [outline, ...outline.headings.filter(({ state }) => state === "published")]
+    .flatMap(({ modules }) => modules)
+    .some((module) => module.moduleId === moduleId && module.state === "published");
+  return !isShown && <Badge tone="warm">{text("hiddenByModule")}</Badge>;
 }

@@ -77,7 +77,7 @@ function Syllabus({ course }: { readonly course: Course }) {
   const { courseId } = course;
   const items = useRead("materials.getCourseContents", { courseId, onlySyllabus: true }).data?.items;
   const syllabus = items?.[0];
-  const mayAdd = course.mayTeach && isOpen(course) && syllabus?.state !== "published";
+  const mayAdd = course.mayTeach && isOpen(course);
   if (items === undefined || (syllabus === undefined && !mayAdd)) return null;
   return (
     <div className="row">
@@ -86,7 +86,7 @@ function Syllabus({ course }: { readonly course: Course }) {
           {text("course.syllabus")}
         </PlaceLink>
       )}
-      {mayAdd && <AddSyllabus courseId={courseId} draft={syllabus} />}
+      {mayAdd && <AddSyllabus courseId={courseId} syllabus={syllabus} />}
     </div>
   );
 }
