@@ -84,6 +84,13 @@ test("a teacher sets up a school, admits students who only had the code, and res
   await teacher.getByText("Bo Berg").waitFor();
   await picture(teacher, "people");
   assert.deepEqual(await findings(teacher), []);
+  await teacher.getByText(username).waitFor();
+  const people = teacher.url();
+  await teacher.getByRole("link", { name: say("people.showQr") }).click();
+  await teacher.locator(".poster").waitFor();
+  await teacher.getByText("Mia Núñez").waitFor();
+  assert.equal(await teacher.getByText(username).count(), 0, "the class can see this page");
+  await picture(teacher, "qr");
   await press(teacher, say("waiting.admitAll", { count: 2 }));
   for (const student of [mia, bo]) {
     await press(student, say("signUp.enter"));
@@ -92,7 +99,6 @@ test("a teacher sets up a school, admits students who only had the code, and res
   await picture(mia, "home");
 
   // The course has students now, but nothing for them.
-  const people = teacher.url();
   await teacher.goto(people.replace(/people$/, "home"));
   await teacher.getByRole("link", { name: say("firstSteps.assignmentAction") }).waitFor();
   await teacher.goto(people);
@@ -108,11 +114,19 @@ test("a teacher sets up a school, admits students who only had the code, and res
   await mia.goto(link.pathname + link.hash);
   await fill(mia, { password: "four calm badgers" });
   await press(mia, say("reset.submit"));
-  await mia.getByRole("link", { name: say("signIn.title") }).click();
-  await fill(mia, { email: username, password: "four calm badgers" });
+  await mia.getByText(say("reset.doneTitle")).waitFor();
+  assert.equal(await mia.getByLabel(say("signIn.account")).inputValue(), username);
+  await fill(mia, { password: "four calm badgers" });
+  await picture(mia, "after-reset");
   await press(mia, say("signIn.title"));
   await mia.getByRole("link", { name: title }).first().waitFor();
   await mia.getByRole("link", { name: say("locked.unlock") }).click();
   await mia.getByText(say("unlock.afterLink")).waitFor();
   assert.equal(await mia.getByLabel(say("unlock.password")).count(), 0);
+  await picture(mia, "locked");
+  await press(mia, say("unlock.startFresh"));
+  await mia.getByText(say("unlock.startFreshText")).waitFor();
+  await picture(mia, "start-fresh");
+  await press(mia, say("unlock.startFresh"));
+  await mia.getByText(say("unlock.done"), { exact: true }).waitFor();
 });

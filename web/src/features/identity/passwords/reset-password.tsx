@@ -11,6 +11,7 @@ import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import "../../../shared/gate/gate-messages.ts";
 import { formFor, type ValuesOf } from "../../../ui/forms/form-for.ts";
+import { SignIn } from "../sessions/sign-in.tsx";
 import { NewPassword } from "./new-password.tsx";
 
 const form = formFor("identity.resetPassword", ["password"], { email: "text" });
@@ -48,6 +49,7 @@ function Reset({ token }: { readonly token: string }) {
     }
   }
 
+  if (done && opened !== null) return <SignIn lead={text("reset.doneTitle")} onlyEmail={opened.email} />;
   return (
     <Gate>
       <h1>{title}</h1>
@@ -70,17 +72,6 @@ function Reset({ token }: { readonly token: string }) {
         <p className="soft" role="status">
           {text("reset.opening")}
         </p>
-      ) : done ? (
-        <>
-          <div role="status">
-            <Notice tone="good" title={text("reset.doneTitle")}>
-              <p>{text("reset.done")}</p>
-            </Notice>
-          </div>
-          <a className="button" data-look="primary" href="/sign-in">
-            {text("signIn.title")}
-          </a>
-        </>
       ) : (
         <>
           <p className="soft">{text("reset.lead", { name: opened.name })}</p>

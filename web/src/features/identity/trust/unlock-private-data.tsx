@@ -21,6 +21,8 @@ export function UnlockSection() {
   if (!isLocked) return null;
   // Without an address, no one can get a password that unlocks it, so starting over is the only way.
   const hasNoAddress = !person.email.includes("@") && !isChosen;
+  // The step appears even if there is nothing to delete, or whoever has the link would learn whether there is.
+  const startOver = text(hasNoAddress ? "unlock.startFresh" : "unlock.startOver");
 
   async function unlock(input: Parameters<typeof command.run>[0], key: string) {
     await command.run(input, key);
@@ -37,7 +39,7 @@ export function UnlockSection() {
             ? text("unlock.afterLink")
             : text("unlock.lead", { email: person.email })}
       </p>
-      <div className="card prose stack">
+      <div className={hasNoAddress ? undefined : "card prose stack"}>
         {hasPassword && !hasNoAddress && (
           <Form
             form={form}
@@ -71,13 +73,13 @@ export function UnlockSection() {
         <div>
           <FormDialogButton
             form={form}
-            title={text("unlock.startOver")}
-            submitLabel={text("unlock.startOver")}
+            title={startOver}
+            submitLabel={startOver}
             draft={null}
             refusals={{ wrong_password: "currentPassword" }}
             onSubmit={(values, key) => unlock({ ...values, startsOver: true }, key)}
           >
-            <p>{text("unlock.startOverText")}</p>
+            <p>{text(hasNoAddress ? "unlock.startFreshText" : "unlock.startOverText")}</p>
             {isChosen && (
               <CurrentPassword {...form.field("currentPassword")} label={text("unlock.password")} />
             )}
