@@ -36,7 +36,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
   const { assignmentId, filesMax, acceptsText } = assignment;
   const { draft, terms, submission } = mine;
   const written = useDraftText(assignment, draft);
-  // Where tests or file types say what is wanted, an editor would only be in the way.
+  // Where tests or file types say what is wanted, an editor would only be in the way. Otherwise, it comes first.
   const isTested = useTestTerms(assignment) !== null;
   const expectsFiles =
     filesMax > 0 && (isTested || assignment.acceptedKinds.length + assignment.acceptedEndings.length > 0);
@@ -87,6 +87,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
   return (
     <div className="stack">
       <Leftovers assignment={assignment} draft={draft} written={written} isReadOnly={isReadOnly} />
+      {acceptsText && !expectsFiles && <Answer written={written} isReadOnly={isReadOnly} />}
       <DraftFiles assignmentId={assignmentId} draft={draft} isReadOnly={isReadOnly} />
       <UnsentEntries path={assignmentPath(assignment)} />
       <UploadField
@@ -109,7 +110,8 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
         </Notice>
       ))}
       {acceptsText &&
-        (isWriting || !expectsFiles || written.text !== "" || written.theirs !== null ? (
+        expectsFiles &&
+        (isWriting || written.text !== "" || written.theirs !== null ? (
           <Answer written={written} isReadOnly={isReadOnly} />
         ) : (
           <div>
