@@ -110,7 +110,10 @@ eachCourse(
         });
       for (const points of [0, 5]) await assert.rejects(set({ points }), { code: "forbidden" });
       await set({ points: 0, isForMissing: true, excused: true });
-      assert.equal((await seen()).isExcused, true);
+      assert.partialDeepStrictEqual(
+        await school.must(people.student.token, "activities.getActivity", { activityId: columnId }),
+        { mine: { state: "excused" } },
+      );
     });
 
     test("a curve leaves it at 0, and the list of work shows what the gradebook does", async () => {

@@ -130,7 +130,7 @@ eachCourse("paper exams", used, (built) => {
     assert.deepEqual(await found("student"), ["paper_exam"]);
   });
 
-  test("a 0 for having no paper only counts after the student's date, and until a paper is matched", async () => {
+  test("a 0 for having no paper is only offered after the student's date, and counts until a paper is matched", async () => {
     const { test: school, people } = built();
     const dueAt = school.clock.now() + hourMs;
     const { examId: columnId } = await build({ dueAt });

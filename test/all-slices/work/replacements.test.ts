@@ -145,6 +145,27 @@ eachCourse("work that replaces other work", used, (built) => {
     await trash(exam, assignmentId);
   });
 
+  test("a make-up also ends the zeros for the missed work's peer review, and for that of an earlier make-up", async () => {
+    const { test: school, people } = built();
+    const ids: string[] = [];
+    for (const title of ["Review", "Second review"]) {
+      const { assignmentId } = await setting(built(), { dueAt: school.clock.now() + hourMs });
+      const round = { assignmentId, title, version: 0, reviewsEach: 1, days: 1, anonymous: true, points: 5 };
+      ids.push(assignmentId, (await call<{ roundId: string }>("reviews.setReviewRound", round)).roundId);
+    }
+    const [original = "", , firstMakeUp = ""] = ids;
+    school.clock.advance(26 * hourMs);
+    const zero = { studentId: people.student.id, version: 1, points: 0, excused: false, isForMissing: true };
+    await inCourse("grades.setGradeCells", { cells: ids.map((columnId) => ({ ...zero, columnId })) });
+    const assignTo = { everyoneElse: false, assignees: [{ kind: "student", id: people.student.id }] };
+    await update(firstMakeUp, { ...makeUpFor(original), assignTo });
+    const oral = await column("Oral");
+    await update(oral, makeUpFor(original));
+    await enter(oral, "student", 9);
+    assert.equal((await grades("student")).total.percent, 90);
+    await trash(oral, firstMakeUp, original);
+  });
+
   test("a make-up for the whole class only counts for students who take it, and is never missing", async () => {
     const exam = await column("Exam", 100);
     const { assignmentId: retake } = await setting(built(), { dueAt: built().test.clock.now() + hourMs });

@@ -220,14 +220,20 @@ const onRelease = { reviewGrade: "on_release", reviewAnswers: "on_release", revi
 const mars = { type: "short_text", text: "Red?", answers: [{ text: "Mars" }] };
 
 test("releasing an exam that is still open doesn't show the key of a quiz with the same question", async () => {
-  const { itemId } = await buildItem(built, mars);
-  const attemptId = await buildAttempt(built, await buildQuiz(built, [{ itemId }], { closesAt: inHours(1) }));
-  const quizId = await buildQuiz(built, [{ itemId }], { isExam: true, ...onRelease });
-  await wait(2);
-  await call("quizzes.releaseResults", { quizId, holdsKeys: true });
-  assert.partialDeepStrictEqual(await call("quizzes.reviewAttempt", { attemptId }, "student"), {
-    showsSolutions: false,
-  });
+  const withoutKeys = { reviewGrade: "on_release", reviewAnswers: "never", reviewSolutions: "never" };
+  for (const review of [onRelease, withoutKeys]) {
+    const { itemId } = await buildItem(built, mars);
+    const attemptId = await buildAttempt(
+      built,
+      await buildQuiz(built, [{ itemId }], { closesAt: inHours(1) }),
+    );
+    const quizId = await buildQuiz(built, [{ itemId }], { isExam: true, ...review });
+    await wait(2);
+    await call("quizzes.releaseResults", { quizId, holdsKeys: review === onRelease });
+    assert.partialDeepStrictEqual(await call("quizzes.reviewAttempt", { attemptId }, "student"), {
+      showsSolutions: false,
+    });
+  }
 });
 
 test("skills show no marks that are held for another sitting", async () => {

@@ -12,29 +12,31 @@ import type { Reader, Standing } from "./standing.ts";
 
 type StandingIn = (activityId: string, studentId: string) => Standing;
 
-const notMissed = { isMissing: false, hasNoPaper: false, missingAfter: null } as const;
+/** The standing for someone who doesn't owe the work. It's never missing, so a 0 for missing it doesn't count either. */
+function notOwed(standing: Standing): Standing {
+  const withoutZero = standing.isZeroForMissing && {
+    hundredths: null,
+    isOverride: false,
+    isZeroForMissing: false,
+    isReleased: false,
+    earlierHundredthsMax: null,
+    isDone: standing.isExcused,
+  };
+  return { ...standing, isMissing: false, hasNoPaper: false, missingAfter: null, ...withoutZero };
+}
 
 /** Work that a make-up replaces is like excused work. What the student has done in it stays. */
 function madeUp(standing: Standing, makeUpId: string): Standing {
   if (standing.isExcused) return standing;
-  const state = standing.isDone || standing.isInProgress ? standing.state : "excused";
-  return { ...standing, ...notMissed, state, isExcused: true, isDone: true, makeUpId };
+  const own = notOwed(standing);
+  const state = own.isDone || own.isInProgress ? own.state : "excused";
+  return { ...own, state, isExcused: true, isDone: true, makeUpId };
 }
 
-const withoutGrade = {
-  hundredths: null,
-  isOverride: false,
-  isZeroForMissing: false,
-  isReleased: false,
-  earlierHundredthsMax: null,
-} as const;
-
-/** No one owes a make-up that is for the whole class, so a 0 for missing it doesn't count either. */
+/** No one owes a make-up that is for the whole class. */
 function optional(standing: Standing): Standing {
-  const { isZeroForMissing, isExcused } = standing;
-  const state = standing.state === "missing" || isZeroForMissing ? "closed" : standing.state;
-  const grade = isZeroForMissing && { ...withoutGrade, isDone: isExcused };
-  return { ...standing, ...notMissed, ...grade, state, isOptional: true };
+  const state = standing.state === "missing" || standing.isZeroForMissing ? "closed" : standing.state;
+  return { ...notOwed(standing), state, isOptional: true };
 }
 
 /** The make-ups that have a column and count, newest first. */
@@ -101,7 +103,8 @@ export async function loadMakeUps(
       )
         return optional(standing);
       const isTheirs = (each: Standing) => each.isAssigned || each.hundredths !== null;
-      const originalIds = own === undefined ? [id, followedIds.get(id) ?? id] : [own.original.id];
+      const originalIds =
+        own === undefined ? [id, followedIds.get(id) ?? id, followed?.original.id ?? id] : [own.original.id];
       const counting = originalIds
         .flatMap((originalId) => byOriginal.get(originalId) ?? [])
         .find(({ row, original }) => {
@@ -109,7 +112,9 @@ export async function loadMakeUps(
           const hasBoth = isTheirs(theirs) && isTheirs(before(original.id, studentId));
           return hasBoth && !theirs.isExcused && !isUntaken(row, theirs);
         });
-      return counting === undefined || counting === own ? standing : madeUp(standing, counting.row.id);
+      return counting === undefined || counting === (own ?? followed)
+        ? standing
+        : madeUp(standing, counting.row.id);
     };
   return { related: makeUps.flatMap(({ row, original }) => [row, original]), apply };
 }

@@ -4,6 +4,7 @@
  */
 
 import { hasCome, hasPassed, type Time } from "#base/time.ts";
+import { dayMs } from "#base/time-units.ts";
 import type { Dates } from "#contributions/assigned.ts";
 import type { GradebookCell } from "#contributions/gradebook.ts";
 import type { LateDays } from "#shared/grade-totals/late-days.ts";
@@ -160,14 +161,16 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
     kept?.hundredths === null
       ? kept.is_missing
       : !isConcealed && isExpectedOf(situation, facts, dates, isAfter);
+  // Work that is done in person can be graded on its day, and a day without a time is stored as its end.
   const wasOwed = kind.isInPerson
-    ? situation.isAssigned && !isConcealed && (deadline === null || isOverdue)
+    ? situation.isAssigned && !isConcealed && (deadline === null || hasCome(deadline - dayMs, now))
     : isExpected && isOverdue;
   const isAbsent = wasOwed && !facts.is_submitted && facts.hundredths === null;
   const entered = cell?.is_for_missing && !isAbsent ? null : (cell?.hundredths ?? null);
   const override = isStudents && !activity.posted ? null : entered;
   const isReleased = activity.posted && (override !== null || isShown);
   const isExcused = cell?.excused === true;
+  const isZeroForMissing = override !== null && cell?.is_for_missing === true;
   const isDone = facts.is_submitted || facts.hundredths !== null || override !== null || isExcused;
   const isMissing = isExpected && isOverdue && !isDone;
   // The group that submitted it. The student may be in another one now.
@@ -183,6 +186,7 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   // The order of the checks matters.
   function stateOf(): WorkState {
     if (kind.isTimed && facts.is_in_progress) return "draft";
+    if (isExcused && isZeroForMissing) return "excused";
     if (override !== null || isShown) return "graded";
     if (facts.is_submitted) return isLate ? "late" : "submitted";
     if (isExcused) return "excused";
@@ -201,7 +205,7 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
     isExtended,
     missingAfter: isExpected ? deadline : null,
     isMissing,
-    hasNoPaper: kind.isInPerson === true && isAbsent && !isDone,
+    hasNoPaper: kind.isInPerson === true && isAbsent && !isDone && (deadline === null || isOverdue),
     isInProgress: facts.is_in_progress,
     isSubmitted: facts.is_submitted,
     submittedAt: facts.submitted_at,
@@ -221,7 +225,7 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
     gradedAt: isStudents && !isShown ? null : facts.graded_at,
     gradedBy: isStudents && !isShown ? null : facts.graded_by,
     isOverride: override !== null,
-    isZeroForMissing: override !== null && cell?.is_for_missing === true,
+    isZeroForMissing,
     isReleased,
     releasedAt: isShown ? Math.max(facts.released_at ?? 0, situation.shownFrom) : null,
     isConcealed,

@@ -62,12 +62,18 @@ async function setCells(
       : "This student is no longer in the course.";
     results.push(problem === null ? {} : { skipped: problem });
     if (problem !== null) continue;
+    const before = set.find(
+      (each) => each.column_id === cell.column_id && each.student_id === cell.student_id,
+    );
+    // An excuse keeps the points of its cell, and must not make a 0 for missing work last.
+    const is_for_missing =
+      cell.hundredths === 0 && before?.is_for_missing === true && cell.excused !== before.excused;
     await writeCell(step, {
       courseId: row.course_id,
       columnId: cell.column_id,
       studentId: cell.student_id,
-      before: set.find((each) => each.column_id === cell.column_id && each.student_id === cell.student_id),
-      after: { hundredths: cell.hundredths, excused: cell.excused, is_for_missing: false },
+      before,
+      after: { hundredths: cell.hundredths, excused: cell.excused, is_for_missing },
       hundredthsMax: requireColumn(book, cell.column_id).points_max_hundredths,
       reason: `CSV: ${row.file_name}`.slice(0, 500),
       by,

@@ -105,7 +105,7 @@ export async function overWithRepeats(
     .selectFrom("quizzes")
     .select("id")
     .where("course_id", "=", quiz.course_id)
-    .where("holds_keys", "=", true)
+    .where((row) => row("holds_keys", "=", true).or("review_answers", "=", "never"))
     .execute();
   const overOf = await loadOver(
     { database, now },

@@ -25,8 +25,10 @@ export function cellIn(row: Row, columnId: string): Cell | undefined {
 }
 
 /** Whether a 0 in this cell is one for missing work, which goes away when the work comes in. */
-export const takesZeroForMissing = (cell: Cell) =>
-  cell.isMissing || cell.hasNoPaper === true || cell.isZeroForMissing === true;
+export const takesZeroForMissing = (cell: Cell, { work }: Column) =>
+  cell.isMissing ||
+  cell.isZeroForMissing === true ||
+  (work?.isInPerson === true && cell.points === null && !cell.isToGrade);
 
 /** Whether the student's grade is no longer the one that was finalized. */
 export function differsFromRecord({ total, finalized }: Row): boolean {

@@ -54,7 +54,7 @@ export function SetGradeCellDialog({
       columnId: column.columnId,
       studentId: student.personId,
       version: cell.version,
-      isForMissing: takesZeroForMissing(cell),
+      isForMissing: takesZeroForMissing(cell, column),
       ...values,
     };
     await run({ courseId, cells: [cellChange], reason }, key);

@@ -104,7 +104,7 @@ export function useCellSaver(book: Book, studentCount: number): CellSaver {
             version: cell.version,
             points,
             excused,
-            isForMissing: isForMissing ?? takesZeroForMissing(cell),
+            isForMissing: isForMissing ?? takesZeroForMissing(cell, column),
           })),
         });
         show(cells);
