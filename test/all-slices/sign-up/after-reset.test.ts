@@ -105,6 +105,16 @@ eachEngine("after an instructor's password link", (engine) => {
     assert.doesNotMatch(told, /@/);
   });
 
+  onSqlite().test("a student whose username is kept in a merge can take the other account's address", async (t) => {
+    const school = await openSchool(t, engine);
+    const { id: fromId, email, name: confirmName } = school.thirdStudent;
+    const { personId: intoId, token } = await school.join("Mia", { email });
+    const confirmationToken = await school.linkTo(email);
+    await school.must(school.admin.token, "identity.mergePeople", { fromId, intoId, confirmName });
+    await school.must(token, "identity.confirmEmail", { confirmationToken });
+    assert.equal((await school.inStore((db) => personByEmail(db, email)))?.id, intoId);
+  });
+
   onSqlite().test("the account can add nothing that outlasts a new password, until it uses an admin's link", async (t) => {
     const school = await openSchool(t, engine);
     const { must, call } = school;

@@ -2,7 +2,9 @@
  * The texts of identity's own emails. Plain text, because every program shows it and links can't hide where they lead.
  * They are translated when they are sent, except for their dates.
  */
+
 import { type Language, serverLocale, translatable } from "#shared/languages.ts";
+import { isAddress } from "../sign-up/usernames.ts";
 
 interface Reader {
   readonly name: string;
@@ -53,7 +55,9 @@ export function addressChangedMail(reader: Reader, address: string): Text {
 export function accountMergedMail(reader: Reader, address: string): Text {
   return letter(reader, translatable(`Your accounts at ${reader.schoolName} were merged`), [
     `Someone, probably you, asked to reset the password for this address. Its account was merged into your other one: sign in with ${address}.`,
-    "If you don't know that password, reset it using that address.",
+    isAddress(address)
+      ? translatable("If you don't know that password, reset it using that address.")
+      : translatable("If you don't know that password, ask an admin at your school."),
   ]);
 }
 

@@ -63,6 +63,34 @@ export async function confirmationLink(
   return `${services.publicUrl()}/confirm-address#${token}`;
 }
 
+/** Refuses with `email_taken` if someone else has it. Returns the account that has it, if that was merged into theirs. */
+export async function requireFreeAddress(
+  db: Kysely<IdentityTables>,
+  personId: string,
+  email: string,
+): Promise<string | null> {
+  const holder = await db
+    .selectFrom("people")
+    .select(["id", "merged_into"])
+    .where("email", "=", email)
+    .where("id", "!=", personId)
+    .executeTakeFirst();
+  if (holder !== undefined && holder.merged_into !== personId) throw emailTaken();
+  return holder?.id ?? null;
+}
+
+/** Makes a merged account's address lead nowhere. The account keeps it in a form that no one can enter, so that an erasure finds it. */
+export function releaseAddress(
+  tx: Kysely<IdentityTables>,
+  { id, email }: { readonly id: string; readonly email: string },
+) {
+  return updatePersonRow(tx, id, { email: `${email} (${id})` });
+}
+
+/** The address that an account has, or had before `releaseAddress`. */
+export const lastAddressOf = ({ id, email }: { readonly id: string; readonly email: string }) =>
+  email.replace(` (${id})`, "");
+
 /** Changes the person's address and notifies the old one. Refuses with `email_taken` if someone else has it. */
 export async function changeEmail(
   step: MailStep,
@@ -71,13 +99,8 @@ export async function changeEmail(
   causes: Causes,
 ): Promise<void> {
   const { tx, newId } = step;
-  const taken = await tx
-    .selectFrom("people")
-    .select("id")
-    .where("email", "=", email)
-    .where("id", "!=", person.id)
-    .executeTakeFirst();
-  if (taken !== undefined) throw emailTaken();
+  const holderId = await requireFreeAddress(tx, person.id, email);
+  if (holderId !== null) await releaseAddress(tx, { id: holderId, email });
   await recordCredential(tx, person.id, credentialOf.address(email), causes);
   // A link that went to one address must not count as proof of another.
   await closeResets(tx, person.id);

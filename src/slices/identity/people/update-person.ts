@@ -13,16 +13,9 @@ import {
   studentNumberField,
 } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { askAddress, changeEmail, forgetEmailChange } from "./email-changes.ts";
+import { askAddress, changeEmail, forgetEmailChange, requireFreeAddress } from "./email-changes.ts";
 import { foldEmail } from "./names.ts";
-import {
-  emailTaken,
-  findPerson,
-  requireAnotherAdmin,
-  requireNotMerged,
-  setRoles,
-  updatePersonRow,
-} from "./people.ts";
+import { findPerson, requireAnotherAdmin, requireNotMerged, setRoles, updatePersonRow } from "./people.ts";
 import { personDetails } from "./person-details.ts";
 
 /**
@@ -91,12 +84,7 @@ export const updatePerson = operation({
       const email = foldEmail(input.email);
       if (email === row.email) await forgetEmailChange(tx, personId);
       else if (facts.sendsMail && person.hasJoined) {
-        const taken = await tx
-          .selectFrom("people")
-          .select("id")
-          .where("email", "=", email)
-          .executeTakeFirst();
-        if (taken !== undefined) throw emailTaken();
+        await requireFreeAddress(tx, personId, email);
         await askAddress(context, { personId, email, askedBy: personOf(actor).personId });
       } else {
         await forgetEmailChange(tx, personId);

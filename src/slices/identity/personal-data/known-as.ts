@@ -5,6 +5,7 @@
  */
 import { type ErasureDependencies, wordsOf } from "#kernel/person/person-erasure.ts";
 import type { PersonWords } from "#kernel/person/person-words.ts";
+import { lastAddressOf } from "../people/email-changes.ts";
 import { displayNameOf } from "../people/names.ts";
 import type { KnownAs } from "../stored-values.ts";
 import type { PeopleTable, PersonErasuresTable } from "../tables.ts";
@@ -20,7 +21,7 @@ export async function gatherKnownAs(
     sort_name ? [sort_name, displayNameOf(sort_name)] : [],
   );
   const personIds = [person_id ?? "", ...merged.map(({ id }) => id)];
-  const addresses = [email ?? "", ...merged.map((account) => account.email)];
+  const addresses = [email ?? "", ...merged.map(lastAddressOf)];
   const names = [...new Set([name ?? "", ...merged.map((account) => account.name), ...onRecord])];
   const words = await wordsOf({ ...dependencies, personIds });
   const others = words.filter((word) => !addresses.includes(word) && !names.includes(word));

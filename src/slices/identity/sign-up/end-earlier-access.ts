@@ -2,7 +2,7 @@
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { forgetEmailChange } from "../people/email-changes.ts";
+import { forgetEmailChange, releaseAddress } from "../people/email-changes.ts";
 import { findPerson } from "../people/people.ts";
 import type { IdentityTables } from "../tables.ts";
 import { clearSecondSteps } from "../two-step/two-step.ts";
@@ -44,6 +44,5 @@ export async function forgetWaysIn(database: Database, personId: string): Promis
   const tx = tablesOf<IdentityTables>(database);
   await tx.deleteFrom("external_identities").where("person_id", "=", personId).execute();
   const person = await findPerson(tx, personId);
-  if (person !== null && isAddress(person.email))
-    await tx.updateTable("people").set({ email: personId }).where("id", "=", personId).execute();
+  if (person !== null && isAddress(person.email)) await releaseAddress(tx, person);
 }

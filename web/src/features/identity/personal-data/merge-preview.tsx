@@ -94,6 +94,7 @@ function Outcome({ preview }: { readonly preview: Preview }) {
       <ul className="merge-outcome prose">
         <li>{text("merge.signIn", { email: into.email })}</li>
         <li>{text(fromTwoStep ? "merge.keysEndTwoStep" : "merge.keysEnd", { email: from.email })}</li>
+        <li>{text("merge.linked", { email: from.email })}</li>
         <li>{text("merge.roles", { roles: listText(roles.map((role) => text(`role.${role}`))) })}</li>
         <li>{text("merge.preferences")}</li>
       </ul>
