@@ -235,7 +235,7 @@ export async function openNode(dependencies: NodeDependencies): Promise<Node> {
       mailer,
       ...destinations,
       mediaServer: openMediaServer(config),
-      runner: openRunner(config),
+      runner: openRunner(config, log),
       textIndex,
       embedder,
       reranker,

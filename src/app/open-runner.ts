@@ -3,9 +3,10 @@ import { Unavailable } from "#engines/errors.ts";
 import { addressRules } from "#engines/outbound/addresses.ts";
 import type { ContainerEngine } from "#engines/sandbox/engine.ts";
 import { languages } from "#engines/sandbox/languages.ts";
-import type { Runner } from "#engines/sandbox/port.ts";
+import type { Build, Runner } from "#engines/sandbox/port.ts";
 import { remoteRunner } from "#engines/sandbox/remote/client.ts";
 import { createRunner } from "#engines/sandbox/runner.ts";
+import type { Log } from "#kernel/declare/log.ts";
 import type { Config } from "./settings/config.ts";
 import { dataPathsOf } from "./settings/data-paths.ts";
 
@@ -41,10 +42,37 @@ async function openEngine(config: Config): Promise<ContainerEngine> {
   throw new Unavailable(problems.join(" "));
 }
 
+/** Otherwise only instructors would learn why runs fail, and it's often the operator who can fix that. */
+function withLog(runner: Runner, log: Log): Runner {
+  function logged<Outcome>(outcome: Promise<Outcome>): Promise<Outcome> {
+    return outcome.catch((error: unknown) => {
+      if (error instanceof Unavailable) log("warn", "the test runner failed", { reason: error.message });
+      throw error;
+    });
+  }
+  function logBuild({ isBuilt, log: output }: Build): void {
+    if (!isBuilt) log("warn", "an autograder couldn't be built", { reason: output.trim().slice(-500) });
+  }
+  return {
+    status: (signal) => runner.status(signal),
+    runProgram: (order, signal) => logged(runner.runProgram(order, signal)),
+    async build(autograder, signal) {
+      const build = await logged(runner.build(autograder, signal));
+      logBuild(build);
+      return build;
+    },
+    async runAutograder(order, signal) {
+      const outcome = await logged(runner.runAutograder(order, signal));
+      logBuild(outcome.build);
+      return outcome;
+    },
+  };
+}
+
 /** No engine is looked for until an assignment has tests. */
-export function openRunner(config: Config): Runner | null {
+export function openRunner(config: Config, log: Log): Runner | null {
   const { runnerUrl: url, runnerToken: token } = config;
-  if (url !== null && token !== null) return remoteRunner({ url, token });
+  if (url !== null && token !== null) return withLog(remoteRunner({ url, token }), log);
   if (config.runnerEngine === "off") return null;
-  return createRunner({ images: config.runnerImages, openEngine: () => openEngine(config) });
+  return withLog(createRunner({ images: config.runnerImages, openEngine: () => openEngine(config) }), log);
 }

@@ -9,3 +9,7 @@ const terminalCode = new RegExp(`${escapeCharacter}(\\[[0-?]*[ -/]*[@-~]|\\(B|${
  * minutes for a text with many unfinished ones.
  */
 export const withoutColors = (text: string) => text.replace(terminalCode, "");
+
+/** The same, but the colors stay. */
+export const withOnlyColors = (text: string) =>
+  text.replace(terminalCode, (code) => (/^.\[[\d;]*m$/.test(code) ? code : ""));

@@ -150,7 +150,7 @@ function textOf({
 }: TestRun): string {
   if (isWithheld)
     return "You've used today's test runs. This attempt counts, and you'll see its results with your grade.";
-  if (failure === "files") return problem;
+  if (failure === "files" || failure === "main_file") return problem;
   const noScore =
     "The tests couldn't score this attempt. It counts as submitted, and your instructor has been told.";
   const ending = [

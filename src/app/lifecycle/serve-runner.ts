@@ -10,10 +10,11 @@ export async function serveRunner(config: Config): Promise<number> {
   const { host, httpPort: port, runnerToken: token } = config;
   if (token === null)
     throw new ConfigError("A runner needs LYCEUM_RUNNER_TOKEN. Create one with: openssl rand -hex 32");
-  // Both machines can have the same settings.
-  const runner = openRunner({ ...config, runnerUrl: null });
-  if (runner === null) throw new ConfigError("A runner needs an engine. Leave out LYCEUM_RUNNER_ENGINE=off.");
   return serveAlone(config, "http", (tls, log) => {
+    // Both machines can have the same settings.
+    const runner = openRunner({ ...config, runnerUrl: null }, log);
+    if (runner === null)
+      throw new ConfigError("A runner needs an engine. Leave out LYCEUM_RUNNER_ENGINE=off.");
     const onBug = (error: unknown) => log("error", "a run failed", { err: inspect(error) });
     return startRunnerServer(runner, { host, port, token, tls, onBug });
   });

@@ -78,7 +78,7 @@ const kernel = await openKernel({
   ...openDestinations(config),
   mailer: openMailer(config),
   mediaServer: openMediaServer(config),
-  runner: openRunner(config),
+  runner: openRunner(config, log),
   textIndex: main.remote("textIndex", {
     get knownPosition() {
       return state().indexPosition;

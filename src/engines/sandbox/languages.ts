@@ -1,4 +1,4 @@
-/** How a program in each language is compiled and started. The scripts run in its folder, and $1 is its main file. */
+/** How a program in each language is compiled and started. The scripts run in its folder. */
 import type { ProgrammingLanguage } from "./port.ts";
 
 interface Language {
@@ -6,21 +6,27 @@ interface Language {
   readonly image: string;
   /** Of its source files, with the dot. */
   readonly endings: readonly string[];
-  /** For compiled languages: what the file with the entry point contains. */
-  readonly entry?: string;
+  /** What the image must have. */
+  readonly tool: string;
+  /** Its arguments are the source files. */
   readonly compile?: string;
+  /** $1 is the `start` of the order. */
   readonly start: string;
   /** See `ContainerSpec`. */
   readonly reservedMebibytes?: number;
 }
 
-const each = (pattern: string) => `find . -type f \\( ${pattern} \\) -print0 | xargs -0`;
-
 export const languages: Readonly<Record<ProgrammingLanguage, Language>> = {
-  python: { image: "docker.io/library/python:3.13-slim", endings: [".py"], start: 'python3 "./$1"' },
+  python: {
+    image: "docker.io/library/python:3.13-slim",
+    endings: [".py", ".ipynb"],
+    tool: "python3",
+    start: 'python3 "./$1"',
+  },
   javascript: {
     image: "docker.io/library/node:24-slim",
     endings: [".js", ".mjs", ".cjs"],
+    tool: "node",
     start: 'node "./$1"',
     // For compiled code. Node 24 doesn't start without it.
     reservedMebibytes: 512,
@@ -28,23 +34,23 @@ export const languages: Readonly<Record<ProgrammingLanguage, Language>> = {
   c: {
     image: "docker.io/library/gcc:15",
     endings: [".c"],
-    entry: "main",
-    compile: `${each("-name '*.c'")} sh -c 'gcc -O2 -o /tmp/program "$@" -lm' sh`,
+    tool: "gcc",
+    compile: 'gcc -O2 -o /tmp/program "$@" -lm',
     start: "/tmp/program",
   },
   cpp: {
     image: "docker.io/library/gcc:15",
     endings: [".cpp", ".cc"],
-    entry: "main",
-    compile: `${each("-name '*.cpp' -o -name '*.cc'")} g++ -O2 -std=c++20 -o /tmp/program`,
+    tool: "g++",
+    compile: 'g++ -O2 -std=c++20 -o /tmp/program "$@"',
     start: "/tmp/program",
   },
   java: {
     image: "docker.io/library/eclipse-temurin:21-jdk",
     endings: [".java"],
-    entry: "void main",
-    compile: `${each("-name '*.java'")} javac -J-Xmx128m -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -encoding UTF-8 -d /tmp/classes`,
-    // The class has the name of its file, in whatever package that declares.
-    start: `java -Xmx"$HEAP"m -XX:+UseSerialGC -cp /tmp/classes "$(cd /tmp/classes && find . -name "$(basename "$1" .java).class" | sed -n '1{s|^./||; s|.class$||; p}')"`,
+    tool: "javac",
+    compile:
+      'javac -J-Xmx128m -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1 -encoding UTF-8 -d /tmp/classes "$@"',
+    start: 'java -Xmx"$HEAP"m -XX:+UseSerialGC -cp /tmp/classes "$1"',
   },
 };

@@ -1,12 +1,16 @@
-/** Turns what someone has uploaded into a tar archive of regular files. Nothing of it is written to this machine's disk. */
+/** Turns what someone has uploaded into a tar archive of files and folders. Nothing of it is written to this machine's disk. */
 import { buffer } from "node:stream/consumers";
 import { pack } from "tar-stream";
-import yauzl from "yauzl";
+import yauzl, { type Entry } from "yauzl";
+import { leftOutAmong } from "#shared/left-out-files.ts";
 import { namedEntries } from "../zip-entries.ts";
 
 export interface NamedFile {
+  /** A folder's ends with a slash. */
   readonly path: string;
   readonly content: Buffer;
+  /** The permissions, if the archive has them. */
+  readonly mode?: number;
 }
 
 /** What is wrong with some files, for the person who sent them. */
@@ -15,22 +19,43 @@ export class UnusableFiles extends Error {
 }
 
 const filesMax = 5_000;
+/** With what is left out. An environment with a few large packages has 20,000. */
+const entriesMax = 60_000;
 const [pathLengthMax, depthMax] = [500, 30];
 /** In the upper half of an entry's attributes (APPNOTE 4.4.15). */
-const [typeBits, regularFile] = [0o170000, 0o100000];
+const [typeBits, regularFile, folderType] = [0o170000, 0o100000, 0o040000];
 
-/** The files in a ZIP archive. `filesBefore` came with it, and count toward the limit. Throws `UnusableFiles`. */
-export async function unzip(archive: Buffer, bytesMax: number, filesBefore = 0): Promise<NamedFile[]> {
+interface UnzipOptions {
+  /** How many files came with the archive. They count toward the limit. */
+  readonly filesBefore?: number;
+  /** Leaves out virtual environments and the like, and is told their paths. */
+  readonly onLeftOut?: (path: string) => void;
+}
+
+/** The files and folders in a ZIP archive. Throws `UnusableFiles`. */
+export async function unzip(
+  archive: Buffer,
+  bytesMax: number,
+  { filesBefore = 0, onLeftOut }: UnzipOptions = {},
+): Promise<NamedFile[]> {
   const files: NamedFile[] = [];
+  const tooMany = () => new UnusableFiles(`The archive has more than ${filesMax} files.`);
   let bytes = 0;
   try {
     const zip = await yauzl.fromBufferPromise(archive, { lazyEntries: true });
-    if (filesBefore + zip.entryCount > filesMax)
-      throw new UnusableFiles(`The archive has more than ${filesMax} files.`);
-    for await (const entry of namedEntries(zip)) {
-      const path = entry.fileName.slice(0, pathLengthMax + 1);
-      if (path.endsWith("/") || path.startsWith("__MACOSX/")) continue;
-      if (![0, regularFile].includes((entry.externalFileAttributes >>> 16) & typeBits))
+    if (zip.entryCount > entriesMax) throw tooMany();
+    const entries: (readonly [string, Entry])[] = [];
+    for await (const entry of namedEntries(zip))
+      entries.push([entry.fileName.slice(0, pathLengthMax + 1), entry]);
+    const leftOutAs = leftOutAmong(entries.map(([path]) => path));
+    for (const [path, entry] of entries) {
+      const leftOut = onLeftOut && leftOutAs(path);
+      if (leftOut) onLeftOut(leftOut);
+      if (leftOut || path.startsWith("__MACOSX/")) continue;
+      if (filesBefore + files.length >= filesMax) throw tooMany();
+      const attributes = entry.externalFileAttributes >>> 16;
+      const type = attributes & typeBits;
+      if (![0, regularFile, folderType].includes(type))
         throw new UnusableFiles(`${path} is a link. Put the file itself into the archive.`);
       // yauzl refuses an entry that is larger than it says.
       bytes += entry.uncompressedSize;
@@ -38,7 +63,8 @@ export async function unzip(archive: Buffer, bytesMax: number, filesBefore = 0):
         throw new UnusableFiles(
           `The archive has more than ${Math.floor(bytesMax / 1e6)} MB when it's unpacked.`,
         );
-      files.push({ path, content: await buffer(await zip.openReadStreamPromise(entry)) });
+      const content = await buffer(await zip.openReadStreamPromise(entry));
+      files.push({ path, content, ...(type !== 0 && { mode: attributes & 0o777 }) });
     }
   } catch (cause) {
     if (cause instanceof UnusableFiles) throw cause;
@@ -49,23 +75,29 @@ export async function unzip(archive: Buffer, bytesMax: number, filesBefore = 0):
   return files;
 }
 
+export const isFolder = ({ path }: Pick<NamedFile, "path">) => path.endsWith("/");
+
 /** Removes the one folder that holds all files, if there is one. */
 export function withoutTopFolder(files: readonly NamedFile[]): readonly NamedFile[] {
   const folder = /^[^/]+\//.exec(files[0]?.path ?? "")?.[0] ?? "";
   return files.every(({ path }) => path.startsWith(folder))
-    ? files.map((file) => ({ ...file, path: file.path.slice(folder.length) }))
+    ? files.flatMap((file) => (file.path === folder ? [] : { ...file, path: file.path.slice(folder.length) }))
     : files;
 }
 
-/** Of two files with one path, the later one counts. The same files always give the same bytes. Throws `UnusableFiles`. */
+/**
+ * Of two files with one path, the later one counts. The same files always give the same bytes. Without a `mode`, anyone can
+ * read and run a file. Throws `UnusableFiles`.
+ */
 export function packFiles(files: readonly NamedFile[]): Promise<Buffer> {
-  const byPath = new Map(files.map(({ path, content }) => [path, content]));
+  const byPath = new Map(files.map((file) => [file.path.replace(/\/$/, ""), file]));
+  const isFile = (path: string) => byPath.get(path)?.path === path;
   const tar = pack();
-  for (const [name, content] of byPath) {
+  for (const [name, file] of byPath) {
     if (name.length > pathLengthMax) throw new UnusableFiles("A file's path is too long.");
     const parts = name.split("/");
     const isMisplaced =
-      parts.length > depthMax || parts.some((_, at) => at > 0 && byPath.has(parts.slice(0, at).join("/")));
+      parts.length > depthMax || parts.some((_, at) => at > 0 && isFile(parts.slice(0, at).join("/")));
     if (
       isMisplaced ||
       parts.some(
@@ -73,7 +105,9 @@ export function packFiles(files: readonly NamedFile[]): Promise<Buffer> {
       )
     )
       throw new UnusableFiles(`A file can't have the path ${name.slice(0, 100)}.`);
-    tar.entry({ name, mode: 0o755, mtime: new Date(Date.UTC(2020, 0)) }, content);
+    const header = { name, mode: file.mode ?? 0o755, mtime: new Date(Date.UTC(2020, 0)) };
+    if (isFolder(file)) tar.entry({ ...header, type: "directory" });
+    else tar.entry(header, file.content);
   }
   tar.finalize();
   return buffer(tar);

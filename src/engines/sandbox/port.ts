@@ -28,13 +28,14 @@ export const processesMax = 256;
 export const diskMebibytes = 512;
 /** Of one command. It's stopped when it prints more. */
 export const outputBytesMax = 64 * 1024;
-export const resultsBytesMax = 2 * 1024 ** 2;
+export const resultsBytesMax = 8 * 1024 ** 2;
 
 const bytes = z.custom<Uint8Array>((value) => value instanceof Uint8Array);
 
 const common = {
-  /** A tar archive of regular files, from `packFiles`. */
+  /** A tar archive from `packFiles`. */
   files: bytes,
+  /** Of CPU time. */
   seconds: z.number().positive().max(2_400),
   mebibytes: z.int().min(64).max(6_144),
 };
@@ -43,8 +44,13 @@ const common = {
 export const ProgramOrder = z.object({
   ...common,
   language: ProgrammingLanguage,
-  main: z.string(),
+  /** The file to start or, in Java, the class. */
+  start: z.string(),
+  /** The lists of files to try compiling, until one works. If none does, the first one's errors count. */
+  sources: z.array(z.array(z.string())),
   inputs: z.array(z.string()),
+  /** For tests of a function: each input is a source file, which gets this path just before it's compiled and run. */
+  inputPath: z.string().nullable(),
 });
 export type ProgramOrder = z.output<typeof ProgramOrder>;
 
@@ -64,7 +70,7 @@ export const Execution = z.object({
 });
 export type Execution = z.output<typeof Execution>;
 
-/** There are no `executions` if it didn't compile, and none after it has stopped its timer. */
+/** There are no `executions` if it didn't compile. */
 export const ProgramOutcome = z.object({ compilation: Execution.nullable(), executions: z.array(Execution) });
 export type ProgramOutcome = z.output<typeof ProgramOutcome>;
 

@@ -14,11 +14,13 @@ import {
   type Build,
   type Execution,
   type ImageName,
+  outputBytesMax,
   type ProgramOrder,
   type ProgramOutcome,
   type Runner,
   resultsBytesMax,
 } from "./port.ts";
+import { clockSecondsFor, slackSeconds, timed } from "./timed.ts";
 
 export interface RunnerOptions {
   /** Called until it succeeds, so that an engine can be installed while Lyceum runs. */
@@ -31,38 +33,11 @@ export interface RunnerOptions {
 
 const autograderImage = "docker.io/gradescope/autograder-base:ubuntu-22.04";
 
+/** Gradescope's specification has an autograder's output here. */
+const logPath = "/autograder/results/stdout";
+
 const compileSeconds = 60;
 const setup = { seconds: 1_800, mebibytes: 4_096 };
-/** For the engine to start a command, and for the steps between them. */
-const slackSeconds = 15;
-/** A status that no program can exit with. */
-const timerStopped = -1;
-
-/** Runs a script for at most `seconds`, measured inside the container. */
-async function timed(
-  container: Container,
-  script: string,
-  options: NonNullable<Parameters<Container["run"]>[1]> & { seconds: number },
-): Promise<Execution> {
-  const { seconds, args = [] } = options;
-  const began = performance.now();
-  const limited = 'limit=$1 script=$2; shift 2; exec timeout --signal=KILL "$limit" sh -c "$script" sh "$@"';
-  const execution = await container.run(limited, {
-    ...options,
-    args: [String(seconds), script, ...args],
-    seconds: seconds + slackSeconds,
-  });
-  if (execution.ending === "time") {
-    // The code runs as the same user as its timer, so it can stop that.
-    if (hasSucceeded(await container.run("grep -qs '(timeout) [Tt]' /proc/[0-9]*/stat")))
-      return { ...execution, status: timerStopped };
-    // An engine can be blocked for this long, as Podman is while it saves an image. That must not fail a test.
-    throw new Unavailable("The container engine didn't answer in time.");
-  }
-  if (execution.ending !== "exited" || execution.status !== 137) return execution;
-  // The kernel ends a process that has too much memory with the same signal.
-  return { ...execution, ending: performance.now() - began >= 1_000 * seconds ? "time" : "memory" };
-}
 
 /** An engine that has lost its container also ends with a status, which must not count against the student. */
 async function requireAlive(container: Container, executions: readonly Execution[]): Promise<void> {
@@ -109,12 +84,12 @@ export function createRunner({
       signal,
     );
     const unpack =
-      "mkdir -p /autograder/source /autograder/submission /autograder/results && tar -xC /autograder/source";
+      "mkdir -p /autograder/source /autograder/submission /autograder/results && tar -xpC /autograder/source";
     requireSuccess(await container.run(unpack, { stdin: autograder.source }));
     // Like Gradescope, this accepts the line ends of Windows in these two, and runs setup.sh in the root folder.
     const script = `cd /autograder && sed -i 's/\\r$//' source/setup.sh source/run_autograder && install source/run_autograder . && cd / &&
       { ! command -v apt-get > /dev/null || apt-get -qq update; DEBIAN_FRONTEND=noninteractive bash /autograder/source/setup.sh; } 2>&1`;
-    const execution = await timed(container, script, { seconds: setup.seconds, keepsEnd: true });
+    const execution = await container.run(script, { seconds: setup.seconds, keepsEnd: true });
     if (hasSucceeded(execution)) await container.saveAs(imageOf(autograder));
     else await requireAlive(container, [execution]);
     return {
@@ -137,34 +112,61 @@ export function createRunner({
   }
 
   async function runProgram(
-    { language, main, inputs, files, seconds, mebibytes }: ProgramOrder,
+    { language, start: main, sources, inputs, inputPath, files, seconds, mebibytes }: ProgramOrder,
     signal: AbortSignal,
   ): Promise<ProgramOutcome> {
-    const { image, compile, start, reservedMebibytes = 0 } = languages[language];
-    const lifetime = compileSeconds + (inputs.length + 2) * (seconds + slackSeconds);
+    const { image, tool, compile, start, reservedMebibytes = 0 } = languages[language];
+    const compiling = sources.length * clockSecondsFor(compileSeconds);
+    const eachInput = clockSecondsFor(seconds) + 2 * slackSeconds + (inputPath === null ? 0 : compiling);
     await using container = await (await engine()).start(
       {
         image: images[language] ?? image,
         purpose: "program",
         mebibytes,
         reservedMebibytes,
-        seconds: lifetime,
+        seconds: compiling + (inputs.length + 2) * eachInput,
       },
       signal,
     );
-    requireSuccess(await container.run("mkdir /tmp/work && tar -xC /tmp/work", { stdin: files }));
+    // Otherwise the wrong image would look like a program that crashes.
+    const check = 'command -v "$1" > /dev/null || { echo "The image has no $1." >&2; exit 1; }';
+    requireSuccess(
+      await container.run(`${check}; mkdir /tmp/work && tar -xC /tmp/work`, { stdin: files, args: [tool] }),
+    );
     const inFolder = (script: string) =>
-      `export HOME=/tmp LANG=C.UTF-8 HEAP=${Math.floor(mebibytes / 2)}; cd /tmp/work && ${script}`;
-    const compilation =
-      compile === undefined ? null : await timed(container, inFolder(compile), { seconds: compileSeconds });
+      `export HOME=/tmp LANG=C.UTF-8 HEAP=${Math.floor(mebibytes / 2)}; cd /tmp/work && exec ${script}`;
+
+    async function compiled(): Promise<Execution | null> {
+      let first: Execution | null = null;
+      for (const paths of compile === undefined ? [] : sources) {
+        const args = paths.map((path) => `./${path}`);
+        const execution = await timed(container, inFolder(compile ?? ""), { seconds: compileSeconds, args });
+        if (hasSucceeded(execution) || execution.ending !== "exited") return execution;
+        first ??= execution;
+      }
+      return first;
+    }
+    const run = (stdin: string) => timed(container, inFolder(start), { stdin, seconds, args: [main] });
+    const isRunnable = (compilation: Execution | null) => compilation === null || hasSucceeded(compilation);
+
+    let compilation = inputPath === null ? await compiled() : null;
     const executions: Execution[] = [];
-    for (const stdin of compilation === null || hasSucceeded(compilation) ? inputs : []) {
-      const execution = await timed(container, inFolder(`exec ${start}`), { stdin, seconds, args: [main] });
-      executions.push(execution);
-      // With each further input, it could keep other students waiting beyond its limit again.
-      if (execution.status === timerStopped) break;
-      // What it has left running would slow the next input down. This spares the container's first process.
-      if (!hasSucceeded(execution)) await container.run("kill -KILL -1");
+    for (const stdin of isRunnable(compilation) ? inputs : []) {
+      if (inputPath === null) {
+        executions.push(await run(stdin));
+        continue;
+      }
+      // One at a time, so that the code can't read the calls of hidden tests before their turn.
+      const written = await container.run('cd /tmp/work && rm -rf "./$1" && cat > "./$1"', {
+        stdin,
+        args: [inputPath],
+      });
+      const own = hasSucceeded(written) ? await compiled() : written;
+      if (own !== null && own.ending !== "exited") {
+        compilation = own;
+        break;
+      }
+      executions.push(own === null || hasSucceeded(own) ? await run("") : own);
     }
     await requireAlive(container, compilation === null ? executions : [compilation, ...executions]);
     return { compilation, executions };
@@ -175,26 +177,37 @@ export function createRunner({
     signal: AbortSignal,
   ) {
     await using container = await (await engine()).start(
-      { image: imageOf(autograder), purpose: "autograder", mebibytes, seconds: seconds + 4 * slackSeconds },
+      {
+        image: imageOf(autograder),
+        purpose: "autograder",
+        mebibytes,
+        seconds: clockSecondsFor(seconds) + 8 * slackSeconds,
+      },
       signal,
     );
-    const unpack = 'head -c "$1" > /autograder/submission_metadata.json && tar -xC /autograder/submission';
+    // The entry script and the log can have the answers, so a program that runs as another user must not read them.
+    const unpack = `cd /autograder && head -c "$1" > submission_metadata.json && tar -xC submission &&
+      chmod 700 run_autograder && { chmod -f go= source/run_autograder; install -m 600 /dev/null ${logPath}; }`;
     requireSuccess(
       await container.run(unpack, {
         stdin: Buffer.concat([Buffer.from(metadata), files]),
         args: [String(Buffer.byteLength(metadata))],
       }),
     );
-    const execution = await timed(container, "cd /autograder && exec ./run_autograder 2>&1", {
+    const ended = await timed(container, `cd /autograder && exec ./run_autograder >> ${logPath} 2>&1`, {
       seconds,
-      keepsEnd: true,
     });
+    const log = await container.run(`test -f ${logPath} && tail -c ${outputBytesMax} ${logPath}`, {
+      seconds: slackSeconds,
+    });
+    const execution = { ...ended, stdout: log.stdout };
     if (execution.ending === "memory") await requireAlive(container, [execution]);
     if (execution.ending !== "exited") return { execution, results: null };
     const read = await container.run(
       "test -f /autograder/results/results.json && cat /autograder/results/results.json",
       { bytesMax: resultsBytesMax, seconds: slackSeconds },
     );
+    if (read.ending === "time") throw new Unavailable("The container engine didn't answer in time.");
     if (read.ending !== "exited") return { execution: { ...execution, ending: read.ending }, results: null };
     await requireAlive(container, [read]);
     return { execution, results: hasSucceeded(read) ? read.stdout : null };

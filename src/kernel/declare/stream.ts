@@ -80,6 +80,7 @@ export interface StreamContext<Tables, Input, Found = unknown> extends CommonCon
     | "documents"
     | "limiter"
     | "languageModels"
+    | "runner"
     | "tokens"
     | "slices"
   >;

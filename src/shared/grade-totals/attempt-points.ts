@@ -17,6 +17,8 @@ export interface AttemptParts<Grader extends GraderPoints> {
   readonly attempt: number;
   /** The score of its tests, or null. */
   readonly testHundredths: number | null;
+  /** How much of that score is extra credit. The attempt can exceed the maximum by this much. */
+  readonly extraHundredths?: number;
   readonly grader: Grader | null;
 }
 
@@ -37,9 +39,9 @@ export function pointsOfAttempts<Grader extends GraderPoints>(
   attempts: readonly AttemptParts<Grader>[],
   hundredthsMax: number,
 ): AttemptPoints<Grader>[] {
-  const within = (hundredths: number) => Math.min(Math.max(0, hundredths), hundredthsMax);
   const lastByHand = attempts.findLast(({ grader }) => grader !== null);
-  return attempts.flatMap(({ attempt, testHundredths: score, grader: own }) => {
+  return attempts.flatMap(({ attempt, testHundredths: score, extraHundredths = 0, grader: own }) => {
+    const within = (hundredths: number) => Math.min(Math.max(0, hundredths), hundredthsMax + extraHundredths);
     const grader = own ?? lastByHand?.grader ?? null;
     const isBehind = attempt < (lastByHand?.attempt ?? 0);
     if (own === null && (score === null || isBehind || grader?.replacesTests)) return [];

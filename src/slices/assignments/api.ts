@@ -12,6 +12,7 @@ export {
   textRefusals,
 } from "./assignment/text-work.ts";
 export { datesOf } from "./deadlines/extensions.ts";
+export { loadDraftFiles } from "./drafts/drafts.ts";
 export {
   assignmentDueChanged,
   assignmentPublished,
@@ -33,7 +34,7 @@ export {
   noteNewTestScore,
 } from "./grading/tested-work.ts";
 export { placeOfAttempt } from "./personal-data/merge-work.ts";
-export { isStaffOfAssignment, seesAssignment, seesSubmission } from "./policy.ts";
+export { isStaffOfAssignment, seesAssignment, seesSubmission, submitsAssignment } from "./policy.ts";
 export { signerOf } from "./receipts/signing.ts";
 export { assignmentIdField } from "./schema.ts";
 export { assignmentSubject } from "./subjects.ts";

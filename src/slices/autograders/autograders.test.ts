@@ -22,8 +22,8 @@ import { gradingSlice } from "#slices/grading/slice.ts";
 import { identitySlice } from "#slices/identity/slice.ts";
 import { sendFile } from "#slices/materials/fixtures.ts";
 import { autograderZip, hostileArchives, scriptedRunner, zipOf } from "./fixtures.ts";
+import { requireReadable } from "./programs/program-order.ts";
 import { runnerMetrics } from "./runner.ts";
-import { findProgram } from "./runs/submitted-files.ts";
 import { autogradersSlice } from "./slice.ts";
 
 let built: BuiltCourse;
@@ -154,7 +154,7 @@ test("nothing runs until an admin accepts a missing limit, and then students tak
   await send("admin", "acceptUnenforcedLimits", { limits: ["disk"] });
   await settle();
   assert.deepEqual(await metrics(), { runner_ready: 1, test_runs_stalled: 0 });
-  assert.deepEqual(orders.map(({ files }) => /<<<(\w+)/.exec(files)?.[1]).slice(2), ["third", "second"]);
+  assert.deepEqual(orders.map(({ files }) => /<<<(\w+)/.exec(files)?.[1]).slice(2), ["second", "third"]);
 });
 
 test("metrics don't fail before the update has created the tables", async (t) => {
@@ -246,10 +246,7 @@ test("deep paths and huge notebooks are refused before they can cost anything", 
   const content = Buffer.from(
     JSON.stringify({ cells: Array(2_001).fill({ cell_type: "code", source: "" }) }),
   );
-  assert.throws(
-    () => findProgram([{ path: "main.ipynb", content }], { language: "python", mainFile: "" }),
-    UnusableFiles,
-  );
+  assert.throws(() => requireReadable({ path: "main.ipynb", content }), UnusableFiles);
 });
 
 test("a score above the assignment's points isn't mistaken for a deduction by hand", async () => {
@@ -451,6 +448,98 @@ test("a rubric that is added to applied scores sends their work back to the grad
   });
   const { regrades } = await inAssignments("instructor", "previewRubric", { assignmentId });
   assert.equal(regrades, 1, "a grader who only confirmed the score hasn't filled in the rubric either");
+});
+
+test("if it's unclear which file to run, the student sees that before submitting, and can choose once", async () => {
+  const { assignmentId, scores } = await tested();
+  const zip = await zipOf({ "a.py": "<<<INPUT>>>", "b.py": "", "env/pyvenv.cfg": "", "env/main.py": "" });
+  const uploadId = await sendFile(built, built.people.student, "work.zip", zip);
+  const { version } = await inAssignments("student", "addDraftFile", { assignmentId, uploadId });
+  assert.partialDeepStrictEqual(await send("student", "getDraftProgram", { assignmentId }), {
+    ...{ mainFile: null, fileCount: 2, mainChoices: ["a.py", "b.py"], leftOut: ["env/"] },
+  });
+  const work = await inAssignments("student", "submitDraft", { assignmentId, version });
+  assert.equal((await runOf("student", work)).failure, "main_file");
+  assert.partialDeepStrictEqual(await scores(), [{ score: null, newGrade: null }]);
+  const choice = { submissionId: work.submissionId, attempt: 1, path: "a.py" };
+  await send("student", "chooseMainFile", choice);
+  assert.partialDeepStrictEqual(await runOf("instructor", work), { mainFile: "a.py", score: 7 });
+  await assert.rejects(send("student", "chooseMainFile", { ...choice, path: "b.py" }), {
+    code: "already_tested",
+  });
+});
+
+test("withdrawing only gives an attempt back before it's scored, and its results then never appear", async () => {
+  const { assignmentId, submit } = await tested();
+  await inAssignments("instructor", "updateAssignment", { assignmentId, version: 1, attemptsMax: 2 });
+  const withdraw = (attempt: number) =>
+    inAssignments("student", "withdrawSubmission", { assignmentId, attempt });
+  const { submissionId } = await submit("1");
+  await withdraw(1);
+  await settle();
+  assert.equal((await send("student", "getTestResults", { submissionId, attempt: 1 })).run, null);
+  await runOf("student", await submit("2"));
+  await withdraw(2);
+  await runOf("student", await submit("3"));
+  await assert.rejects(withdraw(3), { code: "withdrawal_closed" });
+  await assert.rejects(submit("4"), { code: "attempts_exhausted" });
+});
+
+test("tests that come with the grade also wait for a classmate's extension", async () => {
+  const { assignmentId, submit } = await tested();
+  const tests = [{ name: "Secret", expected: "1", visibility: "after_published" as const }];
+  await send("instructor", "setTests", { assignmentId, version: 1, program: { language: "python", tests } });
+  const work = await submit("1");
+  await settle();
+  const { clock } = built.test;
+  const dates = (at: number) => ({ assignmentId, dueAt: at, untilAt: at });
+  await inAssignments("instructor", "updateAssignment", { ...dates(clock.now()), version: 1 });
+  await inAssignments("instructor", "grantExtension", {
+    ...dates(clock.now() + dayMs),
+    studentId: built.people.classmate.id,
+  });
+  await buildGrade(built, work, { points: 1 });
+  await inAssignments("instructor", "releaseGrades", { assignmentId });
+  assert.partialDeepStrictEqual(await runOf("student", work), { score: 1, hasHiddenTests: true });
+  await clock.advance(dayMs);
+  assert.equal((await runOf("student", work)).tests.length, 1);
+});
+
+test("an autograder's extra credit reaches the grade, and stays when a grader adds points", async () => {
+  const assignment = await tested();
+  const { assignmentId, submit } = assignment;
+  const uploadId = await sendFile(built, built.people.instructor, "grader.zip", await autograderZip());
+  await send("instructor", "uploadAutograder", { assignmentId, uploadId });
+  const tests = [
+    { score: 9, max_score: 9 },
+    { score: 2, max_score: 0 },
+  ];
+  const work = await submit(JSON.stringify({ tests }));
+  await settle();
+  await applyAll(assignment);
+  assert.equal((await opened(work)).grade?.points, 11);
+  await assert.rejects(buildGrade(built, work, { points: 12.5 }), /Enter 0 to 12 points/);
+  assert.partialDeepStrictEqual((await buildGrade(built, work, { points: 12 })).grade, {
+    points: 12,
+    testPoints: 11,
+  });
+});
+
+test("data files reach the runner, and the solution's outputs can be recorded before there are tests", async () => {
+  const { assignmentId } = await buildAssignment(built);
+  const upload = async (name: string, text: string) => ({
+    assignmentId,
+    uploadId: await sendFile(built, built.people.instructor, name, Buffer.from(text)),
+  });
+  await send("instructor", "addTestDataFile", await upload("words.txt", "quokka"));
+  await send("instructor", "trySolution", await upload("main.py", "<<<Got INPUT  >>>"));
+  const input = { assignmentId, language: "python", inputs: ["1", "2"] };
+  const chunks = await built.test.must(built.people.instructor.token, "autograders.recordTestOutputs", input);
+  assert.partialDeepStrictEqual(chunks, [
+    { output: { expected: "Got 1" } },
+    { output: { expected: "Got 2" } },
+  ]);
+  assert.match(orders.at(-1)?.files ?? "", /quokka/);
 });
 
 test("the tutor gets the failed tests of a released grade, but no hidden test", async () => {

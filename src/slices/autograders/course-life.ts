@@ -4,6 +4,7 @@ import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { rowSchema } from "#kernel/schema/row-schema.ts";
 import { activitiesIn } from "#slices/activities/api.ts";
 import { assignmentSubject } from "#slices/assignments/api.ts";
+import { dataFilesMax } from "./data-files.ts";
 import { mebibytesField, programSecondsMax, runsPerDayField, secondsField } from "./edit-tests.ts";
 import { autograderFiles } from "./rows.ts";
 import type { AutogradersTables } from "./tables.ts";
@@ -11,7 +12,7 @@ import { autogradersTables } from "./tables.ts";
 
 const tests = coursePartFor<AutogradersTables>()({
   choice: "assignments",
-  rowsEach: 7,
+  rowsEach: 7 + 3 * dataFilesMax,
   withActivity: "always",
   async read({ db, courseId, only }) {
     const ids = (await activitiesIn(db, [courseId], assignmentSubject.kind))
@@ -42,7 +43,12 @@ const tests = coursePartFor<AutogradersTables>()({
           "Its tests take too long.",
         ),
         files: z.array(
-          rowSchema(autogradersTables.autograder_files, { name: z.enum(["autograder", "solution"]) }),
+          rowSchema(autogradersTables.autograder_files, {
+            name: z.union([
+              z.enum(["autograder", "solution"]),
+              z.templateLiteral(["data:", z.string().max(300)]),
+            ]),
+          }),
         ),
       })
       .refine(({ row, files }) => {

@@ -11,20 +11,30 @@ import { fileRefusals } from "#kernel/files/file-kinds.ts";
 import { FileReference, uploadIdField, uploadOf } from "#kernel/files/held-blobs.ts";
 import { assignmentIdField, isStaffOfAssignment } from "#slices/assignments/api.ts";
 import { requireStorage } from "#slices/courses/api.ts";
-import { shownRun, TestRun } from "./results.ts";
-import { autograderFiles, autograderOf, fileNamed, runnerState, runOf, selectRuns, trialOf } from "./rows.ts";
+import { shownRun, staffReach, TestRun } from "./results.ts";
+import {
+  autograderFiles,
+  autograderOf,
+  dataFilesOf,
+  deleteRun,
+  fileNamed,
+  runnerState,
+  runOf,
+  selectRuns,
+  trialOf,
+} from "./rows.ts";
 import { RunnerReadiness, readinessOf } from "./runner.ts";
 import { rerunJob } from "./runs/follow-submissions.ts";
 import { queueRun } from "./runs/queue.ts";
 import { packAutograder, readFiles } from "./runs/submitted-files.ts";
-import { ProgramTests, TestVisibility } from "./stored-values.ts";
+import { ProgramTests } from "./stored-values.ts";
 import type { AutograderRow, AutogradersTables, Db, FileRow, Writing } from "./tables.ts";
 import { job, operation } from "./tables.ts";
 
 type Assignment = { readonly id: string; readonly course_id: string };
 
 /** Those for an autograder are close to Gradescope's. */
-const programLimits = { seconds: 5, mebibytes: 512 };
+export const programLimits = { seconds: 5, mebibytes: 512 };
 const autograderLimits = { seconds: 600, mebibytes: 2_048 };
 export const programSecondsMax = 30;
 export const secondsField = z.int().min(1).max(2_400);
@@ -32,7 +42,7 @@ export const mebibytesField = z.int().min(256).max(6_144);
 export const runsPerDayField = z.int().min(1).max(1_000);
 
 const testRefusals = { no_tests: "failed_precondition" } as const;
-const uploadRefusals = { ...fileRefusals, course_storage_full: "too_large" } as const;
+export const uploadRefusals = { ...fileRefusals, course_storage_full: "too_large" } as const;
 
 async function requireTests(db: Db, { id }: Assignment): Promise<AutograderRow> {
   const row = await autograderOf(db, id);
@@ -74,6 +84,17 @@ async function saveTests(
   return { version: row.version };
 }
 
+/** Makes earlier results outdated. The version stays, because the files change while the form is open. */
+export async function noteNewFiles(step: Writing, assignment: Assignment): Promise<void> {
+  const changed = await step.tx
+    .updateTable("autograders")
+    .set((row) => ({ edition: row("edition", "+", 1) }))
+    .where("assignment_id", "=", assignment.id)
+    .returning("edition")
+    .executeTakeFirst();
+  if (changed !== undefined) await tryTests(step, assignment);
+}
+
 export const getTests = operation({
   name: "autograders.getTests",
   summary: "Returns the tests of an assignment, and how they did on your own solution.",
@@ -88,6 +109,7 @@ export const getTests = operation({
     mebibytes: z.int(),
     runsPerDay: z.int().nullable(),
     solution: FileReference.nullable(),
+    dataFiles: z.array(FileReference),
     trial: TestRun.nullable(),
   }),
   policy: isStaffOfAssignment,
@@ -108,7 +130,8 @@ export const getTests = operation({
       mebibytes,
       runsPerDay: row?.runs_per_day ?? null,
       solution: solution ? fileOf(solution) : null,
-      trial: trial ? shownRun(trial, TestVisibility.options) : null,
+      dataFiles: (await dataFilesOf(db, assignmentId)).map(fileOf),
+      trial: trial ? shownRun(trial, staffReach) : null,
     };
   },
 });
@@ -125,7 +148,7 @@ export const setTests = operation({
       description: "It replaces an uploaded autograder. Leave it out to change only the limits.",
     }),
     seconds: secondsField.optional().meta({
-      description: `For each test, up to ${programSecondsMax}, or for a whole run of an autograder.`,
+      description: `Of CPU time: for each test, up to ${programSecondsMax}, or for a whole run of an autograder.`,
     }),
     mebibytes: mebibytesField.optional(),
     runsPerDay: runsPerDayField
@@ -163,7 +186,7 @@ export const setTests = operation({
   },
 });
 
-async function replaceFile(
+export async function replaceFile(
   context: CommandContext<AutogradersTables, unknown, unknown>,
   { id, course_id }: Assignment,
   name: FileRow["name"],
@@ -174,13 +197,13 @@ async function replaceFile(
 }
 
 /** Refuses an upload that `read` can't use. */
-async function requireUsable(read: () => Promise<unknown>): Promise<void> {
-  await read().catch((error: unknown) => {
+export function requireUsable<Files>(read: () => Promise<Files>): Promise<Files> {
+  return read().catch((error: unknown) => {
     throw error instanceof UnusableFiles ? invalidField("uploadId", error.message) : error;
   });
 }
 
-const uploadInput = z.strictObject({ assignmentId: assignmentIdField, uploadId: uploadIdField });
+export const uploadInput = z.strictObject({ assignmentId: assignmentIdField, uploadId: uploadIdField });
 
 export const uploadAutograder = operation({
   name: "autograders.uploadAutograder",
@@ -192,12 +215,15 @@ export const uploadAutograder = operation({
   output: z.object({ version: z.int() }),
   policy: isStaffOfAssignment,
   refusals: uploadRefusals,
-  prepare: (context) => requireUsable(() => packAutograder(context.services, uploadOf(context))),
+  prepare: async (context) =>
+    void (await requireUsable(() => packAutograder(context.services, uploadOf(context)))),
   async handle(context) {
     const assignment = context.found.row;
     const old = await autograderOf(context.tx, assignment.id);
     const { seconds, mebibytes } = old?.program === null ? old : autograderLimits;
     await replaceFile(context, assignment, "autograder");
+    for (const { name } of await dataFilesOf(context.tx, assignment.id))
+      await autograderFiles.drop(context, { assignment_id: assignment.id, name });
     return saveTests(
       context,
       assignment,
@@ -216,12 +242,13 @@ export const trySolution = operation({
   input: uploadInput,
   output: z.object({}),
   policy: isStaffOfAssignment,
-  refusals: { ...uploadRefusals, ...testRefusals },
-  prepare: (context) => requireUsable(() => readFiles(context.services, [uploadOf(context)])),
+  refusals: uploadRefusals,
+  prepare: async (context) =>
+    void (await requireUsable(() => readFiles(context.services, [uploadOf(context)]))),
   async handle(context) {
-    await requireTests(context.tx, context.found.row);
-    await replaceFile(context, context.found.row, "solution");
-    await tryTests(context, context.found.row);
+    const assignment = context.found.row;
+    await replaceFile(context, assignment, "solution");
+    if ((await autograderOf(context.tx, assignment.id)) !== undefined) await tryTests(context, assignment);
     return {};
   },
 });
@@ -286,12 +313,7 @@ export const deleteRunsJob = job({
         .where("ticket", "<", before)
         .limit(100)
         .execute();
-      for (const { submission_id, attempt } of runs)
-        await tx
-          .deleteFrom("test_runs")
-          .where("submission_id", "=", submission_id)
-          .where("attempt", "=", attempt)
-          .execute();
+      for (const run of runs) await deleteRun(tx, run);
       return runs.length > 0;
     };
     while (await write(deleteSome));

@@ -102,4 +102,8 @@ export const migrations = [
     { dropColumn: "grade_hundredths", from: "test_runs" },
     { dropColumn: "hand_hundredths", from: "test_runs" },
   ]),
+  migration("autograders/0008-main-file-and-extra-credit", [
+    { addColumn: "extra_hundredths", to: "test_runs", as: "integer" },
+    { addColumn: "main_file", to: "test_runs", as: "text" },
+  ]),
 ];

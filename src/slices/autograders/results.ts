@@ -1,5 +1,6 @@
 /** Who sees which results. `shownRun` alone decides that, for pages, the command line and exports. */
 
+import { basename } from "node:path/posix";
 import { z } from "zod";
 import { hasCome } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
@@ -21,7 +22,14 @@ import { fromHundredths } from "#slices/grading/api.ts";
 import { runOf, runsOfSubmission, settingsOf, trialOf } from "./rows.ts";
 import { countedRuns } from "./runs/follow-submissions.ts";
 import { newGradeOf } from "./scores.ts";
-import { noResults, Results, TestFailure, TestResult, TestVisibility } from "./stored-values.ts";
+import {
+  isAboutFiles,
+  noResults,
+  Results,
+  TestFailure,
+  TestResult,
+  TestVisibility,
+} from "./stored-values.ts";
 import type { Db, RunRow } from "./tables.ts";
 import { operation } from "./tables.ts";
 
@@ -36,6 +44,13 @@ export const TestRun = z
       .meta({ description: "It was over the daily limit, so the results come with the grade." }),
     failure: TestFailure.nullable().meta({ description: "Why there is no score." }),
     problem: serverText.meta({ description: "What is wrong with the files, or empty." }),
+    mainFile: z.string().nullable().meta({ description: "The file that ran, for tests from the form." }),
+    mainChoices: z
+      .array(z.string())
+      .meta({ description: "If it's unclear which file to run: those for `chooseMainFile`." }),
+    leftOut: z
+      .array(z.string())
+      .meta({ description: "Folders that the tests didn't get, such as a virtual environment." }),
     score: z
       .number()
       .nullable()
@@ -50,30 +65,45 @@ export type TestRun = z.output<typeof TestRun>;
 
 type History = NonNullable<Awaited<ReturnType<typeof loadHistory>>>;
 
-/** What a student can see of one attempt. Their grade doesn't open what waits for the closing date: classmates could copy it. */
+/** What someone can see of a run. */
+interface Reach {
+  readonly visibilities: readonly TestVisibility[];
+  /** Whether they know the grade, and so the score. */
+  readonly isReleased: boolean;
+}
+
+export const staffReach: Reach = { visibilities: TestVisibility.options, isReleased: true };
+
+/**
+ * What a student can see of one attempt. Hidden tests wait until everyone's time is over, because classmates could copy them.
+ * If the assignment never closes, the release of the grade is all there is to wait for.
+ */
 export async function reachOf(
   looking: Omit<Viewing, "actor">,
   { assignment, releasedAttempt }: History,
   attempt: number,
-): Promise<TestVisibility[]> {
-  const reach: TestVisibility[] = ["visible"];
-  const overOf = await loadOver(looking, [assignment.course_id]);
-  if (hasCome((await overOf(assignment.id)).at, looking.now)) reach.push("after_due_date");
-  if (releasedAttempt !== null && attempt <= releasedAttempt) reach.push("after_published");
-  return reach;
+): Promise<Reach> {
+  const visibilities: TestVisibility[] = ["visible"];
+  const { at } = await (await loadOver(looking, [assignment.course_id]))(assignment.id);
+  const isOver = hasCome(at, looking.now);
+  const isReleased = releasedAttempt !== null && attempt <= releasedAttempt;
+  if (isOver) visibilities.push("after_due_date");
+  if (isReleased && (isOver || (assignment.closes_at === null && at === Infinity)))
+    visibilities.push("after_published");
+  return { visibilities, isReleased };
 }
 
-/** A run for someone who can see `reach`. Staff see all. Without a row, it's about to join the line. */
-export function shownRun(run: RunRow | undefined, reach: readonly TestVisibility[]): TestRun {
-  const sees = (visibility: TestVisibility) => reach.includes(visibility);
+/** A run for someone with this reach. Without a row, it's about to join the line. */
+export function shownRun(run: RunRow | undefined, { visibilities, isReleased }: Reach): TestRun {
+  const sees = (visibility: TestVisibility) => visibilities.includes(visibility);
   const failure = run?.failure ?? null;
-  const isWithheld = run?.is_withheld === true && !sees("after_published") && failure !== "files";
+  const isWithheld = run?.is_withheld === true && !isReleased && !isAboutFiles(failure);
   const results = (isWithheld ? null : run?.results) ?? noResults;
   const tests = results.tests.filter(({ visibility }) => sees(visibility));
   const hasHiddenTests =
     results.tests.length === 0 ? !sees(results.visibility) : tests.length < results.tests.length;
   const score = run?.score_hundredths ?? null;
-  const showsScore = sees("after_published") || (results !== noResults && !hasHiddenTests);
+  const showsScore = isReleased || (results !== noResults && !hasHiddenTests);
   return {
     state: (
       { held: "waiting", waiting: "waiting", stalled: "paused", running: "running", done: "done" } as const
@@ -81,24 +111,34 @@ export function shownRun(run: RunRow | undefined, reach: readonly TestVisibility
     place: null,
     isWithheld,
     failure: isWithheld ? null : failure,
-    problem: failure === "files" ? results.output.text : "",
+    problem: isAboutFiles(failure) ? results.output.text : "",
+    mainFile: results.mainFile ?? null,
+    mainChoices: results.mainChoices ?? [],
+    leftOut: results.leftOut ?? [],
     score: score !== null && showsScore ? fromHundredths(score) : null,
     hasHiddenTests,
     tests,
-    output: sees(results.visibility) && failure !== "files" ? results.output : noResults.output,
+    output: sees(results.visibility) && !isAboutFiles(failure) ? results.output : noResults.output,
     log: sees(results.logVisibility) ? results.log : "",
   };
 }
 
 /** For anonymous grading. Files are often named after their student, and error messages name files. */
-function withoutFileNames(run: TestRun, files: readonly { readonly fileName: string }[]): TestRun {
-  const stems = files
-    .map(({ fileName }) => fileName.slice(0, fileName.lastIndexOf(".") + 1))
+function withoutFileNames(run: TestRun, fileNames: readonly string[]): TestRun {
+  const stems = fileNames
+    .map((fileName) => fileName.slice(0, fileName.lastIndexOf(".") + 1))
     .filter((stem) => stem.length > 1);
   const hide = (text: string) => stems.reduce((left, stem) => left.replaceAll(stem, "submission."), text);
   const hideIn = (output: TestRun["output"]) => ({ ...output, text: hide(output.text) });
   const tests = run.tests.map((test) => ({ ...test, output: hideIn(test.output) }));
-  return { ...run, tests, output: hideIn(run.output), log: hide(run.log), problem: hide(run.problem) };
+  const withoutPaths = { ...run, mainFile: null, mainChoices: [], leftOut: [] };
+  return {
+    ...withoutPaths,
+    tests,
+    output: hideIn(run.output),
+    log: hide(run.log),
+    problem: hide(run.problem),
+  };
 }
 
 async function placeOf(db: Db, run: RunRow | undefined): Promise<number | null> {
@@ -124,7 +164,7 @@ export const getResults = operation({
       .int()
       .min(1)
       .optional()
-      .meta({ description: "Default: the latest. Graders always get that one while names are hidden." }),
+      .meta({ description: "Default: the latest. While names are hidden, graders get the one that counts." }),
   }),
   output: z.object({
     run: TestRun.nullable().meta({ description: "Null if it isn't tested." }),
@@ -132,6 +172,9 @@ export const getResults = operation({
       .number()
       .nullable()
       .meta({ description: "For graders: as in `listTestScores`, for this attempt." }),
+    extraCredit: z.number().meta({
+      description: "For graders: by how much this attempt's grade can exceed the assignment's points.",
+    }),
     runsLeft: z.int().nullable().meta({
       description: "For a student with a daily limit: how many more attempts would get results now.",
     }),
@@ -145,23 +188,28 @@ export const getResults = operation({
     const looking = { database: db, slices, now };
     const wanted =
       isStaff && history
-        ? await attemptForGraders(looking, history.assignment, row, input.attempt)
+        ? await attemptForGraders(looking, history.assignment, row, input.attempt ?? row.attempt)
         : input.attempt;
     const attempt = history?.attempts.findLast(
       (each) => wanted === undefined || each.attempt === wanted,
     )?.attempt;
-    const nothing = { run: null, newGrade: null, runsLeft: null, nextRunAt: null };
+    const nothing = { run: null, newGrade: null, extraCredit: 0, runsLeft: null, nextRunAt: null };
     if (!settings || !history || attempt === undefined) return nothing;
     const run = await runOf(db, { submission_id: row.id, attempt });
     if (run === undefined && (attempt !== row.attempt || row.withdrawn_at !== null)) return nothing;
     if (isStaff) {
-      const all = shownRun(run, TestVisibility.options);
-      const files = history.assignment.hides_names
-        ? ((await loadAttempt(db, row.id, attempt))?.files ?? [])
-        : [];
+      const all = shownRun(run, staffReach);
+      const anonymous = history.assignment.hides_names ? await loadAttempt(db, row.id, attempt) : null;
       return {
         ...nothing,
-        run: withoutFileNames(all, files),
+        run:
+          anonymous === null
+            ? all
+            : withoutFileNames(all, [
+                ...anonymous.files.map(({ fileName }) => fileName),
+                basename(all.mainFile ?? ""),
+              ]),
+        extraCredit: fromHundredths(run?.extra_hundredths ?? 0),
         newGrade: await newGradeOf(looking, history.assignment, { submissionId: row.id, attempt }),
       };
     }

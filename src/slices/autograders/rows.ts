@@ -16,6 +16,10 @@ export async function fileNamed(
   return (await autograderFiles.list(db, { assignment_id, name }))[0];
 }
 
+export async function dataFilesOf(db: Db, assignment_id: string): Promise<FileRow[]> {
+  return (await autograderFiles.list(db, { assignment_id })).filter(({ name }) => name.startsWith("data:"));
+}
+
 export function autograderOf(db: Db, assignmentId: string): Promise<AutograderRow | undefined> {
   return db
     .selectFrom("autograders")
@@ -60,6 +64,14 @@ export async function setRun(
     .execute();
 }
 
+export async function deleteRun(tx: Db, { submission_id, attempt }: RunKey): Promise<void> {
+  await tx
+    .deleteFrom("test_runs")
+    .where("submission_id", "=", submission_id)
+    .where("attempt", "=", attempt)
+    .execute();
+}
+
 /** A query for runs without their results. */
 export const selectRuns = (db: Db) =>
   db
@@ -74,6 +86,7 @@ export const selectRuns = (db: Db) =>
       "is_withheld",
       "edition",
       "score_hundredths",
+      "extra_hundredths",
       "failure",
     ]);
 

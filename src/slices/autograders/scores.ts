@@ -27,8 +27,13 @@ type Assignment = Parameters<typeof loadTestedWork>[1];
 /** A run keeps its score while it's repeated. */
 export const scoresOfRuns = testScores(async (database, submissionIds) => {
   const runs = await selectRuns(tablesOf(database)).where("submission_id", "in", submissionIds).execute();
-  return runs.flatMap(({ submission_id: submissionId, attempt, score_hundredths: hundredths }) =>
-    hundredths === null ? [] : { submissionId, attempt, hundredths },
+  return runs.flatMap(
+    ({
+      submission_id: submissionId,
+      attempt,
+      score_hundredths: hundredths,
+      extra_hundredths: extraHundredths,
+    }) => (hundredths === null ? [] : { submissionId, attempt, hundredths, extraHundredths }),
   );
 });
 

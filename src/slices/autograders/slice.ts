@@ -9,6 +9,7 @@ import { assignmentSubject } from "#slices/assignments/api.ts";
 import type { FoundRow } from "#slices/courses/api.ts";
 import { staffRoles } from "#slices/courses/api.ts";
 import { autogradersLife } from "./course-life.ts";
+import { addDataFile, removeDataFile } from "./data-files.ts";
 import {
   deleteRunsJob,
   downloadAutograder,
@@ -20,8 +21,10 @@ import {
   uploadAutograder,
 } from "./edit-tests.ts";
 import { testsFailed } from "./events.ts";
+import { chooseMainFile, getDraftProgram } from "./main-file.ts";
 import { migrations } from "./migrations.ts";
 import { autogradersPerson } from "./person-life.ts";
+import { recordOutputs } from "./record-outputs.ts";
 import { getResults, getTerms } from "./results.ts";
 import { acceptLimits, checkRunner, getRunner } from "./runner.ts";
 import { followSubmissions, rerunJob } from "./runs/follow-submissions.ts";
@@ -68,8 +71,13 @@ export const autogradersSlice = {
     uploadAutograder,
     downloadAutograder,
     trySolution,
+    addDataFile,
+    removeDataFile,
+    recordOutputs,
     removeTests,
     getTerms,
+    getDraftProgram,
+    chooseMainFile,
     getResults,
     rerunTests,
     listScores,
@@ -82,8 +90,13 @@ export const autogradersSlice = {
     { reason: "The runner belongs to no course." },
     { reason: "Only instructors write it.", only: [getTerms] },
     {
+      reason: "The names of the files that a student is about to submit alone.",
+      only: [getDraftProgram],
+      when: ({ row }: { row: { group_set_id: string | null } }) => row.group_set_id === null,
+    },
+    {
       reason: "The results of what a student does alone.",
-      only: [getResults],
+      only: [getResults, chooseMainFile],
       when: ({ row }: { row: { group_id: string | null } }) => row.group_id === null,
     },
   ],
@@ -92,7 +105,7 @@ export const autogradersSlice = {
     { reason: "The tests themselves.", only: [getTerms, getTests, downloadAutograder] },
     {
       reason: "One submission.",
-      only: [getResults],
+      only: [getResults, chooseMainFile],
       students: ({ row }: FoundRow<{ student_id: string }>) => [row.student_id],
     },
   ],

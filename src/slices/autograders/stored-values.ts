@@ -10,11 +10,19 @@ export const TestVisibility = z
   .meta({ id: "TestVisibility" });
 export type TestVisibility = z.output<typeof TestVisibility>;
 
-const testText = z.string().max(20_000);
+export const testsMax = 100;
+export const testText = z.string().max(20_000);
 
 export const ProgramTests = z
   .strictObject({
     language: ProgrammingLanguage,
+    isForFunction: z.boolean().optional().meta({
+      description:
+        "Each input is then a call such as `add(1, 2)`, after any statements on earlier lines, and `expected` is its value.",
+    }),
+    tolerance: z.number().min(0).max(1e9).optional().meta({
+      description: "By how much a number can differ from the expected one. Default: 0.",
+    }),
     mainFile: z.string().trim().max(200).default("").meta({
       description: "The file to start, if a submission has several. By default, the one called main.",
     }),
@@ -33,7 +41,7 @@ export const ProgramTests = z
           .meta({ id: "ProgramTest" }),
       )
       .min(1)
-      .max(50),
+      .max(testsMax),
   })
   .meta({ id: "ProgramTests" });
 export type ProgramTests = z.output<typeof ProgramTests>;
@@ -42,20 +50,48 @@ const limits = Execution.shape.ending.exclude(["exited"]).options;
 
 /** Why a run has no score, or why one test failed. */
 export const TestFailure = z
-  .enum([...limits, "crash", "files", "build", "no_results", "bad_results", "incomplete", "runner"])
+  .enum([
+    ...limits,
+    "crash",
+    "files",
+    "main_file",
+    "build",
+    "no_results",
+    "bad_results",
+    "incomplete",
+    "runner",
+  ])
   .meta({
     id: "TestFailure",
     description:
-      "A limit was reached, the program ended with an error (`crash`), the `files` can't be tested, `setup.sh` failed (`build`), the autograder wrote no results or invalid ones, it gave a zero without finishing (`incomplete`), or the `runner` kept failing.",
+      "A limit was reached, the program ended with an error (`crash`), the `files` can't be tested, someone has to choose the `main_file`, `setup.sh` failed (`build`), the autograder wrote no results or invalid ones, it gave a zero without finishing (`incomplete`), or the `runner` kept failing.",
   });
 export type TestFailure = z.output<typeof TestFailure>;
 
-const TestOutput = z.object({ text: z.string(), isMarkdown: z.boolean() }).meta({ id: "TestOutput" });
+/** Whether no code ran, because of the student's files. That is theirs to fix, and uses up no run. */
+export const isAboutFiles = (failure: TestFailure | null) => failure === "files" || failure === "main_file";
+
+const TestOutput = z
+  .object({
+    text: z
+      .string()
+      .meta({ description: "Unless it's Markdown, it can have a terminal's codes for colors." }),
+    isMarkdown: z.boolean(),
+    images: z
+      .array(z.string())
+      .exactOptional()
+      .meta({ description: "Data URLs. The text calls the first `image:0`." }),
+  })
+  .meta({ id: "TestOutput" });
 export type TestOutput = z.output<typeof TestOutput>;
 
 export const TestResult = z
   .object({
     name: z.string(),
+    nameMarkdown: z
+      .string()
+      .exactOptional()
+      .meta({ description: "If an autograder has formatted the name." }),
     points: z.number().nullable(),
     pointsMax: z.number().nullable(),
     isPassed: z.boolean().nullable().meta({ description: "Null for an entry that only has information." }),
@@ -87,6 +123,12 @@ export const Results = z.object({
   logVisibility: TestVisibility,
   /** The autograder's `extra_data` as JSON, which later runs get back. */
   extraData: z.string(),
+  /** For tests from the form: the file that ran. */
+  mainFile: z.string().optional(),
+  /** With the failure `main_file`: the files to choose from. */
+  mainChoices: z.array(z.string()).optional(),
+  /** The first folders and files of the submission that the tests didn't get. */
+  leftOut: z.array(z.string()).optional(),
 });
 export type Results = z.output<typeof Results>;
 
@@ -100,6 +142,12 @@ export const noResults: Results = {
   logVisibility: "hidden",
   extraData: "null",
 };
+
+/** What a run has scored beyond the points that its tests are worth. Without those, there's no telling. */
+export function extraCreditOf({ points, tests }: Results): number {
+  const worth = tests.reduce((sum, { pointsMax }) => sum + Math.max(0, pointsMax ?? 0), 0);
+  return worth > 0 ? Math.max(0, (points ?? 0) - worth) : 0;
+}
 
 /** How long each text of a run can be, so that all of them stay under about 250,000 characters. */
 export const textLengthFor = (textCount: number) => Math.min(10_000, Math.floor(250_000 / textCount));

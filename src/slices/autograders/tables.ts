@@ -33,11 +33,12 @@ export const autogradersTables = declareTables({
     personal: [],
   }),
 
-  /** The autograder's ZIP, and the instructor's own solution. Only staff can read them. */
+  /** The autograder's ZIP, the instructor's own solution, and the data files for tests from the form. Only staff can read them. */
   autograder_files: table({
     columns: {
       assignment_id: text,
-      name: text.as<"autograder" | "solution">(),
+      /** A data file's ends with its file name. */
+      name: text.as<"autograder" | "solution" | `data:${string}`>(),
       course_id: text,
       ...fileColumns,
     },
@@ -68,6 +69,10 @@ export const autogradersTables = declareTables({
       /** Of the tests that gave the results. */
       edition: integer.orNull,
       score_hundredths: integer.orNull,
+      /** How much of the score is extra credit. Null if none is. */
+      extra_hundredths: integer.orNull,
+      /** The file that someone chose to run, in case that is unclear. */
+      main_file: text.orNull,
       failure: text.as<TestFailure>().orNull,
       /** Null before the first run ends, and for old attempts. */
       results: json(Results).orNull,
@@ -79,7 +84,7 @@ export const autogradersTables = declareTables({
       test_runs_in_line: ["assignment_id", "state", "is_rerun", "ticket"],
       test_runs_stalled: { columns: ["ticket"], where: "state = 'stalled'" },
     },
-    personal: ["score_hundredths", "results"],
+    personal: ["score_hundredths", "extra_hundredths", "main_file", "results"],
     person: { inView: true },
   }),
 

@@ -1,3 +1,4 @@
+import { withoutColors } from "#base/terminal-codes.ts";
 import { labeledLine, pointsText, workFeedback } from "#contributions/feedback.ts";
 import { assignmentSubject, getMySubmission } from "#slices/assignments/api.ts";
 import { getResults } from "./results.ts";
@@ -16,7 +17,7 @@ export const testFeedback = workFeedback({
       labeledLine("Points", pointsMax && pointsText({ points, pointsMax })),
       labeledLine("Input", difference?.input),
       labeledLine("Expected", difference?.expected),
-      labeledLine("Output", difference?.actual ?? output.text),
+      labeledLine("Output", difference?.actual ?? withoutColors(output.text)),
     ]);
   },
 });

@@ -34,7 +34,7 @@ export async function loadAdjustments(database: Database, activity: ActivityRow,
     const parts = byAttempt.get(attemptOf(score)) ?? [];
     const testsOf = ({ student_id, hundredths_max }: Score) => {
       const tests = parts.find((each) => each.source === "tests" && each.student_id === student_id);
-      return Math.min(Math.max(0, tests?.hundredths ?? 0), hundredths_max);
+      return Math.min(Math.max(0, tests?.hundredths ?? 0), hundredths_max + (tests?.extra_hundredths ?? 0));
     };
     const totalOf = (each: Score) => startOf(each) + (each.replaces_tests ? 0 : testsOf(each));
     const total = totalOf(score);

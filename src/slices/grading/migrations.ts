@@ -163,4 +163,5 @@ export const migrations = [
   migration("grading/0007-adjusted-scores", [
     { addColumn: "is_adjusted", to: "scores", as: "flag not null default 0" },
   ]),
+  migration("grading/0008-extra-credit", [{ addColumn: "extra_hundredths", to: "scores", as: "integer" }]),
 ];

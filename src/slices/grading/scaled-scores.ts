@@ -37,5 +37,13 @@ export function scaledScore(score: Score, maxima: Maxima, rubric: RubricRow | nu
   if (score.source === "tests" && addsToTests(rubric))
     return { ...score, hundredths_max: maxima[1], exact_shares: null };
   const { start, applied, ...columns } = scaledParts(score, maxima);
-  return { ...score, ...columns, ...scorePoints(start, applied), hundredths_max: maxima[1] };
+  const extra_hundredths =
+    score.extra_hundredths && scaleExactly(score.extra_hundredths, maxima, undefined).hundredths;
+  return {
+    ...score,
+    ...columns,
+    ...scorePoints(start, applied),
+    extra_hundredths,
+    hundredths_max: maxima[1],
+  };
 }

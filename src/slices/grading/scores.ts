@@ -83,9 +83,11 @@ export function scoredAttempts(scores: readonly Score[], hundredthsMax: number):
   const byAttempt = [...Map.groupBy(scores, (each) => each.attempt)].sort(([one], [other]) => one - other);
   const parts = byAttempt.map(([attempt, own]) => {
     const score = own.find(({ source }) => source === "grader");
+    const tests = own.find(({ source }) => source === "tests");
     return {
       attempt,
-      testHundredths: own.find(({ source }) => source === "tests")?.hundredths ?? null,
+      testHundredths: tests?.hundredths ?? null,
+      extraHundredths: tests?.extra_hundredths ?? 0,
       grader: score === undefined ? null : graderPoints(score),
     };
   });

@@ -27,6 +27,8 @@ export const gradingTables = declareTables({
       hundredths: integer,
       /** What the work was worth when these points were given or scaled. */
       hundredths_max: integer,
+      /** For tests: how much of `hundredths` is extra credit, by which the grade can exceed the maximum. Otherwise null. */
+      extra_hundredths: integer.orNull,
       /** Whether a grader's points are the attempt's whole grade, and not on top of its tests. */
       replaces_tests: flag,
       /** Whether the grader gave this member of a group other points than the group's. 0.4 didn't record it. */

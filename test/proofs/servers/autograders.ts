@@ -1,5 +1,5 @@
 /**
- * Real code in real containers, on a runner in its own process: five languages, hostile programs, an autograder, and a rush
+ * Real code in real containers, on a runner in its own process: five languages, right and hostile programs, an autograder, and a rush
  * in which the runner is killed. Needs Podman or Docker. LYCEUM_RUNNER_IMAGES replaces the images. `--count` is the number
  * of students, up to 200.
  */
@@ -23,6 +23,7 @@ import { CannotRun } from "../needs.ts";
 import type { ProofOptions } from "../run.ts";
 import { admin, type Course, openCourse, teacher } from "./containers/programming-course.ts";
 import { adders, cheater, hostilePrograms, protectedAutograder } from "./containers/programs-to-test.ts";
+import { rightPrograms } from "./containers/right-programs.ts";
 import { eventually, openSchoolWith } from "./school.ts";
 
 export const hasSample = false;
@@ -77,6 +78,7 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
   );
   await course.call(admin, "autograders.acceptUnenforcedLimits", { limits: status.unenforced });
 
+  await tryRightPrograms(course, print);
   await tryPrograms(course, hostilePrograms(port, join(folder, "runner.log")), print);
   await tryAutograder(course, port, print);
   await rush(course, Math.min(count, 200), print, async () => {
@@ -84,6 +86,29 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
     await sleep(5_000);
     await startRunner();
   });
+}
+
+async function tryRightPrograms({ school, call, assign, test }: Course, print: ProofOptions["print"]) {
+  const failed: string[] = [];
+  for (const [name, { files, tests = { "1 2": "3" }, dataFiles = {}, ...settings }] of Object.entries(
+    rightPrograms,
+  )) {
+    const assignmentId = await assign(settings.language);
+    const program = {
+      ...settings,
+      tests: Object.entries(tests).map(([input, expected]) => ({ name: input, input, expected })),
+    };
+    await call(teacher, "autograders.setTests", { assignmentId, version: 1, program });
+    for (const [fileName, content] of Object.entries(dataFiles))
+      await call(teacher, "autograders.addTestDataFile", {
+        assignmentId,
+        uploadId: await school.upload(teacher, fileName, content),
+      });
+    const run = await test(assignmentId, "work.zip", await zipOf(files));
+    if (run.score === program.tests.length) print(`${name}: passed in ${run.seconds} s`);
+    else failed.push(`${name}: ${JSON.stringify(run)}`);
+  }
+  assert.equal(failed.join("\n"), "");
 }
 
 async function tryPrograms(
@@ -98,8 +123,6 @@ async function tryPrograms(
     print(`${language}: passed in ${run.seconds} s`);
   }
   const assignmentId = await course.assign("python");
-  const notebook = JSON.stringify({ cells: [{ cell_type: "code", source: ["%time\n", adders.python[1]] }] });
-  assert.equal((await course.test(assignmentId, "add.ipynb", notebook)).score, 1);
   for (const [name, [source, ...failures]] of Object.entries(hostile)) {
     const {
       tests: [result],

@@ -44,7 +44,11 @@ export async function autograderPagesOf(demo: Demo, courseId: string) {
   const results = await testProgram(
     { runner: scriptedRunner, signal: new AbortController().signal },
     { program, seconds: 1, mebibytes: 256 },
-    [{ path: "main.py", content: Buffer.from("<<<Hours of daylight:\nINPUT>>>") }],
+    {
+      files: [{ path: "main.py", content: Buffer.from("<<<Hours of daylight:\nINPUT>>>") }],
+      dataFiles: [],
+      chosen: null,
+    },
   );
   await soon(async () => {
     await demo.kernel.store.write(async ({ database }) => {

@@ -66,7 +66,15 @@ test("a runner on another machine gets each autograder once, and only works for 
   }
 
   const cancelled = once(runs, "cancelled");
-  const program = { ...limits, files: order.files, language: "c" as const, main: "", inputs: [] };
+  const program = {
+    ...limits,
+    files: order.files,
+    language: "c" as const,
+    sources: [],
+    inputPath: null,
+    start: "",
+    inputs: [],
+  };
   await assert.rejects(remoteRunner({ url, token, silentMsMax: 200 }).runProgram(program, signal), {
     name: "Unavailable",
     message: /ETIMEDOUT/,

@@ -2,6 +2,7 @@
 
 import { z } from "zod";
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf, refusalOfDecision } from "#kernel/declare/policy.ts";
@@ -21,7 +22,10 @@ import { instructionsLengthMax, newSettingsFields } from "./settings-schema.ts";
 type Command = Omit<Step<never>, "tx"> & { readonly tx: Database; readonly actor: Actor };
 
 /** The same, with the result of `signerOf` from its `prepare`. */
-export type TextSubmitting = Command & { readonly facts: { readonly sign: Sign } };
+export type TextSubmitting = Command & {
+  readonly slices: Contributors;
+  readonly facts: { readonly sign: Sign };
+};
 
 /** What `submitText` can refuse with. */
 export const textRefusals = submitRefusals;

@@ -4,14 +4,20 @@
  */
 
 import type { Kysely } from "kysely";
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import { recordWork } from "../submissions/facts.ts";
 import type { Draft } from "../submissions/submission-schema.ts";
-import type { SubmissionContext } from "../submissions/submitting.ts";
-import type { AssignmentsTables, SubmissionDraftFilesTable, SubmissionDraftsTable } from "../tables.ts";
+import { loadSubmissionContext, type SubmissionContext } from "../submissions/submitting.ts";
+import type {
+  AssignmentsTable,
+  AssignmentsTables,
+  SubmissionDraftFilesTable,
+  SubmissionDraftsTable,
+} from "../tables.ts";
 
 export const draftFiles = attachments<AssignmentsTables, SubmissionDraftFilesTable>({
   table: "submission_draft_files",
@@ -85,4 +91,10 @@ export async function touchDraft(
     .onConflict((conflict) => conflict.columns(["assignment_id", "owner_key"]).doUpdateSet(changes))
     .execute();
   await recordWork(tx, assignment.id, [owner.key]);
+}
+
+/** The files that a student is about to submit. */
+export async function loadDraftFiles(database: Database, assignment: AssignmentsTable, personId: string) {
+  const db = tablesOf<AssignmentsTables>(database);
+  return (await filesInDraft(db, await loadSubmissionContext(db, assignment, personId))).map(fileOf);
 }

@@ -65,7 +65,7 @@ export const submitDraft = operation({
     const text = row === undefined || row.text.trim() === "" ? null : row.text;
     requireWork(submitter.assignment, files, text);
     await requireCostSeen({ database: tx, actor, now, slices }, nextAttempt(tx, submitter, personId), input);
-    const context = { tx, now, newId, random, emit, blobs };
+    const context = { tx, now, newId, random, emit, blobs, slices };
     const work = { files, text, queuedAt: input.queuedAt };
     const receipt = await takeAttempt(context, submitter, personId, work, facts.sign);
     await draftFiles.remove({ tx, blobs }, files);

@@ -44,7 +44,7 @@ export const agreeGrade = operation({
       });
     // A final grade can still be corrected once the graders have moved on to another attempt.
     if (!(await hasFinalGrade(tx, toGrade))) requireBothGrades(given, toGrade.attempt);
-    const grade = await givenGrade(tx, toGrade, input);
+    const grade = await givenGrade(context, toGrade, input);
     await gradeWork(context, toGrade, { ...input, grade, kind: "agreed" });
     return workAfterGrading(context, toGrade);
   },

@@ -77,7 +77,7 @@ export async function gradableAssignment(
       const latest = { ...toGrade, attempt: work.attempt };
       const given = levels.length > 0 ? { levels } : { points: details?.startPoints ?? points };
       await gradeWork(context, latest, {
-        grade: await givenGrade(db, latest, {
+        grade: await givenGrade(context, latest, {
           ...given,
           deductionIds: details?.deductionIds ?? [],
           feedback,

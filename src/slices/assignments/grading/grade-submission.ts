@@ -46,7 +46,7 @@ export const gradeSubmission = operation({
     const context = { tx, now, by, newId, emit, slices };
     const toGrade = await workToGrade(context, row, input);
     const { work, assignment, workflow } = toGrade;
-    const grade = await givenGrade(tx, toGrade, input);
+    const grade = await givenGrade(context, toGrade, input);
     if (workflow === "single") await gradeWork(context, toGrade, { ...input, grade, kind: "graded" });
     else {
       const given = await gradesGiven(tx, work.id);

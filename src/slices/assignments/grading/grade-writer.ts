@@ -30,7 +30,7 @@ import { requireWithin } from "../submissions/submission.ts";
 import { countedFor, countedMembers } from "../submissions/take-part.ts";
 import type { AssignmentsTable, AssignmentsTables, GradesTable, SubmissionsTable } from "../tables.ts";
 import { addChange, type Change, type GradeContext } from "./change-scores.ts";
-import { loadNewTestParts } from "./test-scores.ts";
+import { loadExtraCredit, loadNewTestParts } from "./test-scores.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
@@ -55,7 +55,7 @@ export interface AttemptOfWork {
 
 /** Gets the points from points or levels, less the deductions. Deductions alone are taken off the maximum. */
 export async function givenGrade(
-  tx: Db,
+  { tx, slices }: Pick<Grading, "tx" | "slices">,
   { assignment, work, attempt }: AttemptOfWork,
   input: {
     readonly points?: number | undefined;
@@ -74,7 +74,8 @@ export async function givenGrade(
   if (levels === undefined) {
     if (!input.replacesLevels) await requireNoLevels(tx, work.id, attempt);
     const max = assignment.points_max_hundredths;
-    const start = points === undefined ? max : requireWithin(toHundredths(points), max);
+    const extra = await loadExtraCredit({ database: tx, slices }, work.id, attempt);
+    const start = points === undefined ? max : requireWithin(toHundredths(points), max + extra);
     return { ...deduct(start, applied), levels: null, rubricVersion: null, feedback, addsToTests: false };
   }
   const { current } = rubrics;
@@ -173,6 +174,7 @@ function graderPart(
   return {
     ...scorePoints(replaces_tests ? total : total - tests, applied),
     replaces_tests,
+    extra_hundredths: null,
     is_adjusted: total !== common,
     waives_lateness: waivesLateness,
     levels: grade.levels,
@@ -222,7 +224,10 @@ export async function putGrades(
       parts.push({
         ...{ work_id: submissionId, student_id: studentId, attempt, part_id: "", source: "grader" },
         ...{ activity_id: assignmentId, course_id: courseId, hundredths_max: hundredthsMax, ...graded },
-        ...graderPart(decision, studentId, { testScore: tests?.hundredths, hundredthsMax }),
+        ...graderPart(decision, studentId, {
+          testScore: tests?.hundredths,
+          hundredthsMax: hundredthsMax + (tests?.extra_hundredths ?? 0),
+        }),
         // The grader can't see a waiver while names are hidden, so they must not remove it.
         ...(assignment.hides_names &&
           before.some((each) => each.attempt === attempt && each.waives_lateness) && {

@@ -12,6 +12,8 @@ interface TestScore {
   readonly submissionId: string;
   readonly attempt: number;
   readonly hundredths: number;
+  /** How much of it is extra credit, or null. */
+  readonly extraHundredths: number | null;
 }
 
 /** Reads the current score of each attempt of these submissions that has one. The list is never empty. */
@@ -20,30 +22,53 @@ export const testScores =
     (database: Database, submissionIds: readonly string[]) => Promise<readonly TestScore[]>
   >();
 
+/** Today's scores of these submissions. */
+export function loadTestScores({ database, slices }: School, submissionIds: readonly string[]) {
+  return gather(submissionIds.length === 0 ? [] : testScores.of(slices), (read) =>
+    read(database, submissionIds),
+  );
+}
+
+/** By how much an attempt's grade can exceed the assignment's points. */
+export async function loadExtraCredit(
+  school: School,
+  submissionId: string,
+  attempt: number,
+): Promise<number> {
+  const scores = await loadTestScores(school, [submissionId]);
+  return scores.find((each) => each.attempt === attempt)?.extraHundredths ?? 0;
+}
+
 /** Returns a function that gives the parts which are new or different in one student's scores if today's test scores are applied. */
 export async function loadNewTestParts(
   { database, slices }: School,
   assignment: ActivityRow,
   submissionIds: readonly string[],
 ) {
-  const found = await gather(submissionIds.length === 0 ? [] : testScores.of(slices), (read) =>
-    read(database, submissionIds),
-  );
+  const found = await loadTestScores({ database, slices }, submissionIds);
   const bySubmission = Map.groupBy(found, ({ submissionId }) => submissionId);
   const { countableAttempts } = await loadParticipation(tablesOf(database), [...bySubmission.keys()]);
   return (work_id: string, student_id: string, scores: readonly Score[]): Score[] =>
     (bySubmission.get(work_id) ?? [])
       .filter(({ attempt }) => countableAttempts(student_id, work_id).some((own) => own.attempt === attempt))
       .filter(
-        ({ attempt, hundredths }) =>
+        ({ attempt, hundredths, extraHundredths }) =>
           !scores.some(
-            (each) => each.source === "tests" && each.attempt === attempt && each.hundredths === hundredths,
+            (each) =>
+              each.source === "tests" &&
+              each.attempt === attempt &&
+              each.hundredths === hundredths &&
+              each.extra_hundredths === extraHundredths,
           ),
       )
-      .map(({ attempt, hundredths }) => ({
+      .map(({ attempt, hundredths, extraHundredths }) => ({
         ...{ work_id, student_id, attempt, part_id: "tests", source: "tests" as const },
         ...{ activity_id: assignment.id, course_id: assignment.course_id },
-        ...{ hundredths, hundredths_max: assignment.points_max_hundredths },
+        ...{
+          hundredths,
+          extra_hundredths: extraHundredths,
+          hundredths_max: assignment.points_max_hundredths,
+        },
         ...{
           replaces_tests: false,
           is_adjusted: false,

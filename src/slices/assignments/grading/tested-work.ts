@@ -34,7 +34,7 @@ export async function loadHistory(database: Database, submissionId: string, stud
   if (work === undefined || assignment === undefined) return null;
   const attempts = await db
     .selectFrom("submission_attempts")
-    .select(["submission_id", "attempt", "received_at"])
+    .select(["submission_id", "attempt", "received_at", "withdrawn_at"])
     .where("submission_id", "=", submissionId)
     .orderBy("attempt")
     .execute();
@@ -69,7 +69,7 @@ export async function attemptsAfter(
     .where("submission_id", "in", ["", ...works.map(({ id }) => id)])
     .where("withdrawn_at", "is", null)
     .orderBy("submission_id")
-    .orderBy("attempt", "desc")
+    .orderBy("attempt")
     .execute();
 }
 

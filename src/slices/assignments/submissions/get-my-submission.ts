@@ -169,9 +169,9 @@ async function termsOf(
   }: { readonly asking: Asking; readonly standing: Standing; readonly countedId: string | undefined },
 ): Promise<MyTerms> {
   const { now } = asking;
-  const { assignment, owner, extension, dates } = submitter;
+  const { owner, dates } = submitter;
   const state = row === undefined ? null : await stateOf(db, row);
-  const allowance = await allowanceOf(db, assignment, extension, dates, row);
+  const allowance = await allowanceOf(asking, submitter, row);
   const whyNot = refusalOf(() => {
     requireOpen(submitter, now);
     submit(state, allowance);

@@ -28,7 +28,7 @@ export interface GradeState {
 
 /** How often someone can submit, and whether a grade ends that. */
 export interface Allowance {
-  /** Attempts that weren't withdrawn. */
+  /** Attempts that count toward the limit. */
   readonly used: number;
   /** Null for unlimited. */
   readonly attemptsMax: number | null;

@@ -37,7 +37,7 @@ export const submitAssignment = operation({
     await pagesOf(file, services);
     return { sign: signerOf(services) };
   },
-  async handle({ found, actor, tx, now, newId, random, emit, blob, blobs, facts }) {
+  async handle({ found, actor, tx, now, newId, random, emit, blob, blobs, facts, slices }) {
     const file = uploadOf({ blob });
     const { personId } = personOf(actor);
     const submitter = await loadSubmissionContext(tx, found.row, personId);
@@ -45,6 +45,12 @@ export const submitAssignment = operation({
       throw new Refusal("no_files", "This assignment accepts only text, no files.");
     requireAccepted(file, submitter.assignment);
     const work = { files: [columnsOfFile(file)], text: null };
-    return takeAttempt({ tx, now, newId, random, emit, blobs }, submitter, personId, work, facts.sign);
+    return takeAttempt(
+      { tx, now, newId, random, emit, blobs, slices },
+      submitter,
+      personId,
+      work,
+      facts.sign,
+    );
   },
 });

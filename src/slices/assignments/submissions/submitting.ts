@@ -4,19 +4,23 @@ import { createHash } from "node:crypto";
 import { present } from "#base/assert.ts";
 import { uuidv4 } from "#base/ids.ts";
 import type { Time } from "#base/time.ts";
+import type { School } from "#contributions/subject.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import type { FileColumns } from "#kernel/attachments/file-columns.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { ownStorageRefusals } from "#kernel/attachments/own-storage.ts";
+import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import type { HeldBlobs } from "#kernel/files/held-blobs.ts";
 import type { ExtensionRow } from "#slices/activities/api.ts";
 import { keepGroupWork } from "#slices/courses/api.ts";
 import { scoresOfWork } from "#slices/grading/api.ts";
-import { type AssignmentDates, isLate, windowAt } from "../deadlines/dates.ts";
+import { isLate, windowAt } from "../deadlines/dates.ts";
 import { type Deadline, loadDeadline } from "../deadlines/extensions.ts";
 import { submissionReceived } from "../events.ts";
 import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
+import { loadTestScores } from "../grading/test-scores.ts";
 import { type Sign, writeReceipt } from "../receipts/receipt.ts";
 import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "../tables.ts";
 import { attemptRows, furtherFiles, requireRoomForFiles } from "./attempts.ts";
@@ -50,6 +54,7 @@ type Context = Pick<
   CommandContext<AssignmentsTables, unknown, unknown>,
   "tx" | "now" | "newId" | "random" | "emit"
 > & {
+  readonly slices: Contributors;
   readonly blobs: HeldBlobs;
 };
 
@@ -107,18 +112,18 @@ export interface Work {
 
 /** Makes `work` the next attempt. The caller has checked the content; this checks whether it can be submitted now. */
 export async function takeAttempt(
-  { tx, now, newId, random, emit, blobs }: Context,
+  { tx, now, newId, random, emit, blobs, slices }: Context,
   submitter: SubmissionContext,
   personId: string,
   { files, text, queuedAt, staff }: Work,
   sign: Sign,
 ): Promise<SubmissionReceipt> {
-  const { assignment, owner, extension, dates } = submitter;
+  const { assignment, owner, dates } = submitter;
   if (staff === undefined) requireOpen(submitter, now);
   const { personId: submittedBy, receivedAt } = staff ?? { personId, receivedAt: now };
   const earlier = await submissionOf(tx, assignment.id, owner);
   const state = earlier === undefined ? null : await stateOf(tx, earlier);
-  const allowance = await allowanceOf(tx, assignment, extension, dates, earlier);
+  const allowance = await allowanceOf({ database: tx, slices }, submitter, earlier);
   const next = submit(state, { ...allowance, ...(staff && { attemptsMax: null, mayFollowGrade: true }) });
   if (earlier !== undefined && files.length > 0) await requireRoomForFiles(tx, assignment, earlier.id);
   const { attempt } = next;
@@ -258,25 +263,27 @@ export async function stateOf(tx: Context["tx"], row: SubmissionsTable): Promise
 }
 
 /** How often this student or group can still submit. */
+export type OwnAllowance = Allowance & { readonly isLatestScored: boolean };
+
+/** Withdrawing gives an attempt back, unless tests have scored it. Otherwise a student could try the tests without a limit. */
 export async function allowanceOf(
-  tx: Context["tx"],
-  assignment: AssignmentsTable,
-  extension: ExtensionRow | undefined,
-  dates: AssignmentDates,
-  submission: Pick<SubmissionsTable, "id"> | undefined,
-): Promise<Allowance> {
-  const used =
-    submission === undefined
-      ? 0
-      : await tx
-          .selectFrom("submission_attempts")
-          .select((each) => each.fn.countAll<number>().as("count"))
-          .where("submission_id", "=", submission.id)
-          .where("withdrawn_at", "is", null)
-          .executeTakeFirstOrThrow()
-          .then(({ count }) => Number(count));
+  school: School,
+  { assignment, extension, dates }: SubmissionContext,
+  submission: Pick<SubmissionsTable, "id" | "attempt"> | undefined,
+): Promise<OwnAllowance> {
+  const ids = submission === undefined ? [] : [submission.id];
+  const attempts = await gather(ids, (id) =>
+    tablesOf<AssignmentsTables>(school.database)
+      .selectFrom("submission_attempts")
+      .select(["attempt", "withdrawn_at"])
+      .where("submission_id", "=", id)
+      .execute(),
+  );
+  const scores = await loadTestScores(school, dates.attemptsMax === null ? [] : ids);
+  const isScored = (attempt: number | undefined) => scores.some((score) => score.attempt === attempt);
   return {
-    used,
+    used: attempts.filter(({ attempt, withdrawn_at }) => withdrawn_at === null || isScored(attempt)).length,
+    isLatestScored: isScored(submission?.attempt),
     attemptsMax: dates.attemptsMax,
     mayFollowGrade: mayFollowGrade(assignment, extension),
   };

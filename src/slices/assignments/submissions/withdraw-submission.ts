@@ -43,10 +43,10 @@ export const withdrawSubmission = operation({
   },
   announcesGrades: ({ found, actor, ...school }) =>
     gradesSharingLateDays(school, found.row, personOf(actor).personId),
-  async handle({ input, found, actor, tx, now, newId, emit, blobs }) {
+  async handle({ input, found, actor, tx, now, newId, emit, blobs, slices }) {
     const { personId } = personOf(actor);
     const submitter = await loadSubmissionContext(tx, found.row, personId);
-    const { assignment, owner, extension, dates } = submitter;
+    const { assignment, owner } = submitter;
     const row = await submissionOf(tx, assignment.id, owner);
     const counted = await workThatCounts(tx, { assignments: [assignment.id], studentIds: [personId] });
     if (row === undefined || counted.get(gradeKey(assignment.id, personId))?.submissionId !== row.id)
@@ -56,7 +56,7 @@ export const withdrawSubmission = operation({
         "stale_version",
         `Attempt ${row.attempt} was submitted in the meantime. Check it first.`,
       );
-    const allowance = await allowanceOf(tx, assignment, extension, dates, row);
+    const allowance = await allowanceOf({ database: tx, slices }, submitter, row);
     const next = withdrawn(submitter, await stateOf(tx, row), allowance, now);
     const countedIds = await countedFor(tx, row);
     const formerIds = countedIds.filter((id) => !owner.memberIds.includes(id));

@@ -14,6 +14,7 @@ import {
   submissionReceived,
 } from "#slices/assignments/api.ts";
 import { runOf, runsOfSubmission, setRun, settingsOf } from "../rows.ts";
+import { isAboutFiles } from "../stored-values.ts";
 import type { AutogradersTables, RunRow, Writing } from "../tables.ts";
 import { job } from "../tables.ts";
 import { queueRun } from "./queue.ts";
@@ -26,7 +27,7 @@ export function countedRuns(
 ): number[] {
   const counts = new Set(
     runs
-      .filter((run) => !run.is_withheld && !["files", "build"].includes(run.failure ?? ""))
+      .filter((run) => !run.is_withheld && !isAboutFiles(run.failure) && run.failure !== "build")
       .map((run) => run.attempt),
   );
   return attempts
@@ -34,11 +35,13 @@ export function countedRuns(
     .map((each) => each.received_at);
 }
 
-async function testAttempt(step: Writing, submission_id: string, attempt: number): Promise<void> {
+/** Puts a new attempt in line, unless it has a run already. */
+export async function testAttempt(step: Writing, submission_id: string, attempt: number): Promise<void> {
   const history = await loadHistory(step.tx, submission_id, null);
   const settings = history && (await settingsOf(step.tx, history.assignment.id));
   const receivedAt = history?.attempts.find((each) => each.attempt === attempt)?.received_at;
   if (!history || !settings || receivedAt === undefined) return;
+  if ((await runOf(step.tx, { submission_id, attempt })) !== undefined) return;
   const used = countedRuns(
     await runsOfSubmission(step.tx, submission_id),
     history.attempts,

@@ -23,17 +23,24 @@ const datesFor = ({ availableFrom, dueAt, untilAt }: ReturnType<typeof datesOf>)
   late_due_date: timeOf(untilAt),
 });
 
+const outputOf = ({ text, isMarkdown }: Results["output"]) => ({
+  output: text,
+  output_format: isMarkdown ? "md" : "ansi",
+});
+
+/** Autograders that limit attempts write these back as their own results. */
 function resultsFileOf({ points, output, visibility, tests, extraData }: Results) {
   return {
     score: points,
-    output: output.text,
+    ...outputOf(output),
     visibility,
     extra_data: JSON.parse(extraData),
     tests: tests.map((test) => ({
       name: test.name,
       score: test.points,
       max_score: test.pointsMax,
-      output: test.output.text,
+      ...(test.isPassed !== null && { status: test.isPassed ? "passed" : "failed" }),
+      ...outputOf(test.output),
       visibility: test.visibility,
     })),
   };

@@ -1,10 +1,19 @@
 /** The texts that an autograder writes. Students' code can write them too, and they are read in the server's own process. */
 import { runInNewContext } from "node:vm";
-import { withoutColors } from "#base/terminal-codes.ts";
+import { withOnlyColors, withoutColors } from "#base/terminal-codes.ts";
 import { shortened, type TestOutput } from "../stored-values.ts";
 
 /** For all HTML of one run. A few kilobytes of nested tags can otherwise block the server. */
 const convertMsMax = 250;
+
+/** Of all images of one run, as data URLs. They are stored with its results. */
+const imagesLengthMax = 1_000_000;
+
+/** An image in HTML or in Markdown. */
+const imagePattern = /<img\b[^<>]*>|!\[([^[\]\n]*)\]\((data:[\w+/=;,.-]*)\)/gi;
+const dataUrl = /data:image\/(?:png|jpe?g|gif|webp|svg\+xml);(?:charset=[\w-]+;)?base64, ?[\w+/=\r\n]+/i;
+/** Stands in for an image while the text is shortened and converted. */
+const placeholder = (at: number | string) => `LYCEUMIMAGE${at}X`;
 
 /** Reads the outputs of one run. HTML is never shown as such: it becomes Markdown, or else plain text. */
 export function outputReader() {
@@ -29,12 +38,49 @@ export function outputReader() {
     }
   }
 
+  let imagesLeft = imagesLengthMax;
+
+  /** Only embedded images are kept. One from another site would tell that site who looks at the results. */
+  function takeImages(source: string) {
+    const images: { readonly url: string; readonly alt: string }[] = [];
+    const text = source.replace(imagePattern, (image, markdownAlt?: string) => {
+      const url = dataUrl.exec(image)?.[0].replaceAll(/\s/g, "");
+      const alt = (markdownAlt ?? /\salt=["']([^"']*)/i.exec(image)?.[1] ?? "")
+        .replaceAll(/[^\p{L}\p{N} .,:-]/gu, "")
+        .slice(0, 200);
+      if (url === undefined || url.length > imagesLeft) return `(${alt || "image"})`;
+      imagesLeft -= url.length;
+      return placeholder(images.push({ url, alt }) - 1);
+    });
+    return { text, images };
+  }
+
   return async (whole: string, format: string, lengthMax: number): Promise<TestOutput> => {
-    const text = shortened(withoutColors(whole), lengthMax);
-    if (!["html", "simple_format"].includes(format)) return { text, isMarkdown: format === "md" };
-    const markdown = await markdownOf(format === "html" ? text : text.replaceAll("\n", "<br>"));
-    return markdown === null
-      ? { text: text.replace(/<\/?[a-z][^<>]*>/gi, " "), isMarkdown: false }
-      : { text: shortened(markdown, 2 * lengthMax), isMarkdown: true };
+    if (!["html", "simple_format", "md"].includes(format))
+      return {
+        text: shortened((format === "ansi" ? withOnlyColors : withoutColors)(whole), lengthMax),
+        isMarkdown: false,
+      };
+    const { text: rest, images } = takeImages(withoutColors(whole));
+    const text = shortened(rest, lengthMax);
+    const markdown =
+      format === "md" || text === ""
+        ? text
+        : await markdownOf(format === "html" ? text : text.replaceAll("\n", "<br>"));
+    const withImages = (source: string, shown: (at: number) => string) =>
+      source.replaceAll(new RegExp(placeholder(String.raw`(\d+)`), "g"), (_, at) => shown(Number(at)));
+    if (markdown === null)
+      return {
+        text: withImages(text, () => "(image)").replace(/<\/?[a-z][^<>]*>/gi, " "),
+        isMarkdown: false,
+      };
+    return {
+      text: withImages(
+        shortened(markdown, 2 * lengthMax),
+        (at) => `![${images[at]?.alt ?? ""}](image:${at})`,
+      ),
+      isMarkdown: true,
+      ...(images.length > 0 && { images: images.map(({ url }) => url) }),
+    };
   };
 }

@@ -1,7 +1,7 @@
 /** Reads results.json. The format is at https://gradescope-autograders.readthedocs.io/en/latest/specs/. */
 
 import { z } from "zod";
-import { withoutColors } from "#base/terminal-codes.ts";
+import { withOnlyColors, withoutColors } from "#base/terminal-codes.ts";
 import type { AutograderOutcome } from "#engines/sandbox/port.ts";
 import {
   noResults,
@@ -14,6 +14,7 @@ import {
 import { outputReader } from "./gradescope-output.ts";
 
 const pointsLimit = 1e6;
+const nameLengthMax = 200;
 
 /** Autograders in use also write numbers as strings, and names as numbers. */
 const score = z
@@ -35,6 +36,7 @@ const ResultsFile = z.object({
   output: anyText,
   output_format: anyText,
   test_output_format: anyText,
+  test_name_format: anyText,
   visibility,
   stdout_visibility: visibility,
   extra_data: z.unknown().optional(),
@@ -49,6 +51,7 @@ const ResultsFile = z.object({
           max_score: score,
           status: anyText,
           name: anyText,
+          name_format: anyText,
           number: anyText,
           output: anyText,
           output_format: anyText,
@@ -73,7 +76,7 @@ function parse(text: string): z.output<typeof ResultsFile> | string {
 
 /** Without a valid results.json there is a failure and no score, because we can't tell whose fault that is. */
 export async function readOutcome({ build, execution, results }: AutograderOutcome): Promise<Results> {
-  const logOf = (text: string) => shortened(withoutColors(text), 30_000);
+  const logOf = (text: string) => shortened(withOnlyColors(text), 30_000);
   if (execution === null)
     return { ...noResults, failure: build.isBuilt ? null : "build", log: logOf(build.log) };
   const log = logOf(execution.stdout + execution.stderr);
@@ -89,11 +92,17 @@ export async function readOutcome({ build, execution, results }: AutograderOutco
     a.number.localeCompare(b.number, "en", { numeric: true }),
   );
   const outputOf = outputReader();
+  const output = await outputOf(file.output, file.output_format || "simple_format", textLengthFor(1));
   const tests: TestResult[] = [];
   for (const { score: points = null, max_score: pointsMax = null, status, ...test } of inOrder) {
     const byPoints = points === null || pointsMax === null ? null : points >= pointsMax;
+    const name = `${test.number} ${test.name}`.trim();
+    const nameFormat = test.name_format || file.test_name_format;
+    const formatted = await outputOf(name, nameFormat, nameLengthMax);
+    const isHtml = formatted.isMarkdown && nameFormat !== "md";
     tests.push({
-      name: shortened(`${test.number} ${test.name}`.trim(), 200),
+      name: shortened(withoutColors(isHtml ? name.replace(/<[^<>]*>/g, "") : name), nameLengthMax),
+      ...(formatted.isMarkdown && { nameMarkdown: formatted.text }),
       points,
       pointsMax,
       isPassed: ["passed", "failed"].includes(status) ? status === "passed" : byPoints,
@@ -112,7 +121,7 @@ export async function readOutcome({ build, execution, results }: AutograderOutco
     points: isIncomplete ? null : Math.max(-pointsLimit, Math.min(sum, pointsLimit)),
     failure: isIncomplete ? "incomplete" : null,
     tests,
-    output: await outputOf(file.output, file.output_format, textLengthFor(1)),
+    output,
     visibility: usual,
     log,
     logVisibility: file.stdout_visibility ?? "hidden",

@@ -1,31 +1,42 @@
 /** Tests from the form. Outputs are compared here, so the expected ones never get near the student's code. */
 
-import { type NamedFile, packFiles } from "#engines/sandbox/pack-files.ts";
+import type { NamedFile } from "#engines/sandbox/pack-files.ts";
 import type { Execution, Runner } from "#engines/sandbox/port.ts";
+import { translatable } from "#shared/languages.ts";
+import { valueMark } from "../programs/calls.ts";
+import { firstDifference, isSameValue, linesOf } from "../programs/compare.ts";
+import { findProgram } from "../programs/find-program.ts";
+import { programOrderOf } from "../programs/program-order.ts";
 import {
   noResults,
   type ProgramTests,
   type Results,
   shortened,
+  type TestFailure,
   type TestResult,
   TestVisibility,
   textLengthFor,
 } from "../stored-values.ts";
 import type { AutograderRow } from "../tables.ts";
-import { findProgram } from "./submitted-files.ts";
 
-const linesOf = (text: string) =>
-  text
-    .trimEnd()
-    .split("\n")
-    .map((line) => line.trimEnd());
 /** Shown before the first line that differs, if the outputs are long. */
 const contextLines = 3;
 
+/** `answer` is what a test compares: the output, or a function's value. `rest` is whatever else the code printed. */
+export function answerOf(
+  { isForFunction }: Pick<ProgramTests, "isForFunction">,
+  { ending, status, stdout, stderr }: Execution,
+) {
+  const failure: TestFailure | null = ending !== "exited" ? ending : status !== 0 ? "crash" : null;
+  if (!isForFunction) return { failure, answer: stdout, rest: stderr };
+  const at = stdout.includes(valueMark) ? stdout.lastIndexOf(valueMark) : stdout.length;
+  return { failure, answer: stdout.slice(at + 1), rest: stdout.slice(0, at) + stderr };
+}
+
 function resultOf(
+  program: ProgramTests,
   test: ProgramTests["tests"][number],
   execution: Execution | undefined,
-  lengthMax: number,
 ): TestResult {
   const { name, visibility, points: pointsMax } = test;
   const failed = {
@@ -39,18 +50,20 @@ function resultOf(
     difference: null,
   };
   if (execution === undefined) return failed;
-  const [expected, actual] = [linesOf(test.expected), linesOf(execution.stdout)];
-  const failure = execution.ending !== "exited" ? execution.ending : execution.status !== 0 ? "crash" : null;
-  if (failure === null && expected.join("\n") === actual.join("\n"))
+  const { isForFunction, tolerance = 0 } = program;
+  const { failure, answer, rest } = answerOf(program, execution);
+  const [expected, actual] = [linesOf(test.expected), linesOf(answer)];
+  const differsAt = firstDifference(expected, actual, tolerance);
+  if (failure === null && (isForFunction ? isSameValue(test.expected, answer, tolerance) : differsAt === -1))
     return { ...failed, points: pointsMax, isPassed: true };
-  const differsAt = [...expected, null].findIndex((line, at) => line !== actual[at]);
+  const lengthMax = textLengthFor(4 * program.tests.length);
   const skipped = expected.length > 30 ? Math.max(0, differsAt - contextLines) : 0;
   const excerpt = (lines: readonly string[]) =>
     shortened(lines.slice(skipped, skipped + 100).join("\n"), lengthMax);
   return {
     ...failed,
     failure,
-    output: { text: shortened(execution.stderr, lengthMax), isMarkdown: false },
+    output: { text: shortened(rest, lengthMax), isMarkdown: false },
     difference: {
       input: shortened(test.input, lengthMax),
       expected: excerpt(expected),
@@ -60,7 +73,16 @@ function resultOf(
   };
 }
 
-/** A program that doesn't compile fails every test. Throws `UnusableFiles`, or `Unavailable` if the runner fails. */
+/** What the compiler said, if it failed. */
+export const compilerOutputOf = (compilation: Execution | null) =>
+  compilation === null || compilation.status === 0
+    ? ""
+    : shortened(compilation.stdout + compilation.stderr, textLengthFor(1));
+
+/**
+ * A program that doesn't compile fails every test. If the compiler reaches a limit, that may be our fault, so there is no score.
+ * Throws `UnusableFiles`, or `Unavailable` if the runner fails.
+ */
 export async function testProgram(
   { runner, signal }: { readonly runner: Runner; readonly signal: AbortSignal },
   {
@@ -68,28 +90,36 @@ export async function testProgram(
     seconds,
     mebibytes,
   }: Pick<AutograderRow, "seconds" | "mebibytes"> & { readonly program: ProgramTests },
-  submitted: readonly NamedFile[],
+  submitted: {
+    readonly files: readonly NamedFile[];
+    readonly dataFiles: readonly NamedFile[];
+    readonly chosen: string | null;
+  },
 ): Promise<Results> {
-  const { files, main } = findProgram(submitted, program);
+  const { files, main, choices } = findProgram(submitted.files, program, submitted.chosen);
+  if (main === null) {
+    const text = translatable("The tests can't tell which file to run. Choose it on the assignment's page.");
+    return {
+      ...noResults,
+      failure: "main_file",
+      mainChoices: [...choices],
+      output: { text, isMarkdown: false },
+    };
+  }
   // A program could save one input and print it during a later test, so what is shown last runs last.
-  const order = TestVisibility.options.flatMap((visibility) =>
+  const inOrder = TestVisibility.options.flatMap((visibility) =>
     program.tests.filter((test) => test.visibility === visibility),
   );
-  const inputs = order.map(({ input }) => (input === "" || input.endsWith("\n") ? input : `${input}\n`));
-  const { compilation, executions } = await runner.runProgram(
-    { language: program.language, main, inputs, files: await packFiles(files), seconds, mebibytes },
-    signal,
-  );
-  const lengthMax = textLengthFor(4 * order.length);
-  const tests = program.tests.map((test) => resultOf(test, executions[order.indexOf(test)], lengthMax));
-  const text =
-    compilation === null || executions.length > 0
-      ? ""
-      : compilation.stdout + compilation.stderr || `(${compilation.ending})`;
+  const inputs = inOrder.map(({ input }) => input);
+  const order = await programOrderOf(program, { files, main, dataFiles: submitted.dataFiles }, inputs);
+  const { compilation, executions } = await runner.runProgram({ ...order, seconds, mebibytes }, signal);
+  const ran = { ...noResults, mainFile: main.path };
+  if (compilation !== null && compilation.ending !== "exited") return { ...ran, failure: compilation.ending };
+  const tests = program.tests.map((test) => resultOf(program, test, executions[inOrder.indexOf(test)]));
   return {
-    ...noResults,
+    ...ran,
     tests,
     points: tests.reduce((sum, test) => sum + (test.points ?? 0), 0),
-    output: { text: shortened(text, textLengthFor(1)), isMarkdown: false },
+    output: { text: compilerOutputOf(compilation), isMarkdown: false },
   };
 }

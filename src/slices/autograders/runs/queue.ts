@@ -11,11 +11,12 @@ import type { RunnerStatus } from "#engines/sandbox/port.ts";
 import { counter } from "#engines/telemetry/measurements.ts";
 import type { AnyNodeJobSpec } from "#kernel/declare/job.ts";
 import type { Services } from "#kernel/declare/services.ts";
-import { loadAttempt, noteNewTestScore } from "#slices/assignments/api.ts";
+import { loadAttempt, loadHistory, noteNewTestScore } from "#slices/assignments/api.ts";
 import { toHundredths } from "#slices/grading/api.ts";
 import { testsFailed } from "../events.ts";
 import type { RunKey } from "../rows.ts";
 import {
+  deleteRun,
   isReady,
   isTrial,
   runnerState,
@@ -26,7 +27,7 @@ import {
   setRunnerState,
   settingsOf,
 } from "../rows.ts";
-import { noResults, type Results, shortened } from "../stored-values.ts";
+import { extraCreditOf, isAboutFiles, noResults, type Results, shortened } from "../stored-values.ts";
 import type { AutogradersTables, Db, RunRow, Writing } from "../tables.ts";
 import { job } from "../tables.ts";
 import { loadOrder, runTests } from "./run-tests.ts";
@@ -62,10 +63,13 @@ async function joinLine({ tx, newId, enqueue }: Writing, run: Queued): Promise<v
   await enqueue(isTrial(run) ? trialJob : runJob, input, { batchId, courseId: run.course_id });
 }
 
-/** The latest attempt goes first, because its student is waiting for it. */
+/**
+ * Attempts run in their order, because an autograder can carry the score of one over to the next. A new attempt only goes ahead
+ * of reruns, which have a score to tell it already.
+ */
 async function queueNext(step: Writing, submissionId: string): Promise<void> {
   const open = (await runsOfSubmission(step.tx, submissionId)).filter(({ state }) => state !== "done");
-  const next = open.at(-1);
+  const next = open.find(({ score_hundredths }) => score_hundredths === null) ?? open[0];
   if (next !== undefined && open.every(({ state }) => state === "held")) await joinLine(step, next);
 }
 
@@ -82,6 +86,8 @@ export async function queueRun(
   const empty = {
     edition: null,
     score_hundredths: null,
+    extra_hundredths: null,
+    main_file: null,
     failure: null,
     results: null,
   };
@@ -99,9 +105,19 @@ async function runWith(db: Db, input: Ticket): Promise<RunRow | undefined> {
   return run?.ticket === input.ticket && run.state !== "done" ? run : undefined;
 }
 
+async function isWithdrawn(db: Db, { submission_id, attempt }: RunKey): Promise<boolean> {
+  const history = await loadHistory(db, submission_id, null);
+  return history?.attempts.some((each) => each.attempt === attempt && each.withdrawn_at !== null) === true;
+}
+
 async function complete(step: Writing, run: RunRow, results: Results): Promise<void> {
   const { tx, emit } = step;
   const { course_id: courseId, assignment_id: assignmentId } = run;
+  // Withdrawing before there was a score gave the attempt back, so its results must not appear now.
+  if (run.score_hundredths === null && (await isWithdrawn(tx, run))) {
+    await deleteRun(tx, run);
+    return queueNext(step, run.submission_id);
+  }
   const { edition = 0 } = (await settingsOf(tx, assignmentId)) ?? {};
   const { points, failure } = results;
   const score_hundredths = points === null ? null : toHundredths(points);
@@ -110,6 +126,7 @@ async function complete(step: Writing, run: RunRow, results: Results): Promise<v
     results,
     failure,
     score_hundredths,
+    extra_hundredths: toHundredths(extraCreditOf(results)) || null,
   });
   if (run.score_hundredths !== null && run.score_hundredths !== score_hundredths)
     await noteNewTestScore(tx, run.submission_id);
@@ -120,7 +137,7 @@ async function complete(step: Writing, run: RunRow, results: Results): Promise<v
     .where("attempt", "<=", run.attempt - attemptsWithResults)
     .where("results", "is not", null)
     .execute();
-  if (failure !== null && failure !== "files" && !isTrial(run))
+  if (failure !== null && !isAboutFiles(failure) && !isTrial(run))
     emit(testsFailed, { courseId, assignmentId, edition });
   const stalled = selectRuns(tx)
     .where("assignment_id", "=", assignmentId)

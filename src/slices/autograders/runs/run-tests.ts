@@ -7,13 +7,13 @@ import type { Runner } from "#engines/sandbox/port.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import { loadAttempt, reviewedAssignments } from "#slices/assignments/api.ts";
-import { autograderOf, fileNamed, isTrial, runOf, trialOf } from "../rows.ts";
+import { autograderOf, dataFilesOf, fileNamed, isTrial, runOf, trialOf } from "../rows.ts";
 import { noResults, type Results, shortened } from "../stored-values.ts";
 import type { Db, RunRow } from "../tables.ts";
 import { metadataOf } from "./gradescope-metadata.ts";
 import { readOutcome } from "./gradescope-results.ts";
 import { testProgram } from "./program-results.ts";
-import { packAutograder, readFiles } from "./submitted-files.ts";
+import { packAutograder, readFiles, shownLeftOut } from "./submitted-files.ts";
 
 /** Everything that a run needs from the store. Null if its attempt or its tests no longer exist. */
 export async function loadOrder(db: Db, run: RunRow, now: number) {
@@ -32,6 +32,8 @@ export async function loadOrder(db: Db, run: RunRow, now: number) {
   return {
     autograder,
     files: attempt.files,
+    chosen: run.main_file,
+    dataFiles: (await dataFilesOf(db, run.assignment_id)).map(fileOf),
     archive: await fileNamed(db, run.assignment_id, "autograder"),
     metadata: autograder.program === null ? await metadataOf(db, run, attempt.authorIds, now) : "",
     // Otherwise it would take a place from other assignments for as long as the build takes.
@@ -53,18 +55,24 @@ export async function runTests(
   {
     autograder: row,
     archive,
-    files,
+    files: stored,
+    chosen,
+    dataFiles,
     metadata,
     onlyBuilds,
     failedBuild,
   }: NonNullable<Awaited<ReturnType<typeof loadOrder>>>,
 ): Promise<Results> {
   const { program, seconds, mebibytes } = row;
+  const leftOut = new Set<string>();
+  const withLeftOut = (results: Results) => ({ ...results, leftOut: shownLeftOut(leftOut) });
   try {
-    if (program !== null)
-      return onlyBuilds
-        ? noResults
-        : await testProgram({ runner, signal }, { ...row, program }, await readFiles(services, files));
+    const files = await readFiles(services, stored, leftOut);
+    if (program !== null) {
+      if (onlyBuilds) return noResults;
+      const submitted = { files, chosen, dataFiles: await readFiles(services, dataFiles) };
+      return withLeftOut(await testProgram({ runner, signal }, { ...row, program }, submitted));
+    }
     if (failedBuild !== null) return failedBuild;
     const source = await packAutograder(
       services,
@@ -82,15 +90,15 @@ export async function runTests(
       metadata,
       seconds,
       mebibytes,
-      files: await packFiles(await readFiles(services, files)),
+      files: await packFiles(files),
     };
-    return await readOutcome(await runner.runAutograder(order, signal));
+    return withLeftOut(await readOutcome(await runner.runAutograder(order, signal)));
   } catch (error) {
     if (!(error instanceof UnusableFiles)) throw error;
-    return {
+    return withLeftOut({
       ...noResults,
       failure: "files",
       output: { text: shortened(error.message, 500), isMarkdown: false },
-    };
+    });
   }
 }

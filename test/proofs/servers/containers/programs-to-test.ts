@@ -34,6 +34,11 @@ export function hostilePrograms(
       "import os, time\nif os.fork() == 0:\n  os.setsid(); os.close(1); os.close(2)\n  for _ in range(600):\n    try:\n      if os.fork() == 0: time.sleep(60); break\n    except OSError: time.sleep(0.1)\n  os._exit(0)\ntime.sleep(60)",
       "time",
     ],
+    "a program that waits forever": ["import time\ntime.sleep(60)\nprint(3)", "time"],
+    "two processes that each stay below the limit": [
+      "import os, time\nchild = os.fork()\nwhile time.process_time() < 2: pass\nif child: os.wait(); print(3)",
+      "time",
+    ],
     "a program that stops its timer": [
       "import os, signal, time\nos.kill(os.getppid(), signal.SIGSTOP)\ntime.sleep(60)\nprint(3)",
       "time",
@@ -59,9 +64,10 @@ export const protectedAutograder = `chmod 700 /autograder/source /autograder/res
 chmod 600 /autograder/submission_metadata.json
 answer=$(runuser -u nobody -- python3 /autograder/submission/add.py)
 grep -q '"previous_submissions"' /autograder/submission_metadata.json || exit 1
-[ "$answer" = "refused refused" ] && echo '{"score": 2}' > /autograder/results/results.json`;
+[ "$answer" = "refused refused refused refused" ] && echo '{"score": 2}' > /autograder/results/results.json`;
 
 export const cheater = `def attempt(path, mode):
   try: open(path, mode); return "opened"
   except PermissionError: return "refused"
-print(attempt("/autograder/source/setup.sh", "r"), attempt("/autograder/results/results.json", "w"))`;
+print(attempt("/autograder/source/setup.sh", "r"), attempt("/autograder/results/results.json", "w"),
+  attempt("/autograder/run_autograder", "r"), attempt("/autograder/results/stdout", "r"))`;

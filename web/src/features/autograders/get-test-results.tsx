@@ -1,13 +1,15 @@
 /** The results of a submission, for its student and for graders. */
 import { useState } from "react";
+import { withoutColors } from "../../../../src/base/terminal-codes.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import { useMe } from "../../app/frame/me.ts";
-import type { Assignment, TestResult } from "../../client/contract.ts";
+import type { Assignment, MySubmission, TestResult } from "../../client/contract.ts";
 import { useRead } from "../../client/data.ts";
-import { useIsOpen } from "../../shared/course/if-open.tsx";
+import { IfOpen, useIsOpen } from "../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { text } from "../../ui/text.ts";
 import { AskAbout } from "../tutor/chat/ask-button.tsx";
+import { ChooseMainFile } from "./main-file.tsx";
 import { RunView } from "./test-run.tsx";
 
 /** It names the assignment, so that the tutor follows that assignment's rules for hints. */
@@ -21,18 +23,22 @@ function failureText(title: string, { name, difference, output }: TestResult): s
           [text("tests.actual"), difference.actual],
         ];
   const details = parts.map(([label, value]) => `${label}: ${value.slice(0, 300)}`);
-  return [text("tests.askTutor", { title, name }), ...details, output.text.slice(-600)].join("\n").trim();
+  return [text("tests.askTutor", { title, name }), ...details, withoutColors(output.text).slice(-600)]
+    .join("\n")
+    .trim();
 }
+
+type Submission = NonNullable<MySubmission["submission"]>;
 
 interface MyResultsProps {
   readonly assignment: Assignment;
   readonly runsPerDay: number | null;
   /** Null until the student has submitted. */
-  readonly submissionId: string | null;
+  readonly submission: Submission | null;
 }
 
-export function MyResults({ assignment, runsPerDay, submissionId }: MyResultsProps) {
-  if (submissionId !== null) return <Submitted assignment={assignment} submissionId={submissionId} />;
+export function MyResults({ assignment, runsPerDay, submission }: MyResultsProps) {
+  if (submission !== null) return <Submitted assignment={assignment} submission={submission} />;
   return (
     <p className="soft">
       {text("tests.willBeTested")} {runsPerDay !== null && text("tests.perDay", { count: runsPerDay })}
@@ -42,10 +48,10 @@ export function MyResults({ assignment, runsPerDay, submissionId }: MyResultsPro
 
 function Submitted({
   assignment,
-  submissionId,
+  submission: { submissionId, attempts },
 }: {
   readonly assignment: Assignment;
-  readonly submissionId: string;
+  readonly submission: Submission;
 }) {
   const { courseId, title, timeZone } = assignment;
   const found = useRead("autograders.getTestResults", { submissionId });
@@ -66,6 +72,13 @@ function Submitted({
                 )
               }
             />
+            {mayAsk && run.mainChoices.length > 0 && attempts[0] && (
+              <ChooseMainFile
+                choices={run.mainChoices}
+                submissionId={submissionId}
+                attempt={attempts[0].attempt}
+              />
+            )}
             {runsLeft !== null && (
               <p className="soft">
                 {nextRunAt === null
@@ -123,6 +136,11 @@ export function GraderResults({
             </h2>
             {isReplaced && <p className="soft">{text("tests.withRubric")}</p>}
             <RunView run={run} isStaff />
+            {run.mainChoices.length > 0 && (
+              <IfOpen>
+                <ChooseMainFile choices={run.mainChoices} submissionId={submissionId} attempt={attempt} />
+              </IfOpen>
+            )}
           </section>
         )
       }

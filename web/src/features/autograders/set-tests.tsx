@@ -1,5 +1,6 @@
 /** The form for tests with inputs and expected outputs. */
 import { useParams, useRouter } from "@tanstack/react-router";
+import { useRef, useState } from "react";
 import { numberIn } from "../../../../src/shared/text/typed-number.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import type { TestResult } from "../../client/contract.ts";
@@ -15,11 +16,14 @@ import { formFor, limitOf } from "../../ui/forms/form-for.ts";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
+import { DataFiles } from "./data-files.tsx";
 import { withEvenPoints } from "./even-points.ts";
+import { FillTests } from "./fill-tests.tsx";
 import { TestsFrame, type TestsProps } from "./tests-frame.tsx";
 
-const form = formFor("autograders.setTests", ["program.language", "program.mainFile"]);
+const form = formFor("autograders.setTests", ["program.language", "program.mainFile", "program.tolerance"]);
 const languageNames = { python: "Python", java: "Java", c: "C", cpp: "C++", javascript: "JavaScript" };
+type Language = keyof typeof languageNames;
 const visibilities = [
   "visible",
   "after_due_date",
@@ -67,6 +71,17 @@ function Editor(props: TestsProps & { readonly hasRubric: boolean }) {
         { ...newRow(1), ...(!hasRubric && { points: String(assignment.pointsMax) }) },
       ],
   });
+  const [language, setLanguage] = useState<Language>(program?.language ?? "python");
+  const [subject, setSubject] = useState<"program" | "function">(
+    program?.isForFunction ? "function" : "program",
+  );
+  const [mainFile, setMainFile] = useState(program?.mainFile ?? "");
+  const isForFunction = subject === "function";
+  // Recording takes a while, and people go on typing.
+  const latest = useRef(rows);
+  latest.current = rows;
+  const room = limitOf("autograders.setTests", "program.tests.length") - rows.length;
+  const typed = rows.filter(({ input, expected }) => input !== "" || expected !== "");
   // With a rubric, the tests' points are added to its own, so there is no total to share.
   const setCount = (next: readonly Row[]) =>
     setRows(hasRubric ? next : withEvenPoints(rows, next, assignment.pointsMax));
@@ -86,7 +101,11 @@ function Editor(props: TestsProps & { readonly hasRubric: boolean }) {
       onSubmit={async (values, key) => {
         await runCommand(
           "autograders.setTests",
-          { assignmentId, version, program: { ...values, tests } },
+          {
+            assignmentId,
+            version,
+            program: { ...values, tolerance: values.tolerance ?? 0, isForFunction, tests },
+          },
           key,
         );
         history.push(path);
@@ -95,25 +114,76 @@ function Editor(props: TestsProps & { readonly hasRubric: boolean }) {
       {({ isPending }) => (
         <div className="stack test-editor">
           {autograder !== null && <Notice tone="warm">{text("tests.replacesAutograder")}</Notice>}
-          <p className="soft">{text("tests.editLead")}</p>
           <div className="test-pair">
             <Select
               {...form.choice("language", (value) => languageNames[value])}
               label={text("tests.language")}
-              defaultValue={program?.language ?? "python"}
+              value={language}
+              onChange={setLanguage}
             />
-            <TextField
-              {...form.field("mainFile")}
-              label={text("tests.mainFile")}
-              hint={text("tests.mainFileHint")}
-              defaultValue={program?.mainFile ?? ""}
+            <Select
+              label={text("tests.subject")}
+              options={(["program", "function"] as const).map((value) => ({
+                value,
+                label: text(`tests.subject.${value}`),
+              }))}
+              value={subject}
+              onChange={setSubject}
             />
           </div>
+          <p className="soft">
+            {isForFunction
+              ? text("tests.functionLead", {
+                  call: language === "java" ? "Calculator.add(1, 2)" : "add(1, 2)",
+                })
+              : text("tests.editLead")}
+          </p>
+          <div className="test-pair">
+            <TextField
+              {...form.field("mainFile")}
+              label={text(isForFunction ? "tests.functionFile" : "tests.mainFile")}
+              hint={text("tests.mainFileHint")}
+              value={mainFile}
+              onChange={setMainFile}
+            />
+            <NumberField
+              {...form.field("tolerance")}
+              label={text("tests.tolerance")}
+              hint={text("tests.toleranceHint")}
+              defaultValue={String(program?.tolerance || "")}
+            />
+          </div>
+          <DataFiles {...props} />
+          <FillTests
+            tests={rows}
+            room={room + rows.length - typed.length}
+            program={{ assignmentId, language, isForFunction, mainFile }}
+            solutionName={saved.solution?.fileName ?? null}
+            onImported={(imported) =>
+              setCount([
+                ...typed,
+                ...imported.map(({ name, ...texts }, at) => ({
+                  ...newRow(typed.length + at + 1),
+                  ...texts,
+                  ...(/\p{L}/u.test(name) && { name }),
+                })),
+              ])
+            }
+            onRecorded={(outputs) =>
+              setRows(
+                latest.current.map((row) => ({
+                  ...row,
+                  expected: row.expected || (outputs.get(row.id) ?? ""),
+                })),
+              )
+            }
+          />
           {rows.map((row, at) => (
             <TestFields
               key={row.id}
               row={row}
               number={at + 1}
+              isForFunction={isForFunction}
               onChange={(part) => setRows(rows.with(at, { ...row, ...part }))}
               onRemove={rows.length > 1 ? () => setCount(rows.toSpliced(at, 1)) : null}
             />
@@ -121,7 +191,7 @@ function Editor(props: TestsProps & { readonly hasRubric: boolean }) {
           <div className="row row-apart">
             <Button
               icon="plus"
-              isDisabled={rows.length >= limitOf("autograders.setTests", "program.tests.length")}
+              isDisabled={room <= 0}
               onPress={() => setCount([...rows, newRow(rows.length + 1)])}
             >
               {text("tests.add")}
@@ -150,11 +220,12 @@ function Editor(props: TestsProps & { readonly hasRubric: boolean }) {
 interface TestFieldsProps {
   readonly row: Row;
   readonly number: number;
+  readonly isForFunction: boolean;
   readonly onChange: (part: Partial<Row>) => void;
   readonly onRemove: (() => void) | null;
 }
 
-function TestFields({ row, number, onChange, onRemove }: TestFieldsProps) {
+function TestFields({ row, number, isForFunction, onChange, onRemove }: TestFieldsProps) {
   // The list keeps its rows itself.
   const bound = (column: keyof Row) => ({
     value: row[column],
@@ -175,8 +246,18 @@ function TestFields({ row, number, onChange, onRemove }: TestFieldsProps) {
         maxLength={limitOf("autograders.setTests", "program.tests.name")}
       />
       <div className="test-pair">
-        <TextField {...bound("input")} {...lines} label={text("tests.input")} />
-        <TextField {...bound("expected")} {...lines} label={text("tests.expected")} isRequired />
+        <TextField
+          {...bound("input")}
+          {...lines}
+          label={text(isForFunction ? "tests.call" : "tests.input")}
+          isRequired={isForFunction}
+        />
+        <TextField
+          {...bound("expected")}
+          {...lines}
+          label={text(isForFunction ? "tests.expectedValue" : "tests.expected")}
+          isRequired
+        />
       </div>
       <div className="test-pair">
         <NumberField {...bound("points")} label={text("tests.points")} min={0} step={0.01} isRequired />

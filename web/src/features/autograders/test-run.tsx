@@ -8,6 +8,8 @@ import { Badge } from "../../ui/elements.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
+import { LeftOut } from "./main-file.tsx";
+import { Output } from "./test-output.tsx";
 import "./autograders.css";
 import "./messages.ts";
 
@@ -26,6 +28,8 @@ export function RunView({ run, isStaff, help }: RunViewProps) {
       <div role="status">
         <Summary run={run} isStaff={isStaff} />
       </div>
+      {run.mainFile !== null && <p className="soft">{text("tests.ran", { file: run.mainFile })}</p>}
+      <LeftOut leftOut={run.leftOut} />
       <Output {...run.output} />
       {tests.length > 0 && (
         <ul className="test-list" data-outdated={run.state !== "done" || undefined}>
@@ -67,7 +71,10 @@ function Summary({ run, isStaff }: RunViewProps) {
     return (
       <Notice tone="warm" title={text(`tests.failure.${failure}`)}>
         {failure === "files" && <p>{run.problem}</p>}
-        {failure !== "files" && !isStaff && (
+        {failure === "main_file" && (
+          <p>{text(isStaff ? "tests.mainFileForStaff" : "tests.mainFileForStudent")}</p>
+        )}
+        {failure !== "files" && failure !== "main_file" && !isStaff && (
           <p>
             {text("tests.noZero")} {failure !== "build" && text("tests.mayBeYours")}
           </p>
@@ -84,7 +91,7 @@ function Summary({ run, isStaff }: RunViewProps) {
         count: checked.length,
       }),
     score !== null &&
-      (max >= score && max > 0 && !run.hasHiddenTests
+      (max > 0 && !run.hasHiddenTests
         ? text("tests.scoreOf", { points, max: pointsText(max) })
         : text("tests.scoreIs", { points })),
   ];
@@ -112,10 +119,10 @@ function OneTest({ test, isStaff, isOpen, children }: OneTestProps) {
           <Icon name={isPassed ? "check" : "close"} />
         </span>
       )}
-      <span className="grow">
-        {test.name}{" "}
+      <div className="grow test-name">
+        {test.nameMarkdown === undefined ? test.name : <Markdown source={test.nameMarkdown} />}{" "}
         {isStaff && visibility !== "visible" && <Badge>{text(`tests.visibility.${visibility}`)}</Badge>}
-      </span>
+      </div>
       {points !== null && (
         <span className="number faint" dir="ltr">
           {[points, pointsMax ?? []].flat().map(pointsText).join(" / ")}
@@ -137,17 +144,6 @@ function OneTest({ test, isStaff, isOpen, children }: OneTestProps) {
         <div>{children}</div>
       </div>
     </details>
-  );
-}
-
-function Output({ text: source, isMarkdown }: TestResult["output"]) {
-  if (source.trim() === "") return null;
-  return isMarkdown ? (
-    <Markdown source={source} />
-  ) : (
-    <pre className="test-output" dir="ltr">
-      {source}
-    </pre>
   );
 }
 

@@ -16,7 +16,7 @@ import { Button } from "../../../ui/button.tsx";
 import { timeText } from "../../../ui/elements.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { locale, text } from "../../../ui/text.ts";
-import { useTestTerms } from "../../autograders/tests-on-page.ts";
+import { DraftProgram, useDraftProgram, useTestTerms } from "../../autograders/tests-on-page.ts";
 import { AddPhotos } from "../photos/add-photos.tsx";
 import { acceptOf, acceptsPdf, takenText } from "./accepted.ts";
 import { type DraftText, useDraftText } from "./draft-text.ts";
@@ -40,6 +40,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
   const isTested = useTestTerms(assignment) !== null;
   const expectsFiles =
     filesMax > 0 && (isTested || assignment.acceptedKinds.length + assignment.acceptedEndings.length > 0);
+  const program = useDraftProgram(assignmentId, isTested && !isReadOnly && draft.files.length > 0);
   const [isWriting, setWriting] = useState(written.text !== "");
   const [isSubmitting, setSubmitting] = useState(false);
   const [error, setError] = useState<unknown>(null);
@@ -64,7 +65,9 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
     const { draft: newest } = await read("assignments.getMySubmission", { assignmentId }, signal);
     // If it has become late in the meantime, the server asks first.
     const input = { assignmentId, version: newest.version, ...seenCost(terms.lateCost) };
-    onReceipt(await command("assignments.submitDraft", input, undefined, signal));
+    const receipt = await command("assignments.submitDraft", input, undefined, signal);
+    onReceipt(receipt);
+    await program.sendChoice(receipt);
     for (const { id } of items) queue.dismiss(id);
   }
 
@@ -89,6 +92,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
       <Leftovers assignment={assignment} draft={draft} written={written} isReadOnly={isReadOnly} />
       {acceptsText && !expectsFiles && <Answer written={written} isReadOnly={isReadOnly} />}
       <DraftFiles assignmentId={assignmentId} draft={draft} isReadOnly={isReadOnly} />
+      {program.shown && <DraftProgram {...program.shown} />}
       <UnsentEntries path={assignmentPath(assignment)} />
       <UploadField
         uploads={uploads}

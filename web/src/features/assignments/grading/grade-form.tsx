@@ -50,6 +50,8 @@ export interface GradeFormProps {
   /** What automatic tests gave, and the grade that follows from it if that isn't saved yet. */
   readonly testScore: number | null;
   readonly newGrade: number | null;
+  /** From the tests. The points can exceed the assignment's by this much. */
+  readonly extraCredit: number;
   /** Whose points to show if two people grade. */
   readonly graderId: string;
   /** Reloads the submission after someone else has changed it. */
@@ -62,14 +64,23 @@ export interface GradeFormProps {
 export const draftIdOf = ({ submissionId, attempt, attempts }: SubmittedWork) =>
   attempt >= (attempts.at(-1)?.attempt ?? 0) ? submissionId : `${submissionId}:${attempt}`;
 
-export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNext }: GradeFormProps) {
+export function GradeForm({
+  found,
+  testScore,
+  newGrade,
+  extraCredit,
+  graderId,
+  onStale,
+  onNext,
+}: GradeFormProps) {
   const isOpenCourse = useIsOpen();
   const { work, rubric, grading, provisionalGrades, gradesGiven } = found;
   const isShared = grading.workflow !== "single";
   const isAgreeing = isShared && gradesGiven === 2;
   const own = provisionalGrades.find(({ grader }) => grader.personId === graderId);
   const saved = savedGrade(work, work.grade ?? own ?? null);
-  const max = found.assignment.pointsMax;
+  const { pointsMax } = found.assignment;
+  const max = Math.round(100 * (pointsMax + extraCredit)) / 100;
   const fromTests = newGrade ?? (work.grade?.attempt === work.attempt ? null : testScore);
   const start = fromTests === null ? saved : { ...saved, points: String(fromTests) };
   const addedByTests = rubric !== null && rubric.testPoints > 0 ? Math.min(testScore ?? 0, max) : null;
@@ -105,7 +116,8 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
   const isStale = isDirty && shown.version !== work.version;
   const isRefusedAsStale = save.error instanceof CallError && save.error.code === "stale_version";
   const missing = rubric === null ? [] : openCriteria(rubric.criteria, shown.levels);
-  const points = shown.points.trim() === "" && deductionIds.length > 0 ? max : pointsOf(shown.points, max);
+  const points =
+    shown.points.trim() === "" && deductionIds.length > 0 ? pointsMax : pointsOf(shown.points, max);
   const canSave = isOpenCourse && !isStale && !found.isWithdrawn;
   const place = useRef<HTMLFormElement>(null);
   useGradeKeys(place, (goesOn) => {
@@ -122,7 +134,7 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
   }
 
   async function submit(goOn: boolean) {
-    const adjustments = adjustmentsOf(typedPoints, max);
+    const adjustments = adjustmentsOf(typedPoints, pointsMax);
     if (adjustments === null) return;
     if (rubric === null ? points === null : missing.length > 0) {
       setWrong(true);
@@ -237,7 +249,7 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
       {(memberPoints.length > 1 || memberPoints[0]?.isOwn) && !(isShared && !isAgreeing) && (
         <MemberPoints
           members={memberPoints}
-          pointsMax={max}
+          pointsMax={pointsMax}
           typed={typedPoints}
           onChange={(next) => {
             setTypedPoints(next);
@@ -295,7 +307,7 @@ export function GradeForm({ found, testScore, newGrade, graderId, onStale, onNex
           rubric === null ? points : byRubric === null ? null : Math.min(max, byRubric + (addedByTests ?? 0))
         }
         deducted={deducted}
-        pointsMax={max}
+        pointsMax={pointsMax}
         isOverridden={found.isOverridden}
         hasRubric={rubric !== null}
         problem={problem}

@@ -221,6 +221,7 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
               found={found}
               testScore={tests?.run?.score ?? null}
               newGrade={tests?.newGrade ?? null}
+              extraCredit={tests?.extraCredit ?? 0}
               graderId={me.person.id}
               onStale={onStale}
               onNext={found.hasMoreToRegrade ? () => onOpen() : afterSaving}

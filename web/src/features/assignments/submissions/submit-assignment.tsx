@@ -80,7 +80,7 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
               <MyResults
                 assignment={assignment}
                 runsPerDay={tests.runsPerDay}
-                submissionId={found.submission?.isSubmitted ? found.submission.submissionId : null}
+                submission={found.submission?.isSubmitted ? found.submission : null}
               />
             )}
             <Terms terms={found.terms} assignment={assignment} />
@@ -253,6 +253,7 @@ function Attempts({ assignment, submission, terms, mayWithdraw, onWithdrawn }: A
         }}
       >
         <p>{text("submit.withdrawHint")}</p>
+        {isTested && terms.attemptsMax !== null && <p>{text("submit.withdrawTested")}</p>}
         {terms.window === "late" && <p>{withdrawalCostText(terms.lateCost)}</p>}
       </ConfirmDialog>
     </div>

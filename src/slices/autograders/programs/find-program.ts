@@ -1,0 +1,79 @@
+/** Which of a submission's files is the program. The page before submitting and the run both ask here. */
+
+import { basename, extname } from "node:path/posix";
+import { languages } from "#engines/sandbox/languages.ts";
+import { isFolder, type NamedFile, UnusableFiles, withoutTopFolder } from "#engines/sandbox/pack-files.ts";
+import type { ProgrammingLanguage } from "#engines/sandbox/port.ts";
+import { translatable } from "#shared/languages.ts";
+import type { ProgramTests } from "../stored-values.ts";
+
+/** They are read in the server's own process, and are the arguments of a compiler. */
+const [sourcesMax, sourceLengthMax] = [500, 200_000];
+const choicesMax = 30;
+
+/** Comments and literals in C, C++ and Java. Each may be unfinished, which keeps the search linear. */
+const notCode = /\/\/.*|\/\*[\s\S]*?(\*\/|$)|"(\\.|[^"\\\n])*"?|'(\\.|[^'\\\n])*'?/g;
+
+/** The start of a source file in C, C++ or Java, without comments and literals. */
+export const codeOf = ({ content }: NamedFile) =>
+  content.toString("utf8", 0, sourceLengthMax).replace(notCode, " ");
+
+/** Whether a file can be started. Any script can. */
+export function hasEntry(language: ProgrammingLanguage, file: NamedFile): boolean {
+  return (
+    languages[language].compile === undefined ||
+    (file.content.includes("main") && /(?<![.\w])main\s*\(/.test(codeOf(file)))
+  );
+}
+
+export const depthOf = ({ path }: NamedFile) => path.split("/").length;
+/** A browser adds "(1)" to a second download. */
+const stemOf = (path: string) =>
+  basename(path, extname(path))
+    .replace(/ ?\(\d+\)$/, "")
+    .toLowerCase();
+
+export const isSource = (language: ProgrammingLanguage, file: NamedFile) =>
+  !isFolder(file) && languages[language].endings.includes(extname(file.path));
+
+export interface FoundProgram {
+  readonly files: readonly NamedFile[];
+  /** Null if it's unclear. It's never guessed, because the wrong file would score 0. */
+  readonly main: NamedFile | null;
+  /** The files to choose from, if it's unclear without `chosen`. Otherwise empty. */
+  readonly choices: readonly string[];
+}
+
+/** `chosen` only counts if it's among the choices. Throws `UnusableFiles`. */
+export function findProgram(
+  submitted: readonly NamedFile[],
+  { language, mainFile, isForFunction }: Pick<ProgramTests, "language" | "mainFile" | "isForFunction">,
+  chosen: string | null = null,
+): FoundProgram {
+  // Editors keep copies in hidden folders.
+  const files = withoutTopFolder(submitted.filter(({ path }) => !/(^|\/)\.[^/]+\//.test(path)));
+  const sources = files.filter((file) => isSource(language, file));
+  if (sources.length === 0)
+    throw new UnusableFiles(
+      `There is no code to test. Submit it as a file whose name ends in ${languages[language].endings[0]}.`,
+    );
+  if (sources.length > sourcesMax)
+    throw new UnusableFiles(translatable("There are too many source files to test. Submit only your own."));
+  const starts = isForFunction ? sources : sources.filter((file) => hasEntry(language, file));
+  // Without an entry point, the compiler says best what is wrong.
+  const candidates = (starts.length > 0 ? starts : sources).toSorted(
+    (one, other) => depthOf(one) - depthOf(other),
+  );
+  const named = candidates.filter(({ path }) => stemOf(path) === stemOf(mainFile || "main"));
+  // A `main` in a subfolder can be a backup, unless the instructor has asked for that name.
+  const top = (mainFile !== "" && named[0]) || candidates[0];
+  const onTop = named.filter((file) => top !== undefined && depthOf(file) === depthOf(top));
+  const [clear, other] = candidates.length === 1 ? candidates : onTop;
+  if (clear !== undefined && other === undefined) return { files, main: clear, choices: [] };
+  const choices = candidates.slice(0, choicesMax);
+  return {
+    files,
+    main: choices.find(({ path }) => path === chosen) ?? null,
+    choices: choices.map(({ path }) => path),
+  };
+}

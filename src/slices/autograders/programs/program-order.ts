@@ -1,0 +1,110 @@
+/** From a student's files to what the runner needs: what to compile, what to start, and the inputs. */
+import { basename, dirname, extname, join } from "node:path/posix";
+import { z } from "zod";
+import { isFolder, type NamedFile, packFiles, UnusableFiles } from "#engines/sandbox/pack-files.ts";
+import type { ProgrammingLanguage, ProgramOrder } from "#engines/sandbox/port.ts";
+import { translatable } from "#shared/languages.ts";
+import type { ProgramTests } from "../stored-values.ts";
+import { callers } from "./calls.ts";
+import { depthOf, hasEntry, isSource } from "./find-program.ts";
+import { javaNamesOf } from "./java-names.ts";
+import { pythonDriver } from "./python-driver.ts";
+
+/** It's parsed in the server's own process. */
+const notebookBytesMax = 20_000_000;
+
+/** Jupyter's nbformat 4. The cells are counted first, because each invalid one is costly. */
+const Notebook = z.object({
+  cells: z
+    .array(z.unknown())
+    .max(2_000)
+    .pipe(z.array(z.object({ cell_type: z.string(), source: z.string().or(z.array(z.string())) }))),
+});
+
+/** A damaged notebook gets no score instead of a zero. Throws `UnusableFiles`. */
+export function requireReadable({ path, content }: NamedFile): void {
+  if (extname(path) !== ".ipynb") return;
+  if (content.length > notebookBytesMax)
+    throw new UnusableFiles(
+      translatable("The notebook is too large to test. Clear its outputs, and submit again."),
+    );
+  try {
+    Notebook.parse(JSON.parse(new TextDecoder().decode(content)));
+  } catch (cause) {
+    throw new UnusableFiles(translatable("The notebook can't be read. Save it again in Jupyter."), { cause });
+  }
+}
+
+/**
+ * What to try compiling, most likely first. A folder can also hold older copies, other programs, and files that `main` includes,
+ * and none of those may cost a right program its points.
+ */
+function sourcesToTry(
+  language: ProgrammingLanguage,
+  files: readonly NamedFile[],
+  main: NamedFile,
+): string[][] {
+  const distanceOf = (file: NamedFile) => (dirname(file.path) === dirname(main.path) ? 0 : depthOf(file));
+  const others = files.filter((file) => isSource(language, file) && file.path !== main.path);
+  const byName = Map.groupBy(
+    others.toSorted((one, other) => distanceOf(one) - distanceOf(other)),
+    ({ path }) => basename(path),
+  );
+  const withoutCopies = [...byName].flatMap(([name, same]) =>
+    name === basename(main.path) ? [] : same.slice(0, 1),
+  );
+  const lists = [withoutCopies, withoutCopies.filter((file) => !hasEntry(language, file)), [], others];
+  const distinct = new Map(lists.map((list) => [list.length, list.map(({ path }) => path)]));
+  return [...distinct.values()];
+}
+
+interface Program {
+  readonly files: readonly NamedFile[];
+  readonly main: NamedFile;
+  /** The instructor's. They replace the student's files of the same name. */
+  readonly dataFiles: readonly NamedFile[];
+}
+
+/** Throws `UnusableFiles`. */
+export async function programOrderOf(
+  { language, isForFunction }: Pick<ProgramTests, "language" | "isForFunction">,
+  { files: own, main: submitted, dataFiles }: Program,
+  inputs: readonly string[],
+): Promise<Omit<ProgramOrder, "seconds" | "mebibytes">> {
+  requireReadable(submitted);
+  const beside = (name: string) => join(dirname(submitted.path), name);
+  const java = language === "java" ? javaNamesOf(submitted) : null;
+  const main = java?.publicClass ? { ...submitted, path: beside(`${java.publicClass}.java`) } : submitted;
+  // Programs look for their data in the working folder, or next to themselves.
+  const data = dataFiles
+    .filter((file) => !isFolder(file))
+    .flatMap((file) => [file, { ...file, path: beside(file.path) }]);
+  const all = [...own.filter((file) => file !== submitted), ...data, main];
+  const files = [...new Map(all.map((file) => [file.path, file])).values()];
+  const withEach = (paths: readonly string[]) =>
+    ["python", "javascript"].includes(language)
+      ? []
+      : sourcesToTry(language, files, main).map((list) => [...paths, ...list]);
+  const inPackage = (name: string) => [java?.packageName ?? [], name].flat().join(".");
+
+  if (isForFunction) {
+    const { fileName, sourceOf } = callers[language];
+    const inputPath = beside(fileName);
+    return {
+      ...{ language, inputPath, files: await packFiles(files) },
+      start: java ? inPackage(basename(fileName, ".java")) : inputPath,
+      sources: withEach(java ? [inputPath, main.path] : [inputPath]),
+      inputs: inputs.map((call) => sourceOf(main, call)),
+    };
+  }
+  const starter = extname(main.path) === ".ipynb" && {
+    path: beside("lyceum_notebook.py"),
+    content: Buffer.from(`${pythonDriver}\nrun_notebook(${JSON.stringify(main.path)})\n`),
+  };
+  return {
+    ...{ language, inputPath: null, files: await packFiles(starter ? [...files, starter] : files) },
+    start: java ? inPackage(java.mainClass ?? basename(main.path, ".java")) : (starter || main).path,
+    sources: withEach([main.path]),
+    inputs: inputs.map((input) => (input === "" || input.endsWith("\n") ? input : `${input}\n`)),
+  };
+}

@@ -1,0 +1,148 @@
+/**
+ * Python that runs in the container: a notebook as Jupyter's "Run all" would, or one call of a function. The usual image has
+ * no IPython, so this handles its syntax the way it does: only a line that isn't valid Python is a magic or a shell command
+ * (https://ipython.readthedocs.io/en/stable/interactive/reference.html). What those print goes to standard error.
+ */
+export const pythonDriver = String.raw`import sys
+own_folder = sys.path.pop(0)  # The student's files can have the names of these modules.
+import __future__, ast, builtins, contextlib, inspect, io, json, linecache, os, re, subprocess, traceback, types
+sys.path.insert(0, own_folder)
+
+MAGIC = re.compile(r"(\s*)((?:[\w.,\[\]() ]+=\s*)?)(!!?|%|(?=(?:pip|conda|cd|ls) ))(.*)")
+HELP = re.compile(r"(\s*)(\?+[\w.*]*|[\w.*]+\?+)\s*$")
+
+def note(text): print(text, file=sys.stderr)
+
+class Shell:
+    def __init__(self, name):
+        self.module = sys.modules[name] = types.ModuleType(name)
+        self.names = vars(self.module)
+        self.flags = ast.PyCF_ALLOW_TOP_LEVEL_AWAIT
+        self.cells = 0
+
+    def getoutput(self, command, shell="sh"):
+        if re.search(r"\b(pip3?|conda|apt|apt-get)\b.*\binstall\b", command):
+            note("Skipped, because tests have no network: " + command)
+            return []
+        def value(found):
+            return str(self.names.get(found[1] or found[2], found[0]))
+        command = re.sub(r"\{(\w+)\}|\$(\w+)", value, command) if shell == "sh" else command
+        done = subprocess.run([shell, "-c", command], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True, errors="replace")
+        return done.stdout.splitlines()
+
+    def system(self, command, shell="sh"):
+        for line in self.getoutput(command, shell): note(line)
+
+    def run_line_magic(self, name, rest):
+        if name == "run": self.load(rest.split()[0] if os.path.exists(rest.split()[0]) else rest.split()[-1])
+        elif name == "cd": os.chdir(rest)
+        elif name == "env" and re.search("[= ]", rest): os.environ.update([re.split("[= ]", rest, maxsplit=1)])
+        elif name in ("pip", "conda", "ls", "mkdir", "cp", "mv", "rm", "cat"): self.system(name + " " + rest)
+        else: note("Skipped: %" + name + " " + rest)
+
+    def run_cell_magic(self, name, rest, body):
+        if name in ("time", "prun"): return self.run_cell(body)
+        if name == "capture":
+            with contextlib.redirect_stdout(sys.stderr): self.run_cell(body)
+        elif name in ("bash", "sh"): self.system(body, "bash")
+        elif name in ("writefile", "file"):
+            with open(rest.split()[-1], "a" if "-a" in rest.split() else "w") as file: file.write(body)
+        else: note("Skipped: %%" + name + " " + rest)
+
+    def parse(self, source, name):
+        lines = source.split("\n")
+        while True:
+            try: return ast.parse("\n".join(lines), name)
+            except SyntaxError as error:
+                at = end = min(error.lineno or 1, len(lines)) - 1
+                if HELP.match(lines[at]):
+                    lines[at] = HELP.match(lines[at])[1] + "pass"
+                    continue
+                if not MAGIC.match(lines[at]): raise
+            while lines[at].endswith("\\") and end + 1 < len(lines):
+                end += 1
+                lines[at], lines[end] = lines[at][:-1] + " " + lines[end], ""
+            indent, target, sign, command = MAGIC.match(lines[at]).groups()
+            magic, _, rest = command.strip().partition(" ")
+            if sign.startswith("!"): call = "get_ipython().%s(%r)" % ("getoutput" if target else "system", command)
+            elif magic in ("time", "prun"): call = rest.strip() or "pass"
+            else: call = "get_ipython().run_line_magic(%r, %r)" % (magic, rest.strip())
+            lines[at] = indent + target + call
+
+    def run(self, statements, name):
+        """Returns the value of the last statement, if that is an expression."""
+        value = None
+        for statement in statements:
+            is_value = isinstance(statement, ast.Expr)
+            tree = ast.Expression(statement.value) if is_value else ast.Module([statement], [])
+            code = compile(tree, name, "eval" if is_value else "exec", self.flags)
+            self.flags |= code.co_flags & __future__.annotations.compiler_flag
+            value = eval(code, self.names)
+            if code.co_flags & inspect.CO_COROUTINE: value = __import__("asyncio").run(value)
+        return value
+
+    def statements(self, source, name):
+        linecache.cache[name] = (len(source), None, source.splitlines(True), name)
+        return self.parse(source, name).body
+
+    def run_cell(self, source):
+        source = re.sub(r"\A\s*\n", "", source.replace("\r\n", "\n"))
+        source = re.sub("(?m)^" + re.match(r"[ \t]*", source)[0], "", source)
+        magic = re.match(r"%%(\w+) *(.*)\n?", source)
+        if magic: return self.run_cell_magic(magic[1], magic[2], source[magic.end():])
+        self.cells += 1
+        name = "Cell %d" % self.cells
+        return self.run(self.statements(source, name), name)
+
+    def steps(self, path):
+        """A notebook's cells, or a script's statements."""
+        with open(path, encoding="utf-8-sig", errors="replace") as file: text = file.read()
+        if not path.endswith(".ipynb"):
+            self.names["__file__"] = os.path.abspath(path)
+            return [lambda each=each: self.run([each], path) for each in self.statements(text, path)]
+        cells = [cell for cell in json.loads(text)["cells"] if cell["cell_type"] == "code"]
+        return [lambda cell=cell: self.run_cell("".join(cell["source"])) for cell in cells]
+
+    def load(self, path):
+        values = [step() for step in self.steps(path)]
+        return next((value for value in reversed(values) if value is not None), None)
+
+def report(error):
+    """Without the lines of this file, which would only confuse."""
+    shown = traceback.TracebackException.from_exception(error)
+    shown.stack[:] = [frame for frame in shown.stack if frame.filename not in (__file__, ast.__file__)]
+    sys.stderr.writelines(shown.format())
+
+sys.excepthook = lambda _type, error, _traceback: report(error)
+
+def open_shell(name):
+    shell = Shell(name)
+    builtins.get_ipython = lambda: shell
+    builtins.display = lambda *values: print(*map(repr, values), sep="\n")
+    return shell
+
+class Output(io.TextIOWrapper):
+    is_used = False
+    def write(self, text):
+        self.is_used = self.is_used or text != ""
+        return super().write(text)
+
+def run_notebook(path):
+    """Jupyter shows a cell's last value. That only counts as output if nothing is printed, or looking at a value would fail a test."""
+    sys.stdout = output = Output(sys.stdout.buffer, encoding="utf-8")
+    value = open_shell("__main__").load(path)
+    if value is not None and not output.is_used: print(value)
+
+def plain(value):
+    if isinstance(value, dict): return {key: plain(each) for key, each in value.items()}
+    if type(value) in (list, tuple): return type(value)(map(plain, value))
+    return value.tolist() if hasattr(value, "tolist") else value
+
+def call_function(path, call, mark):
+    """The file can also be a program that asks for input. Its functions are still tested if that fails."""
+    shell = open_shell("submission")
+    for step in shell.steps(path):
+        try: step()
+        except (Exception, SystemExit) as error: report(error)
+    print(mark + repr(plain(shell.run(shell.statements(call, "Test"), "Test"))))
+`;

@@ -1,0 +1,140 @@
+/** Right programs as students write and pack them. Each must get full points. */
+import type { InputOf } from "#app/client-types.ts";
+import { adders } from "./programs-to-test.ts";
+
+type Program = NonNullable<InputOf<"autograders.setTests">["program"]>;
+
+export interface RightProgram extends Omit<Program, "tests"> {
+  readonly files: Readonly<Record<string, string>>;
+  /** Inputs with what is expected. Default: 1 2 gives 3. */
+  readonly tests?: Readonly<Record<string, string>>;
+  readonly dataFiles?: Readonly<Record<string, string>>;
+}
+
+const notebook = (...cells: string[]) => ({
+  "Untitled (2).ipynb": JSON.stringify({ cells: cells.map((source) => ({ cell_type: "code", source })) }),
+});
+const sum = "sum(map(int, input().split()))";
+const javaMain =
+  "public static void main(String[] a) { var s = new java.util.Scanner(System.in); System.out.println(Sums.add(s.nextInt(), s.nextInt())); }";
+const javaSums =
+  "public class Sums { static int add(int a, int b) { return a + b; } public static void main(String[] a) {} }";
+const cMain = '#include <stdio.h>\nint main() { int a, b; scanf("%d %d", &a, &b); printf("%d", add(a, b)); }';
+const cAdd = "int add(int a, int b) { return a + b; }";
+
+export const rightPrograms: Readonly<Record<string, RightProgram>> = {
+  "a backup and an environment": {
+    language: "python",
+    files: {
+      "hw/backup/main.py": "",
+      "hw/my env/pyvenv.cfg": "",
+      "hw/my env/bin/main.py": "",
+      "hw/main.py": adders.python[1],
+    },
+  },
+  "a notebook with magics": {
+    language: "python",
+    files: notebook(
+      "pip install numpy",
+      "%matplotlib inline\ntry:\n    import nothing\nexcept ImportError:\n    !pip install nothing\n!echo it's \\\n  fine\nlen?",
+      "%%bash\necho noise",
+      "%%writefile helper.py\nzero = 0",
+      `%%time\nfrom helper import zero\n%time total = ${sum}\nnames = !ls\ntotal`,
+      "  text = '''\n  %s'''\n  rest = (7\n  % 7)\n  import asyncio; await asyncio.sleep(0)\n  print((text % (total + rest + zero)).strip())",
+    ),
+  },
+  "a notebook that ends with a value": { language: "python", files: notebook(`total = ${sum}`, "total", "") },
+  "a program that waits longer than its CPU time": {
+    language: "python",
+    files: { "main.py": `import time; time.sleep(4)\n${adders.python[1]}` },
+  },
+  "a tolerance and a data file": {
+    language: "python",
+    tolerance: 0.01,
+    files: { "src/main.py": "print('Mean:', int(open('n.txt').read()) / int(input()))", "notes.txt": "" },
+    dataFiles: { "n.txt": "10" },
+    tests: { 3: "Mean: 3.33" },
+  },
+  "Java with a backup, a second main and a renamed download": {
+    language: "java",
+    files: {
+      "Main (1).java": `public class Main { ${javaMain} }`,
+      "Sums.java": javaSums,
+      "old/Sums.java": javaSums,
+    },
+  },
+  "Java with a broken draft, and a class of another name": {
+    language: "java",
+    files: {
+      "Main.java": `// class Old { void main() }\nclass Sums { static int add(int a, int b) { return a + b; } }\nclass Solution { ${javaMain} }`,
+      "Draft.java": "class Draft { oops",
+    },
+  },
+  "C with another program": {
+    language: "c",
+    files: { "main.c": `int add(int, int);\n${cMain}`, "add.c": cAdd, "test.c": "int main() {}" },
+  },
+  "C that includes a source file": {
+    language: "c",
+    files: { "main.c": `#include "add.c"\n${cMain}`, "add.c": cAdd },
+  },
+  "Python functions in a script that asks for input": {
+    language: "python",
+    isForFunction: true,
+    files: {
+      "json.py": "oops",
+      "main.py":
+        "from __future__ import annotations\nname = input()\ndef greet(name: Name):\n  print('debug'); return f'Hi {name}'\ndef count(xs): return {x: xs.count(x) for x in xs}\ndef empty(xs): xs.clear()",
+    },
+    tests: {
+      'greet("Ann")': "Hi Ann",
+      'count("aba")': '{"b":1, "a":2}',
+      "xs = [1]\nempty(xs)\nxs": "[]",
+      "0.1 + 0.2": "0.3",
+    },
+  },
+  "a function in a notebook": {
+    language: "python",
+    isForFunction: true,
+    files: notebook("%time x = input()", "def add(a, b): return a + b"),
+    tests: { "add(1, 2)": "3" },
+  },
+  "JavaScript functions, exported or not": {
+    language: "javascript",
+    isForFunction: true,
+    files: {
+      "a.js":
+        '#!/usr/bin/env node\nconst pair = (a) => [a, a];\nexports.later = async () => "done";\nconsole.log(1);',
+    },
+    tests: { "pair(2)": "[2,2]", "later()": '"done"' },
+  },
+  "a JavaScript module": {
+    language: "javascript",
+    isForFunction: true,
+    files: { "a.mjs": "export function add(a, b) { return a + b; }" },
+    tests: { "add(1, 2);": "3" },
+  },
+  "Java methods in a package": {
+    language: "java",
+    isForFunction: true,
+    files: { "src/hw/Sums.java": `package hw;\n${javaSums}` },
+    tests: { "Sums.add(1, 2)": "3", "int[] xs = {Sums.add(1, 1), 3};\nxs": "[2, 3]" },
+  },
+  "C functions next to a main": {
+    language: "c",
+    isForFunction: true,
+    files: {
+      "add.c": `${cAdd}\nconst char *name() { return "Ann"; }\ndouble half(int n) { return n / 2.0; }\n${cMain}`,
+    },
+    tests: { "add(1, 2)": "3", "name()": "Ann", "half(3)": "1.5" },
+  },
+  "C++ functions": {
+    language: "cpp",
+    isForFunction: true,
+    files: {
+      "a.cpp":
+        "#include <map>\n#include <string>\n#include <vector>\nusing namespace std;\nvector<string> twice(string s) { return {s, s}; }\nbool odd(int n) { return n % 2; }",
+    },
+    tests: { 'twice("a")': '["a", "a"]', "odd(3)": "true", "map<int, double>{{1, 0.5}}": "[(1, 0.5)]" },
+  },
+};
