@@ -51,16 +51,20 @@ export async function checkGrades(play: Play): Promise<void> {
   }
 }
 
-/** The student's list of work, and the pages of each piece. Those show its own grade, whatever was done in the gradebook. */
+/** The student's list of work, which shows the grades that count, and the pages of each piece. Those show its own grade, whatever was done in the gradebook. */
 export async function checkPages(play: Play, pieces: readonly Piece[], student: Player): Promise<void> {
   const { items } = await play.read(student.name, "activities.listActivities", {
     courseId: play.course.courseId,
   });
   for (const { work, pagesOf } of pieces) {
     const listed = items.find(({ activityId }) => activityId === play.idOf(work));
-    const { points, isExcused } = play.gradeOf(student, "student", work);
+    const { curvedPoints, isExcused } = play.gradeOf(student, "student", work);
     if (listed && !work.isHidden && !isExcused)
-      play.compare(`${work.title}, ${student.name}, listActivities`, listed.mine?.points ?? null, points);
+      play.compare(
+        `${work.title}, ${student.name}, listActivities`,
+        listed.mine?.points ?? null,
+        curvedPoints,
+      );
     for (const { page, reader, points } of (await pagesOf?.(student)) ?? [])
       play.compare(
         `${work.title}, ${student.name}, ${page}`,

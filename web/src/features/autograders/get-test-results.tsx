@@ -1,6 +1,6 @@
 /** The results of a submission, for its student and for graders. */
+import Anser from "anser";
 import { useState } from "react";
-import { withoutColors } from "../../../../src/base/terminal-codes.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import { useMe } from "../../app/frame/me.ts";
 import type { Assignment, MySubmission, TestResult } from "../../client/contract.ts";
@@ -23,7 +23,7 @@ function failureText(title: string, { name, difference, output }: TestResult): s
           [text("tests.actual"), difference.actual],
         ];
   const details = parts.map(([label, value]) => `${label}: ${value.slice(0, 300)}`);
-  return [text("tests.askTutor", { title, name }), ...details, withoutColors(output.text).slice(-600)]
+  return [text("tests.askTutor", { title, name }), ...details, Anser.ansiToText(output.text).slice(-600)]
     .join("\n")
     .trim();
 }
