@@ -97,7 +97,9 @@ export function createRunner({
       log:
         execution.stdout +
         execution.stderr +
-        (execution.ending === "exited" ? "" : `\n[limit: ${execution.ending}]`),
+        (execution.ending === "exited"
+          ? `\n[exit status: ${execution.status}]`
+          : `\n[limit: ${execution.ending}]`),
     };
   }
 
