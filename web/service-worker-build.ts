@@ -6,8 +6,8 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { build, type InlineConfig, type Plugin, type Rolldown } from "vite";
 
-/** Only some documents need these fonts and character maps. */
-const rareFile = /\.(bcmap|ttf|woff2)(\?url)?$/;
+/** Only some documents need these fonts, character maps and programming languages. */
+const rareFile = /\.(bcmap|ttf|woff2)(\?url)?$|@codemirror\/(lang-|legacy-modes)/;
 
 /** Adds `service-worker.js` to the app's build, and `app-files.json`, which says what a device saves to work offline. */
 export function serviceWorkerBuild(): Plugin {

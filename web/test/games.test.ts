@@ -8,7 +8,6 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, afterEach, before, test } from "node:test";
 import type { Page } from "playwright-core";
-import { Upload } from "tus-js-client";
 import { sampleImage } from "#slices/slides/fixtures.ts";
 import { people } from "../../src/app/demo/school.ts";
 import { say } from "./app-text.ts";
@@ -16,6 +15,7 @@ import { findings } from "./axe.ts";
 import { type Demo, demoPassword, openDemo } from "./demo.ts";
 import { chooseAction } from "./navigation/work-menus.ts";
 import { soon } from "./soon.ts";
+import { uploadAs } from "./upload.ts";
 
 const phone = { width: 390, height: 720 };
 const projector = { width: 1280, height: 720 };
@@ -77,20 +77,8 @@ async function choose(page: Page, label: string, option: string): Promise<void> 
 }
 
 async function addImage(): Promise<string> {
-  const bytes = await readFile(sampleImage);
-  const headers = { authorization: `Bearer ${await demo.tokenOf("ines")}` };
-  const { promise, resolve: onSuccess, reject: onError } = Promise.withResolvers<unknown>();
-  const metadata = { filename: "sky.png" };
-  const upload = new Upload(bytes, {
-    endpoint: `${demo.url}/api/v1/uploads`,
-    headers,
-    metadata,
-    onSuccess,
-    onError,
-  });
-  upload.start();
-  await promise;
-  const input = { courseId: demo.courseId, uploadId: upload.url?.split("/").at(-1) };
+  const uploadId = await uploadAs(demo, "ines", "sky.png", await readFile(sampleImage));
+  const input = { courseId: demo.courseId, uploadId };
   return (await demo.call<{ imageId: string }>("ines", "question-bank.addItemImage", input)).imageId;
 }
 

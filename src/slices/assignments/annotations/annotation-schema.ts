@@ -16,6 +16,23 @@ const sha256Field = z
   .meta({ description: "The SHA-256 of the submitted file, or of the submitted text in UTF-8." });
 const commentField = z.string().max(commentLengthMax).meta({ description: "Plain text." });
 
+const lineField = z.int().min(1).max(10_000_000);
+const AnnotatedLines = z
+  .strictObject({
+    entry: z
+      .int()
+      .min(0)
+      .max(10_000_000)
+      .meta({
+        description:
+          "In a ZIP file, the place of the file among all its entries, starting at 0. Otherwise 0. " +
+          "It isn't a path, because that can name the student.",
+      }),
+    first: lineField,
+    last: lineField,
+  })
+  .meta({ id: "AnnotatedLines" });
+
 export const AnnotationShape = z
   .strictObject({
     kind: z.enum(["highlight", "comment", "drawing"]).meta({ id: "AnnotationKind" }),
@@ -34,6 +51,10 @@ export const AnnotationShape = z
         "On a text: where the quote starts in the displayed text, in UTF-16 units. Otherwise null.",
     }),
     quote: z.string().max(2_000).meta({ description: "The words that it's about. Can be empty on a page." }),
+    lines: AnnotatedLines.optional().meta({
+      description:
+        "For a comment on code: its lines, starting at 1. It then has no coordinates and no offset.",
+    }),
   })
   .meta({ id: "AnnotationShape" });
 export type AnnotationShape = z.output<typeof AnnotationShape>;

@@ -37,6 +37,22 @@ eachCourse("annotations", [materialsSlice, assignmentsSlice], (built) => {
     return { assignmentId, submissionId, submit, note, seenBy };
   }
 
+  test("a comment on code keeps its lines, and lines that make no sense are refused", async () => {
+    const { submissionId, note } = await submitted();
+    const lines = { entry: 3, first: 2, last: 5 };
+    const onLines = { ...shape, kind: "comment", offset: null, lines };
+    for (const wrong of [{ kind: "drawing" }, { offset: 4 }, { lines: { ...lines, last: 1 } }]) {
+      const input = { ...note("No"), shape: { ...onLines, ...wrong } };
+      assert.notEqual(await outcome("assistant", "saveAnnotation", input), "done");
+    }
+    await must("assistant", "saveAnnotation", { ...note("Use a loop."), shape: onLines });
+    const list = await must<{ annotations: Annotation[] }>("assistant", "listAnnotations", { submissionId });
+    assert.deepEqual(
+      list.annotations.map((each) => each.shape),
+      [onLines],
+    );
+  });
+
   test("the student sees annotations with the released grade, and those on a new attempt with the next", async () => {
     const work = await submitted({ resubmission: "after_release" });
     const { assignmentId, submissionId, submit, note, seenBy } = work;

@@ -70,12 +70,19 @@ export function isBlankAnnotation(shape: AnnotationShape, comment: string): bool
 
 /** Refuses coordinates that don't fit the kind of shape. */
 export function requireFittingShape(shape: AnnotationShape): void {
+  const { lines } = shape;
+  if (lines !== undefined && (shape.kind !== "comment" || lines.last < lines.first))
+    throw invalidField(
+      "shape.lines",
+      "Only a comment can have lines, and the last can't be before the first.",
+    );
   if (!hasFittingCoordinates(shape))
     throw invalidField("shape.coordinates", `These coordinates don't describe a ${shape.kind}.`);
 }
 
-function hasFittingCoordinates({ kind, coordinates, offset }: AnnotationShape): boolean {
+function hasFittingCoordinates({ kind, coordinates, offset, lines }: AnnotationShape): boolean {
   const { length } = coordinates;
+  if (lines !== undefined) return length === 0 && offset === null;
   if (offset === null && coordinates.some((value) => value < 0 || value > 1)) return false;
   if (kind === "drawing") return length >= 4 && length % 2 === 0;
   if (offset !== null) return length === 0;

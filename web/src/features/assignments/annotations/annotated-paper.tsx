@@ -1,10 +1,5 @@
 /** One text or file with its notes, and the tools to add more. */
-import { useParams } from "@tanstack/react-router";
-import { useCallback, useEffect, useEffectEvent, useRef, useState } from "react";
-import { useMe } from "../../../app/frame/me.ts";
-import { read } from "../../../client/client.ts";
-import { useRead } from "../../../client/data.ts";
-import { atNode } from "../../../client/nodes.ts";
+import { useCallback, useRef, useState } from "react";
 import { SheetOverlayContext } from "../../../shared/sheet.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Segments } from "../../../ui/segments.tsx";
@@ -17,6 +12,7 @@ import {
   type Paper,
   type Shape,
   type Target,
+  urlOfFile,
 } from "./annotation.ts";
 import { AnnotationLayer } from "./annotation-layer.tsx";
 import { AnnotationRow } from "./annotation-list.tsx";
@@ -24,7 +20,8 @@ import { DownloadPaper } from "./download-paper.tsx";
 import { PaperView, paperKind } from "./paper-view.tsx";
 import { scrollToShape, shapeInMargin } from "./paper-viewport.ts";
 import { shapeFromSelection, shapeFromWords } from "./shapes.ts";
-import { type Change, enqueue } from "./unsent-changes.ts";
+import type { Change } from "./unsent-changes.ts";
+import { useAddNoteKey, useNoteEdits } from "./use-note-edits.ts";
 import { type Tool, usePointerTool } from "./use-pointer-tool.ts";
 import "../../../shared/files/reader.css";
 import "./annotations.css";
@@ -44,9 +41,7 @@ interface AnnotatedPaperProps {
 
 export function AnnotatedPaper(props: AnnotatedPaperProps) {
   const { target, paper, title, annotations, changes } = props;
-  const { person } = useMe();
-  const { courseId = "", assignmentId = "" } = useParams({ strict: false });
-  const mayManage = useRead("courses.getCourse", { courseId }).data?.mayManage === true;
+  const { isOwn, mayRemove, create, save, remove, removeIfBlank } = useNoteEdits(target);
   const kind = paperKind(paper);
   const mayAnnotate = props.mayAnnotate && kind !== null;
   const area = useRef<HTMLDivElement>(null);
@@ -63,31 +58,21 @@ export function AnnotatedPaper(props: AnnotatedPaperProps) {
   const { attempt } = paper;
   const place = "place" in paper ? paper.place : 1;
   const [targetId, isReview] = [idOfTarget(target), "reviewId" in target];
-  const getUrl = useCallback(async () => {
-    const { url } = isReview
-      ? await read("reviews.downloadReviewedFile", { reviewId: targetId, place })
-      : await read("assignments.downloadSubmission", { submissionId: targetId, attempt, place });
-    return atNode(url);
-  }, [targetId, isReview, attempt, place]);
-
-  const isOwn = ({ author }: Annotation) => author.personId === person.id;
-  const save = (annotation: Annotation) => enqueue({ assignmentId, ...target, annotation, isRemoval: false });
-  const remove = (annotation: Annotation) =>
-    enqueue({ assignmentId, ...target, annotation, isRemoval: true });
+  const getUrl = useCallback(
+    () => urlOfFile(isReview ? { reviewId: targetId } : { submissionId: targetId }, attempt, place),
+    [targetId, isReview, attempt, place],
+  );
 
   /** Also deletes the comment that was open, if nothing was written in it. */
   function select(id: string | null, isEditing: boolean) {
-    const open = annotations.find(({ annotationId }) => annotationId === editedId && annotationId !== id);
-    if (open?.shape.kind === "comment" && open.comment.trim() === "") remove(open);
+    if (editedId !== id) removeIfBlank(annotations.find(({ annotationId }) => annotationId === editedId));
     if (editedId === null) focusBefore.current = document.activeElement;
     setSelectedId(id);
     setEditedId(isEditing ? id : null);
   }
 
   function add(shape: Shape) {
-    const annotationId = crypto.randomUUID();
-    const author = { personId: person.id, name: person.name };
-    save({ annotationId, sha256: paper.sha256, shape, comment: "", author });
+    const annotationId = create(paper.sha256, shape);
     getSelection()?.removeAllRanges();
     // Drawings often take several strokes, and opening a comment after each would be in the way.
     select(annotationId, shape.kind !== "drawing");
@@ -106,11 +91,10 @@ export function AnnotatedPaper(props: AnnotatedPaperProps) {
     (isThere ? before : addButton.current?.querySelector("button"))?.focus({ preventScroll: true });
   }
 
-  function removeWithUndo(annotation: Annotation) {
+  function removeNote(annotation: Annotation) {
     remove(annotation);
     focusBefore.current = null;
     restoreFocus();
-    toast(text("notes.removed"), isOwn(annotation) ? () => save(annotation) : undefined);
   }
 
   function highlightWords(annotation: Annotation, words: string): boolean {
@@ -125,18 +109,7 @@ export function AnnotatedPaper(props: AnnotatedPaperProps) {
     if (annotation !== undefined) select(annotation.annotationId, mayAnnotate && isOwn(annotation));
   }
 
-  const onShortcut = useEffectEvent((event: KeyboardEvent) => {
-    // On a Mac, Option+N starts a letter such as ñ, so there it takes Control too.
-    if (!mayAnnotate || event.code !== "KeyN" || !event.altKey || event.key === "Dead") return;
-    if (event.getModifierState("AltGraph")) return;
-    event.preventDefault();
-    addHere();
-  });
-  useEffect(() => {
-    const listener = (event: KeyboardEvent) => onShortcut(event);
-    addEventListener("keydown", listener, { capture: true });
-    return () => removeEventListener("keydown", listener, { capture: true });
-  }, []);
+  useAddNoteKey(mayAnnotate ? addHere : null);
 
   const overlay = (page: number) => (
     <AnnotationLayer
@@ -189,7 +162,6 @@ export function AnnotatedPaper(props: AnnotatedPaperProps) {
                     restoreFocus();
                   },
                 };
-                const mayRemove = mayAnnotate && (isOwn(annotation) || mayManage);
                 return (
                   <AnnotationRow
                     key={annotationId}
@@ -202,7 +174,7 @@ export function AnnotatedPaper(props: AnnotatedPaperProps) {
                       select(annotationId, mayAnnotate && isOwn(annotation));
                       if (area.current !== null) scrollToShape(area.current, shape);
                     }}
-                    onRemove={mayRemove ? () => removeWithUndo(annotation) : null}
+                    onRemove={mayAnnotate && mayRemove(annotation) ? () => removeNote(annotation) : null}
                     editor={annotationId === editedId ? editor : null}
                   />
                 );

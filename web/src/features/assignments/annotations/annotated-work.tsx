@@ -1,18 +1,36 @@
 /** Submitted work with its notes. Everyone sees the same view, and only graders and peer reviewers get the tools. */
 import { type ReactNode, useState } from "react";
 import { useRead } from "../../../client/data.ts";
+import { lazyPart } from "../../../shared/lazy-part.ts";
+import { Skeleton } from "../../../ui/elements.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { AnnotatedPaper } from "./annotated-paper.tsx";
-import { type Annotation, idOfTarget, numberAnnotations, type Paper, type Target } from "./annotation.ts";
+import {
+  type Annotation,
+  idOfTarget,
+  isCode,
+  numberAnnotations,
+  type Paper,
+  type Target,
+} from "./annotation.ts";
 import { applyChanges, useUnsentChanges } from "./unsent-changes.ts";
 import "./messages.ts";
+
+const CodeReview = lazyPart(
+  async () => (await import("../code-review/code-review.tsx")).CodeReview,
+  <Skeleton lines={8} />,
+);
 
 interface PapersProps {
   /** The latest attempt first. Papers of earlier ones are only offered if they have notes. */
   readonly papers: readonly Paper[];
   readonly mayAnnotate: boolean;
+  /** The attempts that code can be compared with, oldest first. */
+  readonly attempts?: readonly number[];
+  /** Whether the student's name is hidden. The names in their ZIP files are then hidden too. */
+  readonly hidesNames?: boolean;
 }
 
 /** A submission with the graders' notes. */
@@ -32,7 +50,8 @@ interface AnnotatedPapersProps extends PapersProps {
 }
 
 /** The same with notes that the caller has loaded. */
-export function AnnotatedPapers({ target, saved, papers, mayAnnotate, children }: AnnotatedPapersProps) {
+export function AnnotatedPapers(props: AnnotatedPapersProps) {
+  const { target, saved, papers, mayAnnotate, attempts = [], hidesNames = false, children } = props;
   const changes = useUnsentChanges().changes.filter((change) => idOfTarget(change) === idOfTarget(target));
   const annotations = applyChanges(saved, changes);
   const isLatest = ({ attempt }: Paper) => attempt === papers[0]?.attempt;
@@ -43,6 +62,16 @@ export function AnnotatedPapers({ target, saved, papers, mayAnnotate, children }
   const [chosen, setChosen] = useState("");
   const shown = options.find(({ paper }) => paper.sha256 === chosen) ?? options[0];
   if (shown === undefined) return null;
+  if (options.some(({ paper }) => isCode(paper)))
+    return (
+      <div className="annotated-work">
+        {children}
+        <CodeReview
+          {...{ target, papers, annotations, changes, mayAnnotate, attempts, hidesNames }}
+          offered={[...new Set(options.map(({ paper }) => paper.attempt))]}
+        />
+      </div>
+    );
   const name = (paper: Paper) => ("text" in paper ? text("notes.text") : paper.file.fileName);
   return (
     <div className="annotated-work">

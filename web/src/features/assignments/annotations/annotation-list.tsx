@@ -64,15 +64,15 @@ export function AnnotationRow(props: AnnotationRowProps) {
   );
 }
 
-interface CommentEditorProps {
+export interface CommentEditorProps {
   readonly comment: string;
   readonly onComment: (comment: string) => void;
-  /** Turns the note into a highlight of these words. Returns whether they were found. */
-  readonly onWords: (words: string) => boolean;
+  /** Turns the note into a highlight of these words. Returns whether they were found. Code has lines instead. */
+  readonly onWords?: (words: string) => boolean;
   readonly onDone: () => void;
 }
 
-function CommentEditor({ comment, onComment, onWords, onDone }: CommentEditorProps) {
+export function CommentEditor({ comment, onComment, onWords, onDone }: CommentEditorProps) {
   const [words, setWords] = useState("");
   const [isMissing, setMissing] = useState(false);
   function onKeyDown(event: KeyboardEvent) {
@@ -93,18 +93,20 @@ function CommentEditor({ comment, onComment, onWords, onDone }: CommentEditorPro
         value={comment}
         onChange={onComment}
       />
-      <TextField
-        label={text("notes.words")}
-        type="search"
-        maxLength={200}
-        value={words}
-        validationBehavior="aria"
-        validate={() => (isMissing ? text("notes.wordsMissing") : null)}
-        onChange={(typed) => {
-          setWords(typed);
-          setMissing(typed.trim() !== "" && !onWords(typed));
-        }}
-      />
+      {onWords !== undefined && (
+        <TextField
+          label={text("notes.words")}
+          type="search"
+          maxLength={200}
+          value={words}
+          validationBehavior="aria"
+          validate={() => (isMissing ? text("notes.wordsMissing") : null)}
+          onChange={(typed) => {
+            setWords(typed);
+            setMissing(typed.trim() !== "" && !onWords(typed));
+          }}
+        />
+      )}
       <CommentLibrary
         feedback={comment}
         onAdd={(saved) => onComment(`${comment} ${saved}`.trim().slice(0, commentLengthMax))}

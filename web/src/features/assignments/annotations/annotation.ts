@@ -1,6 +1,10 @@
 /** The types of annotations, which people know as notes, and the papers that they are on. */
 import { useQuery } from "@tanstack/react-query";
+import { textTypeOf } from "../../../../../src/shared/text/text-kinds.ts";
+import { read } from "../../../client/client.ts";
 import type { ReadOutput, SubmittedWork } from "../../../client/contract.ts";
+import { atNode } from "../../../client/nodes.ts";
+import { kindOf } from "../../../shared/files/file-kind.ts";
 
 export type Annotation = ReadOutput<"assignments.listAnnotations">["annotations"][number];
 export type Shape = Annotation["shape"];
@@ -21,6 +25,24 @@ export type Paper = { readonly attempt: number; readonly sha256: string } & (
   | { readonly text: string }
   | { readonly file: SubmittedWork["files"][number]; readonly place: number }
 );
+
+/** Whether a paper is read as code: a ZIP file, or a text file that isn't prose. */
+export function isCode(paper: Paper): boolean {
+  if ("text" in paper) return false;
+  const { mediaType, fileName } = paper.file;
+  const type = textTypeOf(mediaType, fileName);
+  if (type === null) return kindOf(paper.file) === "archive";
+  return type !== "text/markdown" && type !== "text/vtt" && !/\.txt$/i.test(fileName);
+}
+
+/** A new link to a submitted file. */
+export async function urlOfFile(target: Target, attempt: number, place: number): Promise<string> {
+  const { url } =
+    "reviewId" in target
+      ? await read("reviews.downloadReviewedFile", { reviewId: target.reviewId, place })
+      : await read("assignments.downloadSubmission", { submissionId: target.submissionId, attempt, place });
+  return atNode(url);
+}
 
 type Attempt = Pick<SubmittedWork, "attempt" | "text" | "files">;
 

@@ -49,7 +49,15 @@ interface GradedAttemptsProps {
 
 function GradedAttempts({ submission, graded }: GradedAttemptsProps) {
   const papers = usePapers(submission.attempts.filter(({ attempt }) => attempt <= graded));
+  const attempts = submission.attempts.filter(({ withdrawnAt }) => withdrawnAt === null);
   return (
-    papers && <AnnotatedWork submissionId={submission.submissionId} papers={papers} mayAnnotate={false} />
+    papers && (
+      <AnnotatedWork
+        submissionId={submission.submissionId}
+        papers={papers}
+        mayAnnotate={false}
+        attempts={attempts.map(({ attempt }) => attempt).toReversed()}
+      />
+    )
   );
 }

@@ -6,7 +6,6 @@ import { Sheet } from "../../../shared/sheet.tsx";
 import { FileInPage } from "../../materials/documents/file-in-page.tsx";
 import { PdfReader } from "../../materials/documents/pdf-reader.tsx";
 import type { Paper } from "./annotation.ts";
-import { ArchiveView, archiveBytesMax } from "./archive-view.tsx";
 
 interface PaperViewProps {
   readonly paper: Paper;
@@ -28,12 +27,8 @@ export const PaperView = memo(function PaperView({ paper, title, getUrl }: Paper
   const kind = kindOf(file);
   if (kind === "pdf")
     return <PdfReader title={title} bytes={file.bytes} getUrl={getUrl} onPage={ignorePage} />;
-  if (isShownArchive(paper)) return <ArchiveView file={file} title={title} getUrl={getUrl} />;
   return <FileInPage file={file} kind={kind} title={title} getUrl={getUrl} />;
 });
-
-const isShownArchive = (paper: Paper) =>
-  "file" in paper && kindOf(paper.file) === "archive" && paper.file.bytes <= archiveBytesMax;
 
 /** The address doesn't follow the page that people read. */
 function ignorePage(): void {}
@@ -41,8 +36,6 @@ function ignorePage(): void {}
 /** What kind of paper it is for annotations. Null if it can only be downloaded. */
 export function paperKind(paper: Paper): "pdf" | "image" | "text" | null {
   const kind = "text" in paper ? "text" : kindOf(paper.file);
-  if (isShownArchive(paper)) return "text";
-
-  if (kind === "markdown" || ("file" in paper && /\.ipynb$/i.test(paper.file.fileName))) return "text";
+  if (kind === "markdown") return "text";
   return kind === "pdf" || kind === "image" || kind === "text" ? kind : null;
 }

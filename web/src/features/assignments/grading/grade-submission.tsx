@@ -4,7 +4,7 @@ import { useParams, useRouter, useSearch } from "@tanstack/react-router";
 import { useCallback, useEffect, useState } from "react";
 import { useMe } from "../../../app/frame/me.ts";
 import { commandOnce, isNotFound } from "../../../client/client.ts";
-import type { SubmissionToGrade, SubmittedWork } from "../../../client/contract.ts";
+import type { SubmissionToGrade } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { useSectionFilter } from "../../../shared/course/section-filter.tsx";
@@ -172,7 +172,7 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
         </div>
       </header>
       <div className="grade-desk">
-        <Work work={work} mayAnnotate={isOpenCourse && !found.isWithdrawn} />
+        <Work found={found} mayAnnotate={isOpenCourse && !found.isWithdrawn} />
         <aside className="grade-side stack" aria-label={text("grading.gradeOf", { name: work.studentName })}>
           <div className="grade-who">
             <p className="item-title">
@@ -246,11 +246,20 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
 }
 
 /** The graded attempt: its text or one of its files, with the notes on it. */
-function Work({ work, mayAnnotate }: { readonly work: SubmittedWork; readonly mayAnnotate: boolean }) {
+function Work({ found, mayAnnotate }: { readonly found: SubmissionToGrade; readonly mayAnnotate: boolean }) {
+  const { work, grading } = found;
   const papers = usePapers([work]);
   return (
     <div className="grade-work">
-      {papers && <AnnotatedWork submissionId={work.submissionId} papers={papers} mayAnnotate={mayAnnotate} />}
+      {papers && (
+        <AnnotatedWork
+          submissionId={work.submissionId}
+          papers={papers}
+          mayAnnotate={mayAnnotate}
+          attempts={work.attempts.map(({ attempt }) => attempt)}
+          hidesNames={grading.hidesNames}
+        />
+      )}
     </div>
   );
 }

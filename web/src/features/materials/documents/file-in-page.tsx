@@ -4,7 +4,7 @@ import { useQuery } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { shownMarkdown } from "../../../../../src/shared/text/markdown-file.ts";
 import { decodeWithDetector } from "../../../../../src/shared/text/text-encoding.ts";
-import { notebookType, textTypeOf } from "../../../../../src/shared/text/text-kinds.ts";
+import { textTypeOf } from "../../../../../src/shared/text/text-kinds.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { MaterialFile } from "../../../client/contract.ts";
 import { anotherUrl, bytesOf } from "../../../shared/files/file-bytes.ts";
@@ -16,7 +16,6 @@ import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { Transcript } from "../captions/transcript.tsx";
 import { EndMark } from "../reading/end-mark.tsx";
-import { NotebookCells } from "./notebook-cells.tsx";
 import { TextLines } from "./text-lines.tsx";
 import "../messages.ts";
 import "../../../shared/files/reader.css";
@@ -94,8 +93,6 @@ function TextInPage({
             <Sheet kind="text">
               {type === "text/markdown" ? (
                 <Markdown source={isMaterial ? shownMarkdown(source) : source} hasAnchors />
-              ) : type === notebookType ? (
-                <NotebookCells source={source} />
               ) : type === "text/vtt" ? (
                 <Transcript subtitles={source} />
               ) : (

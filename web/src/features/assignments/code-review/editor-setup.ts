@@ -1,0 +1,122 @@
+/** Sets CodeMirror up for reading: keys, search, differences, languages, and line numbers that can be picked. */
+import { standardKeymap } from "@codemirror/commands";
+import { LanguageDescription } from "@codemirror/language";
+import { languages } from "@codemirror/language-data";
+import { unifiedMergeView } from "@codemirror/merge";
+import { search, searchKeymap } from "@codemirror/search";
+import { EditorState, type Extension } from "@codemirror/state";
+import {
+  type BlockInfo,
+  EditorView,
+  highlightActiveLine,
+  highlightSpecialChars,
+  keymap,
+  lineNumbers,
+  panels,
+} from "@codemirror/view";
+import { text } from "../../../ui/text.ts";
+import { editorTheme } from "./editor-theme.ts";
+import { nameOf } from "./file-paths.ts";
+import "./messages.ts";
+
+export interface LineRange {
+  readonly first: number;
+  readonly last: number;
+}
+
+interface ReadOptions {
+  readonly label: string;
+  readonly original: string | null;
+  /** Outside the shadow root, so that the page knows that people are typing there. */
+  readonly searchBar: HTMLElement;
+}
+
+/** Code that has a cursor, but can't be changed. */
+export function readOnlyCode({ label, original, searchBar }: ReadOptions): Extension {
+  return [
+    EditorState.readOnly.of(true),
+    // Phones must not open their keyboard for it.
+    EditorView.contentAttributes.of({ "aria-label": label, inputmode: "none", tabindex: "0" }),
+    EditorView.lineWrapping,
+    highlightActiveLine(),
+    highlightSpecialChars(),
+    // The browser's own search would only find the lines that are drawn.
+    search({ top: true }),
+    panels({ topContainer: searchBar }),
+    keymap.of([...standardKeymap, ...searchKeymap.filter(({ key }) => key !== "Mod-Alt-g")]),
+    EditorState.phrases.of({
+      Find: text("code.find"),
+      next: text("code.findNext"),
+      previous: text("code.findPrevious"),
+      close: text("code.findClose"),
+      "current match": text("code.findMatch"),
+      "on line": text("code.findLine"),
+      "Control character": text("code.controlCharacter"),
+    }),
+    original === null
+      ? []
+      : unifiedMergeView({ original, mergeControls: false, diffConfig: { scanLimit: 20_000, timeout: 500 } }),
+    editorTheme,
+  ];
+}
+
+/** What these endings mean in courses, where CodeMirror doesn't know them or guesses another language. */
+const languageByEnding = new Map([
+  ["m", "Octave"],
+  ["rkt", "Scheme"],
+  ["asm", "Gas"],
+  ["ipynb", "JSON"],
+]);
+
+/** Downloads the colors of one language. Code is readable without them, so this never fails. */
+export async function loadLanguage(path: string, language: string | null): Promise<Extension> {
+  const name = nameOf(path);
+  const known = language ?? languageByEnding.get(name.split(".").at(-1) ?? "");
+  const description =
+    known === undefined
+      ? (LanguageDescription.matchFilename(languages, name) ??
+        LanguageDescription.matchFilename(languages, name.toLowerCase()))
+      : LanguageDescription.matchLanguageName(languages, known);
+  return (await description?.load().catch(() => undefined))?.language ?? [];
+}
+
+/** Line numbers that report a click, or the lines that were dragged over. */
+export function lineNumbersToPick(
+  onPick: ((lines: LineRange, withShift: boolean) => void) | null,
+): Extension {
+  if (onPick === null) return lineNumbers();
+  function mousedown(view: EditorView, start: BlockInfo, event: Event): boolean {
+    if (!(event instanceof MouseEvent) || event.button !== 0) return false;
+    const { doc } = view.state;
+    const select = ({ clientY }: MouseEvent): LineRange => {
+      const ends = [start, view.lineBlockAtHeight(clientY - view.documentTop)];
+      const [first = 1, last = 1] = ends.map(({ from }) => doc.lineAt(from).number).sort((a, b) => a - b);
+      view.dispatch({ selection: { anchor: doc.line(first).from, head: doc.line(last).to } });
+      return { first, last };
+    };
+    const finish = (up: MouseEvent) => {
+      removeEventListener("mousemove", select);
+      onPick?.(select(up), up.shiftKey);
+    };
+    view.focus();
+    addEventListener("mousemove", select);
+    addEventListener("mouseup", finish, { once: true });
+    return true;
+  }
+  return [
+    lineNumbers({ domEventHandlers: { mousedown } }),
+    EditorView.editorAttributes.of({ class: "cm-pickable" }),
+  ];
+}
+
+/** The selection or the cursor's line. If the cursor is out of sight, the first line in sight. */
+export function selectedLines(view: EditorView): LineRange {
+  const { doc, selection } = view.state;
+  const { from, to, empty } = selection.main;
+  const { scrollTop, clientHeight } = view.scrollDOM;
+  const { top, bottom } = view.lineBlockAt(from);
+  const isHidden = empty && (bottom < scrollTop || top > scrollTop + clientHeight);
+  const first = doc.lineAt(isHidden ? view.lineBlockAtHeight(scrollTop + view.defaultLineHeight).from : from);
+  // A selection of whole lines ends at the start of the next.
+  return { first: first.number, last: empty ? first.number : doc.lineAt(to - 1).number };
+}

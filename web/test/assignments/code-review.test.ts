@@ -1,0 +1,126 @@
+/** Reviewing code in a real browser. */
+import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
+import { after, afterEach, before, test } from "node:test";
+import { strToU8, zipSync } from "fflate";
+import type { Page } from "playwright-core";
+import { say } from "../app-text.ts";
+import { findings } from "../axe.ts";
+import { type Demo, openDemo } from "../demo.ts";
+import { soon } from "../soon.ts";
+import { uploadAs } from "../upload.ts";
+
+let demo: Demo;
+
+before(async () => {
+  demo = await openDemo();
+});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
+
+const first = "def mean(values):\n    total = sum(values)\n    return total / 2\n";
+const second = first.replace("/ 2", "/ len(values)");
+const project = zipSync({
+  "lena/main.py": strToU8(second),
+  "lena/lena_notes.py": strToU8("pass\n"),
+  "lena/env/pyvenv.cfg": strToU8("home = /usr/bin\n"),
+});
+
+/** An assignment for which Lena has submitted two loose files, and then a ZIP file. */
+async function submittedTwice(isAnonymous = false) {
+  const { assignmentId } = await demo.call<{ assignmentId: string }>("ines", "assignments.createAssignment", {
+    ...{ courseId: demo.courseId, title: "Means", pointsMax: 10, filesMax: 2, published: true, isAnonymous },
+  });
+  const submit = async (files: Record<string, Uint8Array>) => {
+    for (const [name, bytes] of Object.entries(files))
+      await demo.call("lena", "assignments.addDraftFile", {
+        assignmentId,
+        uploadId: await uploadAs(demo, "lena", name, bytes),
+      });
+    const mine = await demo.call<{ draft: { version: number } }>("lena", "assignments.getMySubmission", {
+      assignmentId,
+    });
+    return demo.call<{ submissionId: string; sha256: string }>("lena", "assignments.submitDraft", {
+      assignmentId,
+      version: mine.draft.version,
+    });
+  };
+  await submit({ "main.py": strToU8(first), "lena_notes.py": strToU8("pass\n") });
+  const receipt = await submit({ "lena.zip": project });
+  return { ...receipt, assignmentId, path: `/courses/${demo.courseId}/assignments/${assignmentId}` };
+}
+
+const treeOf = (page: Page) => page.getByRole("navigation", { name: say("code.files") });
+
+async function assertUnder(page: Page, comment: string, code: string): Promise<void> {
+  const line = await page.locator(".cm-line", { hasText: code }).boundingBox();
+  const note = await page.locator(".line-note", { hasText: comment }).boundingBox();
+  const gap = line && note && note.y - line.y - line.height;
+  assert.ok(gap !== null && gap >= 0 && gap < 16, `"${comment}" is ${gap} px under "${code}"`);
+}
+
+test("a grader compares attempts, writes a note and deducts by keyboard, and the student sees the same", async () => {
+  const { assignmentId, submissionId, sha256, path } = await submittedTwice();
+  await demo.call("ines", "assignments.addDeduction", {
+    activityId: assignmentId,
+    title: "No check",
+    points: 2,
+  });
+  // As 0.4 stored it: by its offset in the ZIP's names and texts.
+  const shape = { kind: "comment", page: 1, coordinates: [], offset: "main.py".length, quote: "def mean" };
+  const old = { submissionId, annotationId: randomUUID(), sha256, shape, comment: "A good name" };
+  await demo.call("ines", "assignments.saveAnnotation", old);
+  const ines = await demo.openAs("ines", `${path}/grade`);
+  await ines.locator(".cm-line span", { hasText: "def" }).waitFor();
+  await treeOf(ines)
+    .getByText(say("code.fileCount", { count: 1 }))
+    .first()
+    .waitFor();
+  await ines.getByText(say("code.compare", { attempt: 1 })).click();
+  await ines.locator(".cm-deletedLine", { hasText: "total / 2" }).waitFor();
+  assert.equal(
+    await treeOf(ines)
+      .getByRole("img", { name: say("code.change.changed") })
+      .count(),
+    1,
+  );
+
+  await ines.getByRole("textbox", { name: "main.py" }).focus();
+  for (const key of ["ArrowDown", "Shift+ArrowDown", "Shift+End", "Alt+n"]) await ines.keyboard.press(key);
+  await ines.keyboard.type("an empty list fails");
+  await ines.route("**/save-annotation", (route) => route.abort());
+  await ines.keyboard.type(" here");
+  await ines.reload();
+  await ines.unrouteAll();
+  await ines.locator(".line-note textarea:focus").waitFor();
+  await ines.keyboard.press("Escape");
+  await ines.getByRole("textbox", { name: "main.py" }).and(ines.locator(":focus")).waitFor();
+  await ines.keyboard.press("a");
+  await ines.getByRole("checkbox", { name: "No check", checked: true }).waitFor();
+  assert.deepEqual(await findings(ines), []);
+  await ines.keyboard.press("Enter");
+  await ines.getByText(say("grading.saved"), { exact: true }).waitFor();
+  await soon(async () =>
+    assert.match(
+      JSON.stringify(await demo.call("ines", "assignments.listAnnotations", { submissionId })),
+      /fails here/,
+    ),
+  );
+  await demo.call("ines", "assignments.releaseGrades", { assignmentId });
+
+  const lena = await demo.openAs("lena", `${path}/notes`, { width: 390, height: 844 });
+  await lena.locator(".line-note", { hasText: say("code.lines", { first: 2, last: 3 }) }).waitFor();
+  await soon(() => assertUnder(lena, "an empty list fails here", "len(values)"));
+  await soon(() => assertUnder(lena, "A good name", "def mean"));
+  await lena.getByText(say("code.compare", { attempt: 1 })).click();
+  await lena.locator(".cm-deletedLine", { hasText: "total / 2" }).waitFor();
+  assert.equal(await lena.getByRole("button", { name: say("notes.add") }).count(), 0);
+});
+
+test("while names are hidden, no file names the student, and there is no earlier attempt", async () => {
+  const { path } = await submittedTwice(true);
+  const ines = await demo.openAs("ines", `${path}/grade`);
+  await treeOf(ines).getByRole("button", { name: "file-1.py" }).click();
+  await ines.locator(".cm-line", { hasText: "pass" }).waitFor();
+  assert.doesNotMatch(await ines.locator(".grade-work").innerHTML(), /lena|attempt/i);
+});
