@@ -93,6 +93,9 @@ export function AnnotatedCode(props: AnnotatedCodeProps) {
   });
   useEffect(() => goTo(sought?.noteId), [sought]);
 
+  const onLeave = useEffectEvent(() => edits.removeIfBlank(edited?.annotation));
+  useEffect(() => () => onLeave(), []);
+
   const parts = useMemo(
     () =>
       (code.notebook?.parts ?? [])

@@ -17,17 +17,18 @@ import {
 } from "react";
 import { type MarkedLines, notesInCode, setNotes, slotAfter } from "./editor-notes.ts";
 import {
+  cellDividers,
   type LineRange,
   lineNumbersToPick,
   loadLanguage,
   readOnlyCode,
   selectedLines,
+  showDifferences,
 } from "./editor-setup.ts";
 
 export interface CodeEditorHandle {
   focus(): void;
   goToNextChange(): void;
-  /** The selection or the cursor's line. If that's out of sight, the first line in sight. */
   selectedLines(): LineRange;
 }
 
@@ -40,7 +41,7 @@ export interface Place {
 interface CodeEditorProps {
   readonly ref: Ref<CodeEditorHandle>;
   readonly path: string;
-  /** Null if the path says which it is. */
+  /** That of a notebook. Null for other files, whose path says which it is. */
   readonly language: string | null;
   readonly code: string;
   /** The text to show the differences from. */
@@ -69,8 +70,9 @@ export function CodeEditor(props: CodeEditorProps) {
       doc: code,
       extensions: [
         lineNumbersToPick(mayPick ? onPick : null),
-        readOnlyCode({ label: path, original, searchBar: searchBar.current }),
+        readOnlyCode({ label: path, searchBar: searchBar.current }),
         notesInCode,
+        language === null ? [] : cellDividers,
       ],
     });
     void loadLanguage(path, language).then((colors) =>
@@ -78,7 +80,7 @@ export function CodeEditor(props: CodeEditorProps) {
     );
     setView(created);
     return () => created.destroy();
-  }, [path, language, code, original, mayPick]);
+  }, [path, language, code, mayPick]);
 
   useLayoutEffect(() => {
     // For a moment after the code has changed, `view` is the one that was destroyed.
@@ -86,18 +88,24 @@ export function CodeEditor(props: CodeEditorProps) {
       view.dispatch({ effects: setNotes.of({ marked, slots: blocks.map(({ line }) => line) }) });
   }, [view, marked, blocks]);
 
+  useLayoutEffect(() => {
+    if (view?.dom.isConnected) showDifferences(view, original);
+  }, [view, original]);
+
   const reached = useRef<Place | null>(null);
   useLayoutEffect(() => {
     if (!view?.dom.isConnected || place === null || place === reached.current) return;
     reached.current = place;
     const { from } = view.state.doc.line(Math.min(place.line, view.state.doc.lines));
-    const { main } = view.state.selection;
-    const selection = main.from <= from && from <= main.to ? main : { anchor: from };
     // This draws the line and its slot at once, so no key that is typed next is taken for a deduction.
-    view.dispatch({ selection, effects: EditorView.scrollIntoView(from) });
+    view.dispatch({ selection: { anchor: from }, effects: EditorView.scrollIntoView(from) });
     const element = host.current?.querySelector<HTMLElement>(place.focus);
     element?.focus({ preventScroll: true });
-    requestAnimationFrame(() => element?.closest("[slot]")?.scrollIntoView({ block: "nearest" }));
+    const slotted = element?.closest("[slot]");
+    if ((slotted?.getBoundingClientRect().bottom ?? 0) > view.dom.getBoundingClientRect().bottom)
+      view.dispatch({ effects: EditorView.scrollIntoView(from, { y: "center" }) });
+    // On a phone, the page may have to scroll too.
+    requestAnimationFrame(() => slotted?.scrollIntoView({ block: "nearest" }));
   }, [view, place]);
 
   useImperativeHandle(ref, () => ({

@@ -1,5 +1,5 @@
 /** One file of an attempt. Code has its notes between the lines, and other files can be downloaded. */
-import { useQuery } from "@tanstack/react-query";
+import { skipToken, useQuery } from "@tanstack/react-query";
 import { type ReactNode, useCallback } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { saveFile } from "../../../shared/files/save-file.ts";
@@ -27,7 +27,7 @@ function useContent(file: AttemptFile | undefined) {
   return useQuery({
     ...neverChanges,
     queryKey: ["file content", file?.paper.sha256, file?.entry, file?.path],
-    queryFn: () => (file === undefined ? null : readContent(file)),
+    queryFn: file === undefined ? skipToken : () => readContent(file),
   });
 }
 
@@ -49,7 +49,6 @@ export function CodeFile({ compared, ...props }: CodeFileProps) {
   return (
     <Loaded of={earlier.error === null ? content : { ...earlier, data: undefined }} lines={8}>
       {(shown) => {
-        if (shown === null) return null;
         if (shown.kind !== "code") return <OtherFile file={file} content={shown} title={title} />;
         const before = earlier.data?.kind === "code" ? earlier.data.text : null;
         const notice =

@@ -27,7 +27,7 @@ import { type AttemptFile, compareFiles, neverChanges, useAttemptFiles } from ".
 import { CodeFile } from "./code-file.tsx";
 import { FileTree, likelyStart } from "./file-tree.tsx";
 import { NoteIndex } from "./note-index.tsx";
-import { type PlacedNote, usePlacedNotes } from "./placed-notes.ts";
+import { isOn, type PlacedNote, usePlacedNotes } from "./placed-notes.ts";
 import "./code-review.css";
 import "./messages.ts";
 
@@ -108,7 +108,7 @@ function AttemptCode(props: AttemptCodeProps) {
     <div className="code-review" data-list={isListOpen}>
       <div className="annotation-tools code-tools">
         <Button look="quiet" icon="list" aria-expanded={isListOpen} onPress={() => setListOpen(!isListOpen)}>
-          {text("code.showFiles")}
+          {text("code.files")}
         </Button>
         {earlierAttempt !== undefined && (
           <Checkbox
@@ -138,7 +138,11 @@ function AttemptCode(props: AttemptCodeProps) {
             onOpen={({ key }) => open({ key })}
           />
           {hidesNames && <p className="faint">{text("code.namesHidden")}</p>}
-          <NoteIndex notes={notes} mayAnnotate={mayAnnotate} onOpen={(note) => open(placeOf(note))} />
+          <NoteIndex
+            notes={notes}
+            mayAnnotate={mayAnnotate && paper !== undefined && isCode(paper)}
+            onOpen={(note) => open(placeOf(note))}
+          />
         </div>
         <div className="code-main">
           {file === undefined ? (
@@ -148,7 +152,7 @@ function AttemptCode(props: AttemptCodeProps) {
               key={file.key}
               target={target}
               file={file}
-              notes={notes.filter((note) => note.file === file)}
+              notes={notes.filter((note) => isOn(note, file))}
               changes={changes}
               sought={opened?.key === file.key ? opened : null}
               mayAnnotate={mayAnnotate && change !== "removed"}

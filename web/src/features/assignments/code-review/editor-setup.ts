@@ -2,11 +2,12 @@
 import { standardKeymap } from "@codemirror/commands";
 import { LanguageDescription } from "@codemirror/language";
 import { languages } from "@codemirror/language-data";
-import { unifiedMergeView } from "@codemirror/merge";
+import { getChunks, unifiedMergeView } from "@codemirror/merge";
 import { search, searchKeymap } from "@codemirror/search";
-import { EditorState, type Extension } from "@codemirror/state";
+import { Compartment, EditorState, type Extension } from "@codemirror/state";
 import {
   type BlockInfo,
+  Decoration,
   EditorView,
   highlightActiveLine,
   highlightSpecialChars,
@@ -24,15 +25,16 @@ export interface LineRange {
   readonly last: number;
 }
 
+const differences = new Compartment();
+
 interface ReadOptions {
   readonly label: string;
-  readonly original: string | null;
   /** Outside the shadow root, so that the page knows that people are typing there. */
   readonly searchBar: HTMLElement;
 }
 
 /** Code that has a cursor, but can't be changed. */
-export function readOnlyCode({ label, original, searchBar }: ReadOptions): Extension {
+export function readOnlyCode({ label, searchBar }: ReadOptions): Extension {
   return [
     EditorState.readOnly.of(true),
     // Phones must not open their keyboard for it.
@@ -53,12 +55,29 @@ export function readOnlyCode({ label, original, searchBar }: ReadOptions): Exten
       "on line": text("code.findLine"),
       "Control character": text("code.controlCharacter"),
     }),
-    original === null
-      ? []
-      : unifiedMergeView({ original, mergeControls: false, diffConfig: { scanLimit: 20_000, timeout: 500 } }),
+    differences.of([]),
     editorTheme,
   ];
 }
+
+/** Marks what differs from `original`, or nothing. The editor stays, so a note that is being written keeps the focus. */
+export function showDifferences(view: EditorView, original: string | null): void {
+  const diffConfig = { scanLimit: 20_000, timeout: 500 };
+  const marks =
+    original === null ? [] : unifiedMergeView({ original, mergeControls: false, gutter: false, diffConfig });
+  view.dispatch({ effects: differences.reconfigure(marks) });
+  const first = getChunks(view.state)?.chunks[0];
+  if (first === undefined || view.state.selection.main.head > 0 || view.scrollDOM.scrollTop > 0) return;
+  const anchor = Math.min(first.fromB, view.state.doc.length);
+  view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { yMargin: 100 }) });
+}
+
+/** Draws a line above each cell of a notebook. */
+export const cellDividers: Extension = EditorView.decorations.compute([], ({ doc }) => {
+  const divider = Decoration.line({ class: "cm-cellStart" });
+  const starts = [...doc.toString().matchAll(/(?<=\n)# %%/g)];
+  return Decoration.set(starts.map(({ index }) => divider.range(index)));
+});
 
 /** What these endings mean in courses, where CodeMirror doesn't know them or guesses another language. */
 const languageByEnding = new Map([
@@ -109,13 +128,13 @@ export function lineNumbersToPick(
   ];
 }
 
-/** The selection or the cursor's line. If the cursor is out of sight, the first line in sight. */
+/** The selection or the cursor's line. If the cursor is out of sight and the focus is elsewhere, the first line in sight. */
 export function selectedLines(view: EditorView): LineRange {
   const { doc, selection } = view.state;
   const { from, to, empty } = selection.main;
   const { scrollTop, clientHeight } = view.scrollDOM;
   const { top, bottom } = view.lineBlockAt(from);
-  const isHidden = empty && (bottom < scrollTop || top > scrollTop + clientHeight);
+  const isHidden = empty && !view.hasFocus && (bottom < scrollTop || top > scrollTop + clientHeight);
   const first = doc.lineAt(isHidden ? view.lineBlockAtHeight(scrollTop + view.defaultLineHeight).from : from);
   // A selection of whole lines ends at the start of the next.
   return { first: first.number, last: empty ? first.number : doc.lineAt(to - 1).number };

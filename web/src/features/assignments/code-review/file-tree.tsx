@@ -5,7 +5,7 @@ import { Icon } from "../../../ui/icon.tsx";
 import { text } from "../../../ui/text.ts";
 import type { AttemptFile, FileChange } from "./attempt-files.ts";
 import { nameOf } from "./file-paths.ts";
-import type { PlacedNote } from "./placed-notes.ts";
+import { isOn, type PlacedNote } from "./placed-notes.ts";
 import "./messages.ts";
 
 /** More would make the page slow. Programs come first. */
@@ -108,7 +108,7 @@ function FolderItems(props: FolderProps) {
       {(groups.get("") ?? [])
         .sort((one, other) => byName(one.path, other.path))
         .map((file) => {
-          const count = notes.filter((note) => note.file === file).length;
+          const count = notes.filter((note) => isOn(note, file)).length;
           const change = changes?.get(file.key);
           return (
             <li key={file.key}>

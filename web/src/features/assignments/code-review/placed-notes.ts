@@ -15,6 +15,10 @@ export interface PlacedNote {
   readonly lines: Lines | null;
 }
 
+/** Notes name their file by its hash, so two loose files with the same content share theirs. */
+export const isOn = ({ file }: PlacedNote, { paper, entry }: AttemptFile) =>
+  file.paper.sha256 === paper.sha256 && file.entry === entry;
+
 /** "Line 4" or "Lines 4–9". */
 export const linesText = ({ first, last }: Lines) =>
   first === last ? text("code.line", { first }) : text("code.lines", { first, last });
