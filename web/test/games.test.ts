@@ -12,10 +12,10 @@ import { sampleImage } from "#slices/slides/fixtures.ts";
 import { people } from "../../src/app/demo/school.ts";
 import { say } from "./app-text.ts";
 import { findings } from "./axe.ts";
+import { uploadAs } from "./content/upload.ts";
 import { type Demo, demoPassword, openDemo } from "./demo.ts";
 import { chooseAction } from "./navigation/work-menus.ts";
 import { soon } from "./soon.ts";
-import { uploadAs } from "./upload.ts";
 
 const phone = { width: 390, height: 720 };
 const projector = { width: 1280, height: 720 };

@@ -6,9 +6,9 @@ import { strToU8, zipSync } from "fflate";
 import type { Page } from "playwright-core";
 import { say } from "../app-text.ts";
 import { findings } from "../axe.ts";
+import { uploadAs } from "../content/upload.ts";
 import { type Demo, openDemo } from "../demo.ts";
 import { soon } from "../soon.ts";
-import { uploadAs } from "../upload.ts";
 
 let demo: Demo;
 
@@ -86,13 +86,15 @@ test("a grader compares attempts, writes a note and deducts by keyboard, and the
   );
 
   await ines.getByRole("textbox", { name: "main.py" }).focus();
-  for (const key of ["ArrowDown", "Shift+ArrowDown", "Shift+End", "Alt+n"]) await ines.keyboard.press(key);
+  for (const key of ["Control+Home", "ArrowDown", "Shift+ArrowDown", "Shift+End", "Alt+n"])
+    await ines.keyboard.press(key);
   await ines.keyboard.type("an empty list fails");
   await ines.route("**/save-annotation", (route) => route.abort());
   await ines.keyboard.type(" here");
   await ines.reload();
-  await ines.unrouteAll();
+  await ines.locator(".cm-deletedLine").waitFor();
   await ines.locator(".line-note textarea:focus").waitFor();
+  await ines.unrouteAll();
   await ines.keyboard.press("Escape");
   await ines.getByRole("textbox", { name: "main.py" }).and(ines.locator(":focus")).waitFor();
   await ines.keyboard.press("a");

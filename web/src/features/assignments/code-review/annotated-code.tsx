@@ -17,7 +17,7 @@ import type { PlacedNote } from "./placed-notes.ts";
 import "./messages.ts";
 
 /** The tutor and the download of notes quote this much of their lines. */
-const quoteLengthMax = 400;
+const excerptLength = 400;
 
 export interface NotesOnCode {
   readonly target: Target;
@@ -67,7 +67,7 @@ export function AnnotatedCode(props: AnnotatedCodeProps) {
     const quote = sourceLines
       .slice(first - 1, last)
       .join("\n")
-      .slice(0, quoteLengthMax)
+      .slice(0, excerptLength)
       .replaceAll(/[\p{Cs}\0]/gu, " ");
     const lines = { entry: file.entry ?? 0, first, last };
     return { kind: "comment" as const, page: 1, coordinates: [], offset: null, quote, lines };
@@ -113,6 +113,7 @@ export function AnnotatedCode(props: AnnotatedCodeProps) {
     const onComment = (comment: string) => edits.save({ ...annotation, comment });
     const content = (
       <LineNote
+        key={id}
         annotation={annotation}
         lines={lines}
         refusal={changes.find((each) => each.annotation.annotationId === id)?.problem?.message}

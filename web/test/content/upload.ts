@@ -1,7 +1,7 @@
 /** Uploads a file past the pages. */
 import { Upload } from "tus-js-client";
-import type { PersonKey } from "../../src/app/demo/school.ts";
-import type { Demo } from "./demo.ts";
+import type { PersonKey } from "../../../src/app/demo/school.ts";
+import type { Demo } from "../demo.ts";
 
 /** Returns the id of the upload. */
 export async function uploadAs(demo: Demo, who: PersonKey, filename: string, bytes: Uint8Array) {
