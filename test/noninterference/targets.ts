@@ -59,6 +59,7 @@ export function targetsOf(
     "chat.getChatFile.attachmentId": cells("id", "chat_files"),
     "assignments.downloadDraftFile.fileId": cells("id", "submission_draft_files"),
     "ai-grading.getAnswer.answerId": cells("id", "submissions"),
+    "ai-grading.getCodePair.otherId": cells("id", "submissions").slice(0, 1),
     "ai-grading.getGradeOrigin.answerId": cells("id", "submissions", "quiz_answers"),
     examId: cells("id", "paper_exams"),
     "paper-exams.getPaperAnswer.answerId": cells("id", "paper_answers"),

@@ -100,4 +100,17 @@ export const migrations = [
       columns: ["student_id", "answer_id"],
     },
   ]),
+  migration("ai-grading/0002-add-code-comparisons", [
+    {
+      createTable: "code_comparisons",
+      columns: {
+        assignment_id: "text not null",
+        course_id: "text not null",
+        job_id: "text not null",
+        report: "json",
+      },
+      key: ["assignment_id"],
+    },
+    { createIndex: "code_comparisons_by_course", on: "code_comparisons", columns: ["course_id"] },
+  ]),
 ];

@@ -1,5 +1,8 @@
 /** Everything that belongs to the ai-grading slice. */
 import type { Slice } from "#kernel/declare/slice.ts";
+import { compareCode, compareJob, forgetComparisons } from "./code/compare-code.ts";
+import { getCodePair } from "./code/get-code-pair.ts";
+import { getCodeSimilarity } from "./code/get-code-similarity.ts";
 import { aiGradingLife } from "./course-life.ts";
 import { acceptProposals } from "./decisions/accept-proposals.ts";
 import { addFeedback } from "./decisions/add-feedback.ts";
@@ -35,7 +38,8 @@ export const aiGradingSlice = {
     "search",
     "language-models",
   ],
-  summary: "Grading with AI: proposed grades that people decide on, recurring mistakes, and similar answers.",
+  summary:
+    "Grading with AI: proposed grades that people decide on, recurring mistakes, and similar answers and programs.",
   operations: [
     openTask,
     getTask,
@@ -50,10 +54,14 @@ export const aiGradingSlice = {
     addFeedback,
     getSimilarity,
     getGradeOrigin,
+    compareCode,
+    getCodeSimilarity,
+    getCodePair,
   ],
   migrations,
   tables: aiGradingTables,
-  jobs: [stepJob],
+  jobs: [stepJob, compareJob],
+  subscribers: [forgetComparisons],
   schedules: [forgetIdleTasks],
   course: aiGradingLife,
   person: aiGradingPerson,

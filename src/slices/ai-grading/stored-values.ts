@@ -66,3 +66,28 @@ export type Reports = z.output<typeof Reports>;
 
 export const StoredTrial = Trial.omit({ matched: true, verdict: true }).extend({ basis: z.string() });
 export type StoredTrial = z.output<typeof StoredTrial>;
+
+const Compared = z.object({ submissionId: z.string(), attempt: z.int() });
+/** The index of a source file, and the first and last line. */
+const Lines = z.tuple([z.int(), z.int(), z.int()]).readonly();
+
+export const CodeReport = z.object({
+  madeAt: z.int(),
+  /** How many submissions had code. */
+  compared: z.int(),
+  /** Changes when anyone submits or withdraws. */
+  digest: z.string(),
+  pairs: z.array(
+    z.object({
+      one: Compared,
+      other: Compared,
+      share: z.number(),
+      matches: z.array(z.tuple([Lines, Lines]).readonly()),
+    }),
+  ),
+  /** Including those that didn't fit. */
+  total: z.int(),
+  /** The submissions with files that were too large or damaged. */
+  partialIds: z.array(z.string()),
+});
+export type CodeReport = z.output<typeof CodeReport>;

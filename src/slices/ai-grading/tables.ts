@@ -6,7 +6,7 @@ import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { Concern } from "./grader/task.ts";
 import { CriterionReason, type GradeSource, type StepName, type StepProblem } from "./schema.ts";
-import { Reports, Sorting, StoredProposal, StoredTrial } from "./stored-values.ts";
+import { CodeReport, Reports, Sorting, StoredProposal, StoredTrial } from "./stored-values.ts";
 
 export const aiGradingTables = declareTables({
   /** An assignment or a quiz question that is graded with AI. The version is that of the notes. */
@@ -85,6 +85,23 @@ export const aiGradingTables = declareTables({
     parent: { table: "ai_grading_tasks", column: "task_id" },
     unique: { ai_grading_reports_by_task: ["task_id", "kind"] },
     // A report is deleted with any copy that it was made from.
+    personal: [],
+  }),
+
+  /** The latest comparison of an assignment's programs. */
+  code_comparisons: table({
+    columns: {
+      assignment_id: text,
+      course_id: text,
+      /** Of the latest comparison, which may still be running. */
+      job_id: text,
+      /** Ids of submissions and numbers of lines, but no code. Null until the first comparison ends. */
+      report: json(CodeReport).orNull,
+    },
+    assistantsMay: "do anything",
+    key: ["assignment_id"],
+    indexes: { code_comparisons_by_course: ["course_id"] },
+    // It names no one, and a submission that is gone is no longer shown.
     personal: [],
   }),
 

@@ -24,6 +24,7 @@ export {
 } from "./events.ts";
 export { attemptForGraders } from "./grading/counted-grades.ts";
 export { gradableAssignment } from "./grading/gradable.ts";
+export { listSubmitted } from "./grading/list-submitted.ts";
 export { testScores } from "./grading/test-scores.ts";
 export {
   applyTestScores,

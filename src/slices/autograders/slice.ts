@@ -27,6 +27,8 @@ import { acceptLimits, checkRunner, getRunner } from "./runner.ts";
 import { followSubmissions, rerunJob } from "./runs/follow-submissions.ts";
 import { checkJob, runJob, trialJob } from "./runs/queue.ts";
 import { applyScores, listScores, scoresOfRuns } from "./scores.ts";
+import { exportResults } from "./statistics/export-test-results.ts";
+import { getStatistics } from "./statistics/get-test-statistics.ts";
 import type { AutogradersTables } from "./tables.ts";
 import { autogradersTables } from "./tables.ts";
 import { testFeedback } from "./tutor-feedback.ts";
@@ -74,6 +76,8 @@ export const autogradersSlice = {
     rerunTests,
     listScores,
     applyScores,
+    getStatistics,
+    exportResults,
     getRunner,
     checkRunner,
     acceptLimits,
@@ -90,6 +94,7 @@ export const autogradersSlice = {
   withinSections: [
     { reason: "The runner belongs to no course." },
     { reason: "The tests themselves.", only: [getTerms, getTests, downloadAutograder] },
+    { reason: "Filtered by `visibleStudents`.", only: [getStatistics, exportResults] },
     {
       reason: "One submission.",
       only: [getResults],

@@ -14,6 +14,9 @@ export async function aiGradingInputs(
     courseId,
     workId,
   });
+  await kernel.must(token, "ai-grading.compareCode", { assignmentId: workId });
+  // Jobs take random bytes, so they must run at the same point in every school.
+  await kernel.kernel.settle();
   const seen = { answerId, version: 1 };
   return {
     openTask: { courseId, workId },
@@ -29,5 +32,8 @@ export async function aiGradingInputs(
     addFeedback: { taskId, answers: [seen], text: "Label the nucleus." },
     getSimilarity: { taskId },
     getGradeOrigin: { courseId, answerId },
+    compareCode: { assignmentId: workId },
+    getCodeSimilarity: { assignmentId: workId },
+    getCodePair: { assignmentId: workId, submissionId: answerId, otherId: answerId },
   };
 }

@@ -46,6 +46,8 @@ export async function autograderInputs(
     getTestResults: { submissionId },
     rerunTests: { assignmentId },
     listTestScores: { assignmentId },
+    getTestStatistics: { assignmentId },
+    exportTestResults: { assignmentId },
     applyTestScores: { assignmentId, changes: [{ submissionId, newGrade: 1 }] },
     getTestRunner: {},
     checkTestRunner: {},

@@ -160,6 +160,7 @@ export const workSecrets = [
       answers: [{ answerId: sameId, version: 1 }],
     });
     await maybe(() => teacher.does("ai-grading.startStep", { taskId, step: "similarity" }));
+    await maybe(() => teacher.does("ai-grading.compareCode", { assignmentId }));
   }),
   secret(
     "a student's work, extension, grade and regrade request",

@@ -59,6 +59,8 @@ export async function autograderPagesOf(demo: Demo, courseId: string) {
   return [
     { name: "tests", who: "ines", path: `${path}/tests` },
     { name: "tests-edit", who: "ines", path: `${path}/tests/edit` },
+    { name: "test-statistics", who: "ines", path: `${path}/statistics` },
+    { name: "similar-programs", who: "ines", path: `${path}/similarity` },
     { name: "test-results", who: "mira", path },
     { name: "test-runner", who: "rowan", path: "/integrations/test-runner" },
   ] as const;

@@ -19,6 +19,7 @@ import { seedPractice } from "./seed-practice.ts";
 import { seedPredictions } from "./seed-predictions.ts";
 import { seedPrivacy } from "./seed-privacy.ts";
 import { SimulatedStudent } from "./seed-student.ts";
+import { seedTests } from "./seed-tests.ts";
 
 export interface DemoHistory {
   /** The admin, the instructor and all students of the course are signed in. */
@@ -42,6 +43,7 @@ export async function seedHistory(caller: DemoCaller): Promise<void> {
   // On SQLite, commands that come together share commits. On PostgreSQL they would conflict, while its tables are tiny.
   if (kernel.store.engine === "sqlite") await Promise.all(simulated.map((each) => each.study(weeks, now)));
   else for (const each of simulated) await each.study(weeks, now);
+  await seedTests(caller, courseId, now);
   await kernel.settle();
   const history = { caller, courseId, weeks, now };
   await backdateCourse(history);

@@ -24,6 +24,16 @@ export const aiGradingRoutes = [
     component: lazyRouteComponent(() => import("./task/groups.tsx"), "GroupsPage"),
   }),
   createRoute({
+    getParentRoute: () => column,
+    path: "courses/$courseId/assignments/$assignmentId/similarity",
+    component: lazyRouteComponent(() => import("./code/get-code-similarity.tsx"), "CodeSimilarityPage"),
+  }),
+  createRoute({
+    getParentRoute: () => column,
+    path: "courses/$courseId/assignments/$assignmentId/similarity/$submissionId/$otherId",
+    component: lazyRouteComponent(() => import("./code/get-code-pair.tsx"), "CodePairPage"),
+  }),
+  createRoute({
     getParentRoute: () => desk,
     path: "courses/$courseId/ai-grading/$taskId/grade/$answerId",
     validateSearch: (search: Readonly<Record<string, unknown>>): { groups?: true } =>

@@ -17,6 +17,11 @@ function Similarity({ task }: { readonly task: Task }) {
   return (
     <>
       <p className="prose">{text("ai.similarityHint")}</p>
+      {task.path.includes("/assignments/") && (
+        <p>
+          <PlaceLink href={task.path.replace(/grading$/, "similarity")}>{text("ai.compareCode")}</PlaceLink>
+        </p>
+      )}
       <ErrorNotice error={error} onRetry={() => void refetch()} />
       <StartStep
         task={task}

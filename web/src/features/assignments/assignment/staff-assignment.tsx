@@ -27,6 +27,10 @@ const Submissions = lazyPart(
 );
 const Grading = lazyPart(async () => (await import("../grading/grading-tab.tsx")).Grading, waiting);
 const Statistics = lazyPart(async () => (await import("../grading/statistics.tsx")).Statistics, waiting);
+const TestStatistics = lazyPart(
+  async () => (await import("../../autograders/get-test-statistics.tsx")).TestStatistics,
+  waiting,
+);
 
 interface StaffAssignmentProps {
   readonly head: Pick<ActivityPageProps, "courseId" | "activityId" | "title" | "facts">;
@@ -91,7 +95,16 @@ export function StaffAssignment({ head, assignment, course, overview, peerReview
         ],
         submissions: [{ content: <Submissions /> }],
         grade: [{ content: <Grading assignment={assignment} course={course} isTested={isTested} /> }],
-        statistics: [course.mayManage && { content: <Statistics assignmentId={assignmentId} /> }],
+        statistics: [
+          (course.mayManage || isTested) && {
+            content: (
+              <>
+                {isTested && <TestStatistics assignment={assignment} />}
+                {course.mayManage && <Statistics assignmentId={assignmentId} />}
+              </>
+            ),
+          },
+        ],
       }}
     />
   );

@@ -49,6 +49,11 @@ export function Grading({ assignment, course, isTested }: GradingProps) {
         )}
         <div className="row">
           {submitted > 0 && <GradeWithAi courseId={courseId} workId={assignmentId} />}
+          {isTested && submitted > 0 && !course.isLimited && (
+            <PlaceLink look="plain" href={`${places.assignment(courseId, assignmentId)}/similarity`}>
+              {text("ai.similarPrograms")}
+            </PlaceLink>
+          )}
           {course.mayManage && isOpen(course) && (
             <Button onPress={() => setSettingUp(true)}>{text("grading.settings")}</Button>
           )}

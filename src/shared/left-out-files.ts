@@ -1,0 +1,19 @@
+/** What a zipped project holds besides its author's own work. Tests, graders and the search for copies all leave it out. */
+
+/** A virtual environment can have any name, but has one of these at its top (PEP 405, conda). */
+const environmentMark = /^(.+\/)(pyvenv\.cfg$|conda-meta\/)/;
+/** The folders of packages and caches, and what macOS adds to a ZIP. */
+const madeByTools = /^(.*?\/)??((site-packages|node_modules|__pycache__|__MACOSX)\/|(\.DS_Store|\._[^/]*)$)/;
+
+/**
+ * Given all paths of an archive, returns a function that says why one of them is left out: the folder that it's in, with
+ * a slash at the end, or its own path. Null if it stays.
+ */
+export function leftOutAmong(paths: readonly string[]): (path: string) => string | null {
+  const environments = new Set(paths.flatMap((path) => environmentMark.exec(path)?.[1] ?? []));
+  return (path) => {
+    for (const { index } of path.matchAll(/\//g))
+      if (environments.has(path.slice(0, index + 1))) return path.slice(0, index + 1);
+    return madeByTools.exec(path)?.[0] ?? null;
+  };
+}

@@ -1,0 +1,45 @@
+import { z } from "zod";
+import { batchesOf } from "#base/batches.ts";
+import { gather } from "#kernel/contributions/point.ts";
+import { csvText } from "#kernel/csv/csv-text.ts";
+import { TextFile } from "#kernel/files/text-file.ts";
+import { assignmentIdField, isStaffOfAssignment, safeName } from "#slices/assignments/api.ts";
+import { fromHundredths } from "#slices/grading/api.ts";
+import { peopleByIds } from "#slices/identity/api.ts";
+import { operation } from "../tables.ts";
+import { loadClassResults } from "./class-results.ts";
+
+/** A line for each submission, with two columns for each test. While names are hidden, it only has pseudonyms. */
+export const exportResults = operation({
+  name: "autograders.exportTestResults",
+  summary: "Exports each submission's result and points in each test as CSV, by the attempt that counts.",
+  kind: "read",
+  cost: "heavy",
+  returns: "text",
+  input: z.strictObject({ assignmentId: assignmentIdField }),
+  output: TextFile,
+  policy: isStaffOfAssignment,
+  async handle({ found, db, slices, now }) {
+    const { submissions, tests } = await loadClassResults({ database: db, slices, now }, found);
+    const studentIds = submissions.flatMap(({ studentId }) => studentId ?? []);
+    const people = new Map(await gather([...batchesOf(studentIds, 500)], (ids) => peopleByIds(db, ids)));
+    const titles = tests.flatMap(({ name, pointsMax }) => [
+      `${name}: Result`,
+      pointsMax === null ? `${name}: Points` : `${name}: Points out of ${pointsMax}`,
+    ]);
+    const lines = submissions.map(({ submissionId, name, studentId, hundredths }) => {
+      const person = people.get(studentId ?? "");
+      const cells = tests.flatMap(({ outcomes }) => {
+        const { isPassed = null, points = null } = outcomes.get(submissionId) ?? {};
+        return [isPassed === null ? null : isPassed ? "passed" : "failed", points];
+      });
+      const score = hundredths === null ? null : fromHundredths(hundredths);
+      return [person?.studentNumber ?? "", name, person?.email ?? "", score, ...cells];
+    });
+    return {
+      fileName: safeName(`${found.row.title} test results.csv`),
+      mediaType: "text/csv; charset=utf-8",
+      text: csvText([["Student ID", "Name", "Email", "Score", ...titles], ...lines], { bom: true }),
+    };
+  },
+});
