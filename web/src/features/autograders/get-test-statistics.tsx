@@ -8,6 +8,7 @@ import { useRead } from "../../client/data.ts";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { saveCsv } from "../../ui/csv-chunks.ts";
+import { Icon } from "../../ui/icon.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { addMessages, text } from "../../ui/text.ts";
 import messages from "./en/statistics.json";
@@ -86,7 +87,10 @@ function Test({ test: { name, passed, failedBy }, submissions, assignment }: Tes
   if (count === 0) return <div className="failed-test">{head}</div>;
   return (
     <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary className="failed-test">{head}</summary>
+      <summary className="failed-test">
+        {head}
+        <Icon name="down" />
+      </summary>
       {isOpen && (
         <ul className="failed-by" aria-label={text("testStatistics.failedBy", { name })}>
           {failedBy

@@ -80,7 +80,7 @@ function Program({
   return (
     <div className="stack-tight">
       <div className="code-pair-head">
-        <h2 className="item-title">{name}</h2>
+        <h2>{name}</h2>
         <PlaceLink href={places.grade(courseId, assignmentId, submissionId)}>
           {text("code.open")} <span className="visually-hidden">{name}</span>
         </PlaceLink>
