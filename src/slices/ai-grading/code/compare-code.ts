@@ -6,7 +6,7 @@ import { taskFiles } from "#contributions/grades.ts";
 import { findSimilarCode } from "#engines/code-similarity/code-similarity.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
-import { jobFor, lanes } from "#kernel/declare/job.ts";
+import { FinalFailure, jobFor, lanes } from "#kernel/declare/job.ts";
 import type { Subscriber } from "#kernel/declare/subscriber.ts";
 import { hasStopped, jobProgress } from "#kernel/jobs/progress.ts";
 import { activityRemoved } from "#slices/activities/api.ts";
@@ -46,10 +46,7 @@ export const compareCode = operation({
   },
 });
 
-export const compareJob = jobFor<AiGradingTables>()<
-  { courseId: string; assignmentId: string },
-  CodeReport | null
->({
+export const compareJob = jobFor<AiGradingTables>()<{ courseId: string; assignmentId: string }, CodeReport>({
   name: "ai-grading.comparePrograms",
   title: "Compare the programs of an assignment",
   where: "anyNode",
@@ -65,7 +62,7 @@ export const compareJob = jobFor<AiGradingTables>()<
     now,
   }) {
     const assignment = (await read((db) => reviewedAssignments(db, [id]))).get(id)?.row;
-    if (assignment === undefined) return null;
+    if (assignment === undefined) throw new FinalFailure("The assignment has been deleted.");
     const submitted = await read((db) => listSubmitted(db, id));
     const works = await gather([...batchesOf(submitted, submissionsPerRead)], (some) =>
       read(async (database) => {
