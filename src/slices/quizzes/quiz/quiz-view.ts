@@ -48,7 +48,10 @@ export const QuizSummary = z
     mine: z
       .object({
         state: WorkState,
-        points: z.number().nullable().meta({ description: "Before any curve. Null until you may see your grade." }),
+        points: z
+          .number()
+          .nullable()
+          .meta({ description: "Before any curve. Null until you may see your grade." }),
       })
       .nullable()
       .meta({ description: "Only for students." }),
