@@ -1,7 +1,7 @@
 /** What a zipped project holds besides its author's own work. Tests, graders and the search for copies all leave it out. */
 
-/** A virtual environment can have any name, but has one of these at its top (PEP 405, conda). */
-const environmentMark = /^(.+\/)(pyvenv\.cfg$|conda-meta\/)/;
+/** A virtual environment can have any name, but has one of these at its top (PEP 405, conda). It's at most five folders deep. */
+const environmentMark = /^((?:[^/]+\/){1,5})(pyvenv\.cfg$|conda-meta\/)/;
 /** The folders of packages and caches, and what macOS adds to a ZIP. */
 const madeByTools = /^(.*?\/)??((site-packages|node_modules|__pycache__|__MACOSX)\/|(\.DS_Store|\._[^/]*)$)/;
 
@@ -12,8 +12,11 @@ const madeByTools = /^(.*?\/)??((site-packages|node_modules|__pycache__|__MACOSX
 export function leftOutAmong(paths: readonly string[]): (path: string) => string | null {
   const environments = new Set(paths.flatMap((path) => environmentMark.exec(path)?.[1] ?? []));
   return (path) => {
-    for (const { index } of path.matchAll(/\//g))
-      if (environments.has(path.slice(0, index + 1))) return path.slice(0, index + 1);
+    const folders = path.split("/", 6).slice(0, -1);
+    for (const at of folders.keys()) {
+      const folder = `${folders.slice(0, at + 1).join("/")}/`;
+      if (environments.has(folder)) return folder;
+    }
     return madeByTools.exec(path)?.[0] ?? null;
   };
 }

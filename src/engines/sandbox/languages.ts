@@ -8,7 +8,7 @@ interface Language {
   readonly endings: readonly string[];
   /** What the image must have. */
   readonly tool: string;
-  /** Its arguments are the source files. */
+  /** Gets one list of the order's `compilerArguments`. */
   readonly compile?: string;
   /** $1 is the `start` of the order. */
   readonly start: string;
@@ -21,7 +21,8 @@ export const languages: Readonly<Record<ProgrammingLanguage, Language>> = {
     image: "docker.io/library/python:3.13-slim",
     endings: [".py", ".ipynb"],
     tool: "python3",
-    start: 'python3 "./$1"',
+    // The working folder is on the path, so that a package can import itself.
+    start: 'env PYTHONPATH="$PWD" python3 "./$1"',
   },
   javascript: {
     image: "docker.io/library/node:24-slim",

@@ -20,7 +20,7 @@ export class UnusableFiles extends Error {
 
 const filesMax = 5_000;
 /** With what is left out. An environment with a few large packages has 20,000. */
-const entriesMax = 60_000;
+const [entriesMax, pathsLengthMax] = [60_000, 6_000_000];
 const [pathLengthMax, depthMax] = [500, 30];
 /** In the upper half of an entry's attributes (APPNOTE 4.4.15). */
 const [typeBits, regularFile, folderType] = [0o170000, 0o100000, 0o040000];
@@ -47,6 +47,7 @@ export async function unzip(
     const entries: (readonly [string, Entry])[] = [];
     for await (const entry of namedEntries(zip))
       entries.push([entry.fileName.slice(0, pathLengthMax + 1), entry]);
+    if (entries.reduce((sum, [path]) => sum + path.length, 0) > pathsLengthMax) throw tooMany();
     const leftOutAs = leftOutAmong(entries.map(([path]) => path));
     for (const [path, entry] of entries) {
       const leftOut = onLeftOut && leftOutAs(path);

@@ -46,8 +46,8 @@ export const ProgramOrder = z.object({
   language: ProgrammingLanguage,
   /** The file to start or, in Java, the class. */
   start: z.string(),
-  /** The lists of files to try compiling, until one works. If none does, the first one's errors count. */
-  sources: z.array(z.array(z.string())),
+  /** The lists of arguments to try, until one compiles. If none does, the first one's errors count. */
+  compilerArguments: z.array(z.array(z.string())),
   inputs: z.array(z.string()),
   /** For tests of a function: each input is a source file, which gets this path just before it's compiled and run. */
   inputPath: z.string().nullable(),

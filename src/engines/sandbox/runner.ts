@@ -114,11 +114,11 @@ export function createRunner({
   }
 
   async function runProgram(
-    { language, start: main, sources, inputs, inputPath, files, seconds, mebibytes }: ProgramOrder,
+    { language, start: main, compilerArguments, inputs, inputPath, files, seconds, mebibytes }: ProgramOrder,
     signal: AbortSignal,
   ): Promise<ProgramOutcome> {
     const { image, tool, compile, start, reservedMebibytes = 0 } = languages[language];
-    const compiling = sources.length * clockSecondsFor(compileSeconds);
+    const compiling = compilerArguments.length * clockSecondsFor(compileSeconds);
     const eachInput = clockSecondsFor(seconds) + 2 * slackSeconds + (inputPath === null ? 0 : compiling);
     await using container = await (await engine()).start(
       {
@@ -140,8 +140,7 @@ export function createRunner({
 
     async function compiled(): Promise<Execution | null> {
       let first: Execution | null = null;
-      for (const paths of compile === undefined ? [] : sources) {
-        const args = paths.map((path) => `./${path}`);
+      for (const args of compile === undefined ? [] : compilerArguments) {
         const execution = await timed(container, inFolder(compile ?? ""), { seconds: compileSeconds, args });
         if (hasSucceeded(execution) || execution.ending !== "exited") return execution;
         first ??= execution;

@@ -462,7 +462,14 @@ test("if it's unclear which file to run, the student sees that before submitting
   assert.equal((await runOf("student", work)).failure, "main_file");
   assert.partialDeepStrictEqual(await scores(), [{ score: null, newGrade: null }]);
   const choice = { submissionId: work.submissionId, attempt: 1, path: "a.py" };
-  await send("student", "chooseMainFile", choice);
+  await built.test.clock.advance(dayMs);
+  await inAssignments("instructor", "updateAssignment", {
+    assignmentId,
+    version: 1,
+    untilAt: built.test.clock.now() - 1,
+  });
+  await assert.rejects(send("student", "chooseMainFile", choice), { code: "closed" });
+  await send("instructor", "chooseMainFile", choice);
   assert.partialDeepStrictEqual(await runOf("instructor", work), { mainFile: "a.py", score: 7 });
   await assert.rejects(send("student", "chooseMainFile", { ...choice, path: "b.py" }), {
     code: "already_tested",
@@ -523,6 +530,34 @@ test("an autograder's extra credit reaches the grade, and stays when a grader ad
     points: 12,
     testPoints: 11,
   });
+});
+
+test("a score in percent is no extra credit, and feedback without a score uses up its attempt", async () => {
+  const assignment = await tested();
+  const { assignmentId, submit } = assignment;
+  const uploadId = await sendFile(built, built.people.instructor, "grader.zip", await autograderZip());
+  await send("instructor", "uploadAutograder", { assignmentId, uploadId });
+  await inAssignments("instructor", "updateAssignment", { assignmentId, version: 1, attemptsMax: 1 });
+  const work = await submit(JSON.stringify({ score: 100, tests: [{ score: 1, max_score: 1 }] }), "classmate");
+  await runOf("student", await submit(JSON.stringify({ score: 0, tests: [{ output: "Line 3 is wrong" }] })));
+  await assert.rejects(inAssignments("student", "withdrawSubmission", { assignmentId, attempt: 1 }), {
+    code: "withdrawal_closed",
+  });
+  await applyAll(assignment);
+  assert.equal((await opened(work)).grade?.points, 10);
+});
+
+test("while names are hidden, errors name no file or folder of the student's", async () => {
+  const { assignmentId, submit } = await tested();
+  const uploadId = await sendFile(built, built.people.instructor, "grader.zip", await autograderZip());
+  await send("instructor", "uploadAutograder", { assignmentId, uploadId });
+  await inAssignments("instructor", "updateAssignment", { assignmentId, version: 1, isAnonymous: true });
+  const output = 'File "/tmp/work/./Ada HW1/ada_utils.py", line 2\n./ada list.cpp:3: error';
+  const { tests } = await runOf(
+    "instructor",
+    await submit(JSON.stringify({ tests: [{ score: 1, output }] })),
+  );
+  assert.equal(tests[0]?.output.text, 'File "submission.py", line 2\nsubmission.cpp:3: error');
 });
 
 test("data files reach the runner, and the solution's outputs can be recorded before there are tests", async () => {

@@ -1,12 +1,14 @@
 /** Students see what the tests will get before they submit, and say which file to run if that is unclear. */
 
 import { z } from "zod";
+import { hasCome } from "#base/time.ts";
 import { currentCaller } from "#engines/caller.ts";
 import { createLimiter } from "#engines/limiter.ts";
 import { isFolder, UnusableFiles } from "#engines/sandbox/pack-files.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
+import { loadOver } from "#slices/activities/api.ts";
 import {
   assignmentIdField,
   loadDraftFiles,
@@ -26,6 +28,8 @@ import type { ProgramTests } from "./stored-values.ts";
 import { operation } from "./tables.ts";
 
 const pathsShownMax = 100;
+/** The page sends the choice right after the submission, which can be in the last second. */
+const withSubmissionMs = 20_000;
 
 const DraftProgram = z.object({
   paths: z
@@ -108,7 +112,7 @@ export const chooseMainFile = operation({
   }),
   output: z.object({}),
   policy: seesSubmission,
-  refusals: { already_tested: "failed_precondition" },
+  refusals: { already_tested: "failed_precondition", closed: "failed_precondition" },
   async handle(context) {
     const { tx, input, actor, found } = context;
     const { id: submission_id } = found.row;
@@ -129,6 +133,15 @@ export const chooseMainFile = operation({
         "already_tested",
         "The file can only be chosen for the latest attempt, and before it's tested.",
       );
+    // Hidden tests may be open by then, and would say which file is best.
+    const isJustIn = context.now < (history?.attempts.at(-1)?.received_at ?? 0) + withSubmissionMs;
+    if (!teaches(found.access) && !isJustIn) {
+      const overOf = await loadOver({ database: tx, slices: context.slices, now: context.now }, [
+        found.courseId,
+      ]);
+      if (hasCome((await overOf(found.row.assignment_id)).at, context.now))
+        throw new Refusal("closed", "This assignment has closed. Tell your instructor which file to run.");
+    }
     // It joins the line like a new attempt, so the daily limit applies.
     await deleteRun(tx, key);
     await testAttempt(context, submission_id, input.attempt);

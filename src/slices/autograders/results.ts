@@ -123,12 +123,20 @@ export function shownRun(run: RunRow | undefined, { visibilities, isReleased }: 
   };
 }
 
+/** A path below the folder in which the code ran, up to the ending of a source file. */
+const sourcePath =
+  /(?:\/tmp\/work\/|\/autograder\/submission\/|(?<![\w.])\.\/)[^"\n:]{1,200}?(\.(?:py|ipynb|java|cpp|cc|hpp|[ch]|[cm]?js))\b/g;
+
 /** For anonymous grading. Files are often named after their student, and error messages name files. */
 function withoutFileNames(run: TestRun, fileNames: readonly string[]): TestRun {
   const stems = fileNames
     .map((fileName) => fileName.slice(0, fileName.lastIndexOf(".") + 1))
     .filter((stem) => stem.length > 1);
-  const hide = (text: string) => stems.reduce((left, stem) => left.replaceAll(stem, "submission."), text);
+  const hide = (text: string) =>
+    stems.reduce(
+      (left, stem) => left.replaceAll(stem, "submission."),
+      text.replace(sourcePath, "submission$1"),
+    );
   const hideIn = (output: TestRun["output"]) => ({ ...output, text: hide(output.text) });
   const tests = run.tests.map((test) => ({ ...test, output: hideIn(test.output) }));
   const withoutPaths = { ...run, mainFile: null, mainChoices: [], leftOut: [] };

@@ -14,11 +14,12 @@ import {
   loadTestedWork,
   pointsField,
   submissionIdField,
+  testedAttempts,
   testScores,
 } from "#slices/assignments/api.ts";
 import { fromHundredths, toHundredths } from "#slices/grading/api.ts";
-import { selectRuns, settingsOf } from "./rows.ts";
-import { TestFailure } from "./stored-values.ts";
+import { runsOfSubmission, selectRuns, settingsOf } from "./rows.ts";
+import { hasTestedCode, TestFailure } from "./stored-values.ts";
 import type { AutogradersTables } from "./tables.ts";
 import { operation } from "./tables.ts";
 
@@ -36,6 +37,12 @@ export const scoresOfRuns = testScores(async (database, submissionIds) => {
     }) => (hundredths === null ? [] : { submissionId, attempt, hundredths, extraHundredths }),
   );
 });
+
+export const attemptsWithRuns = testedAttempts(async (database, submissionId) =>
+  (await runsOfSubmission(tablesOf(database), submissionId))
+    .filter(hasTestedCode)
+    .map(({ attempt }) => attempt),
+);
 
 /** Each submission with its runs, and what applying their scores would do. Nothing is applied while one of them is still to come. */
 async function loadScores(looking: Looking, assignment: Assignment, ids?: readonly string[]) {

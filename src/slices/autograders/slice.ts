@@ -29,7 +29,7 @@ import { getResults, getTerms } from "./results.ts";
 import { acceptLimits, checkRunner, getRunner } from "./runner.ts";
 import { followSubmissions, rerunJob } from "./runs/follow-submissions.ts";
 import { checkJob, runJob, trialJob } from "./runs/queue.ts";
-import { applyScores, listScores, scoresOfRuns } from "./scores.ts";
+import { applyScores, attemptsWithRuns, listScores, scoresOfRuns } from "./scores.ts";
 import { exportResults } from "./statistics/export-test-results.ts";
 import { getStatistics } from "./statistics/get-test-statistics.ts";
 import type { AutogradersTables } from "./tables.ts";
@@ -120,5 +120,5 @@ export const autogradersSlice = {
   jobs: [runJob, trialJob, checkJob, rerunJob, deleteRunsJob],
   course: autogradersLife,
   person: autogradersPerson,
-  contributes: [scoresOfRuns, testsFailedNotification, testsPart, testFeedback],
+  contributes: [scoresOfRuns, attemptsWithRuns, testsFailedNotification, testsPart, testFeedback],
 } as const satisfies Slice;

@@ -71,6 +71,18 @@ export type TestFailure = z.output<typeof TestFailure>;
 /** Whether no code ran, because of the student's files. That is theirs to fix, and uses up no run. */
 export const isAboutFiles = (failure: TestFailure | null) => failure === "files" || failure === "main_file";
 
+/** Whether a run has shown something about its code. That uses up the attempt, even if it's withdrawn. */
+export const hasTestedCode = ({
+  score_hundredths,
+  failure,
+}: {
+  score_hundredths: number | null;
+  failure: TestFailure | null;
+}) =>
+  failure === null
+    ? score_hundredths !== null
+    : !isAboutFiles(failure) && failure !== "build" && failure !== "runner";
+
 const TestOutput = z
   .object({
     text: z
@@ -143,10 +155,14 @@ export const noResults: Results = {
   extraData: "null",
 };
 
-/** What a run has scored beyond the points that its tests are worth. Without those, there's no telling. */
+/** What single tests have scored above their own maximum, as far as that takes the run above what all tests are worth. */
 export function extraCreditOf({ points, tests }: Results): number {
   const worth = tests.reduce((sum, { pointsMax }) => sum + Math.max(0, pointsMax ?? 0), 0);
-  return worth > 0 ? Math.max(0, (points ?? 0) - worth) : 0;
+  const above = tests.reduce(
+    (sum, test) => sum + Math.max(0, (test.points ?? 0) - (test.pointsMax ?? Infinity)),
+    0,
+  );
+  return Math.max(0, Math.min(above, (points ?? 0) - worth));
 }
 
 /** How long each text of a run can be, so that all of them stay under about 250,000 characters. */

@@ -70,7 +70,7 @@ test("a runner on another machine gets each autograder once, and only works for 
     ...limits,
     files: order.files,
     language: "c" as const,
-    sources: [],
+    compilerArguments: [],
     inputPath: null,
     start: "",
     inputs: [],

@@ -116,7 +116,7 @@ export async function gradeWork(
     readonly kind: "graded" | "agreed";
   },
 ): Promise<void> {
-  const adjusted = await adjustedBy(context.tx, toGrade, given.adjustments, toGrade.names);
+  const adjusted = await adjustedBy(context, toGrade, given.adjustments, toGrade.names);
   await putGrades(context, toGrade, { ...given, adjusted }, given);
   if (given.accepts !== undefined) await acceptForSubmission(context, toGrade.work, given.accepts);
 }

@@ -124,7 +124,7 @@ export function requireGradable(
 
 /** The adjustments by the real ids of the members. */
 export async function adjustedBy(
-  db: Db,
+  { tx, slices }: Pick<Grading, "tx" | "slices">,
   { assignment, work, attempt }: AttemptOfWork,
   given: readonly { readonly studentId: string; readonly points: number }[],
   names: NameView,
@@ -135,12 +135,13 @@ export async function adjustedBy(
       "adjustments",
       "You can give members different points once names are shown. Until then, you don't see who is in the group.",
     );
-  const members = new Set(await countedMembers(db, work, attempt));
+  const members = new Set(await countedMembers(tx, work, attempt));
+  const extra = await loadExtraCredit({ database: tx, slices }, work.id, attempt);
   return new Map(
     given.map(({ studentId, points }, at) => {
       if (!members.has(studentId))
         throw invalidField(`adjustments.${at}.studentId`, "This submission doesn't count for this person.");
-      return [studentId, requireWithin(toHundredths(points), assignment.points_max_hundredths)];
+      return [studentId, requireWithin(toHundredths(points), assignment.points_max_hundredths + extra)];
     }),
   );
 }

@@ -22,8 +22,12 @@ export const testScores =
     (database: Database, submissionIds: readonly string[]) => Promise<readonly TestScore[]>
   >();
 
+/** Reads which attempts of a submission have been tested, whether or not that gave a score. */
+export const testedAttempts =
+  contributionPoint<(database: Database, submissionId: string) => Promise<readonly number[]>>();
+
 /** Today's scores of these submissions. */
-export function loadTestScores({ database, slices }: School, submissionIds: readonly string[]) {
+function loadTestScores({ database, slices }: School, submissionIds: readonly string[]) {
   return gather(submissionIds.length === 0 ? [] : testScores.of(slices), (read) =>
     read(database, submissionIds),
   );

@@ -20,7 +20,7 @@ import { isLate, windowAt } from "../deadlines/dates.ts";
 import { type Deadline, loadDeadline } from "../deadlines/extensions.ts";
 import { submissionReceived } from "../events.ts";
 import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
-import { loadTestScores } from "../grading/test-scores.ts";
+import { testedAttempts } from "../grading/test-scores.ts";
 import { type Sign, writeReceipt } from "../receipts/receipt.ts";
 import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "../tables.ts";
 import { attemptRows, furtherFiles, requireRoomForFiles } from "./attempts.ts";
@@ -263,9 +263,9 @@ export async function stateOf(tx: Context["tx"], row: SubmissionsTable): Promise
 }
 
 /** How often this student or group can still submit. */
-export type OwnAllowance = Allowance & { readonly isLatestScored: boolean };
+export type OwnAllowance = Allowance & { readonly isLatestTested: boolean };
 
-/** Withdrawing gives an attempt back, unless tests have scored it. Otherwise a student could try the tests without a limit. */
+/** Withdrawing gives an attempt back, unless it has been tested. Otherwise a student could try the tests without a limit. */
 export async function allowanceOf(
   school: School,
   { assignment, extension, dates }: SubmissionContext,
@@ -279,11 +279,13 @@ export async function allowanceOf(
       .where("submission_id", "=", id)
       .execute(),
   );
-  const scores = await loadTestScores(school, dates.attemptsMax === null ? [] : ids);
-  const isScored = (attempt: number | undefined) => scores.some((score) => score.attempt === attempt);
+  const tested = await gather(dates.attemptsMax === null ? [] : ids, (id) =>
+    gather(testedAttempts.of(school.slices), (read) => read(school.database, id)),
+  );
   return {
-    used: attempts.filter(({ attempt, withdrawn_at }) => withdrawn_at === null || isScored(attempt)).length,
-    isLatestScored: isScored(submission?.attempt),
+    used: attempts.filter(({ attempt, withdrawn_at }) => withdrawn_at === null || tested.includes(attempt))
+      .length,
+    isLatestTested: tested.includes(submission?.attempt ?? 0),
     attemptsMax: dates.attemptsMax,
     mayFollowGrade: mayFollowGrade(assignment, extension),
   };

@@ -14,7 +14,7 @@ export function withdrawn(
   const { assignment, dates } = submitter;
   const whyNoOther = refusalOf(() => {
     requireOpen(submitter, now);
-    submit(state, { ...allowance, used: allowance.used - (allowance.isLatestScored ? 0 : 1) });
+    submit(state, { ...allowance, used: allowance.used - (allowance.isLatestTested ? 0 : 1) });
   });
   return withdraw(state, {
     rule: assignment.withdrawal,

@@ -1,4 +1,4 @@
-/** For tests of a function: the source of a program that makes one call, and prints its value after `valueMark`. */
+/** For tests of a function: the source of a program that makes one call, and prints its value between two `valueMark`s. */
 import { basename } from "node:path/posix";
 import type { NamedFile } from "#engines/sandbox/pack-files.ts";
 import type { ProgrammingLanguage } from "#engines/sandbox/port.ts";
@@ -24,7 +24,7 @@ function partsOf(call: string) {
 
 /** Including the file makes its types and static functions known without a header. */
 const included = (main: NamedFile) =>
-  `#define main lyceum_main\n#include "${basename(main.path)}"\n#undef main`;
+  `#define main lyceum_main\n#include "${basename(main.path)}"\n#undef main\n#undef int`;
 
 export const callers: Readonly<Record<ProgrammingLanguage, Caller>> = {
   python: {
@@ -44,6 +44,8 @@ const copy = path.replace(/[^/]*$/, "lyceum_$&");
 const source = readFileSync(path, "utf8").replace(/^\uFEFF?(#!.*)?/, "");
 writeFileSync(copy, "globalThis.lyceumEval = (lyceumCall) => eval(lyceumCall);" + source);
 process.on("uncaughtException", console.error);
+const { exit } = process;
+process.exit = () => { throw new Error("The code called process.exit."); };
 try {
   const { default: exported } = await import(pathToFileURL(copy));
   Object.assign(globalThis, typeof exported === "function" ? { [exported.name]: exported } : exported);
@@ -53,10 +55,10 @@ try {
 try {
   const value = await globalThis.lyceumEval(${quoted(call)});
   const text = inspect(value, { depth: null, maxArrayLength: null, maxStringLength: null, breakLength: Infinity, compact: true });
-  process.stdout.write(${quoted(valueMark)} + text, () => process.exit(0));
+  process.stdout.write(${quoted(valueMark)} + text + ${quoted(valueMark)}, () => exit(0));
 } catch (error) {
   console.error(error);
-  process.exit(1);
+  exit(1);
 }
 `,
   },
@@ -74,7 +76,7 @@ public class LyceumTest {
     Object lyceumValue = ${value};
     String lyceumText = java.util.Arrays.deepToString(new Object[] {lyceumValue});
     String lyceumQuote = lyceumValue instanceof String || lyceumValue instanceof Character ? "\"" : "";
-    System.out.println("\036" + lyceumQuote + lyceumText.substring(1, lyceumText.length() - 1) + lyceumQuote);
+    System.out.println("\036" + lyceumQuote + lyceumText.substring(1, lyceumText.length() - 1) + lyceumQuote + "\036");
   }
 }
 `;
@@ -93,6 +95,7 @@ int main(void) {
   printf(_Generic(lyceum_value, char: "\036'%c'", char *: "\036\"%s\"", const char *: "\036\"%s\"",
     float: "\036%.6g", double: "\036%.15g", long double: "\036%.15Lg", long: "\036%ld", long long: "\036%lld",
     unsigned: "\036%u", unsigned long: "\036%lu", unsigned long long: "\036%llu", default: "\036%d"), lyceum_value);
+  printf("\036");
   return 0;
 }
 `;
@@ -126,7 +129,7 @@ int main() {
   std::ostream lyceum_out(std::cout.rdbuf());
   lyceum_out << '\036';
   lyceum_show(lyceum_out, lyceum_value);
-  lyceum_out.flush();
+  lyceum_out << '\036' << std::flush;
 }
 `;
     },

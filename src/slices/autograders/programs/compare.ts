@@ -4,14 +4,14 @@ const number = String.raw`-?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?`;
 const wholeNumber = new RegExp(`^${number}$`);
 const aroundNumbers = new RegExp(`(${number})`);
 
-/** Whole numbers are compared as texts, because they can be too long for a double. */
+/** Long whole numbers are compared as texts, because a double can't hold them. */
 function isClose(expected: string, actual: string, tolerance: number): boolean {
   if (expected === actual) return true;
   if (![expected, actual].every((each) => wholeNumber.test(each))) return false;
-  if (tolerance === 0 && [expected, actual].every((each) => /^-?\d+$/.test(each))) return false;
+  if (tolerance === 0 && [expected, actual].every((each) => /^-?\d{16,}$/.test(each))) return false;
   const distance = Math.abs(Number(expected) - Number(actual));
-  // The last term forgives how doubles are rounded.
-  return Number.isFinite(distance) && distance <= tolerance + 1e-14 * Math.abs(Number(expected));
+  const rounding = /[.eE]/.test(expected + actual) ? 1e-14 * Math.abs(Number(expected)) : 0;
+  return Number.isFinite(distance) && distance <= tolerance + rounding;
 }
 
 const areAllClose = (expected: readonly string[], actual: readonly string[], tolerance: number) =>

@@ -8,8 +8,10 @@ import { translatable } from "#shared/languages.ts";
 import type { ProgramTests } from "../stored-values.ts";
 
 /** They are read in the server's own process, and are the arguments of a compiler. */
-const [sourcesMax, sourceLengthMax] = [500, 200_000];
+const [sourcesMax, sourceLengthMax, compiledBytesMax] = [500, 200_000, 2_000_000];
 const choicesMax = 30;
+/** Python and Java reserve these names for files about a package. */
+const describesFolder = /(^|\/)(__init__\.py|(package|module)-info\.java)$/;
 
 /** Comments and literals in C, C++ and Java. Each may be unfinished, which keeps the search linear. */
 const notCode = /\/\/.*|\/\*[\s\S]*?(\*\/|$)|"(\\.|[^"\\\n])*"?|'(\\.|[^'\\\n])*'?/g;
@@ -51,20 +53,30 @@ export function findProgram(
   chosen: string | null = null,
 ): FoundProgram {
   // Editors keep copies in hidden folders.
-  const files = withoutTopFolder(submitted.filter(({ path }) => !/(^|\/)\.[^/]+\//.test(path)));
+  const own = submitted.filter(({ path }) => !/(^|\/)\.[^/]+\//.test(path));
+  const isPackage = own.some(({ path }) => /^[^/]+\/__init__\.py$/.test(path));
+  const files = isPackage ? own : withoutTopFolder(own);
   const sources = files.filter((file) => isSource(language, file));
   if (sources.length === 0)
     throw new UnusableFiles(
       `There is no code to test. Submit it as a file whose name ends in ${languages[language].endings[0]}.`,
     );
-  if (sources.length > sourcesMax)
-    throw new UnusableFiles(translatable("There are too many source files to test. Submit only your own."));
-  const starts = isForFunction ? sources : sources.filter((file) => hasEntry(language, file));
+  const compiled = languages[language].compile === undefined ? [] : sources;
+  if (
+    sources.length > sourcesMax ||
+    compiled.reduce((sum, { content }) => sum + content.length, 0) > compiledBytesMax
+  )
+    throw new UnusableFiles(translatable("There is too much code to test. Submit only your own."));
+  const starts = sources.filter(
+    (file) => !describesFolder.test(file.path) && (isForFunction || hasEntry(language, file)),
+  );
   // Without an entry point, the compiler says best what is wrong.
   const candidates = (starts.length > 0 ? starts : sources).toSorted(
     (one, other) => depthOf(one) - depthOf(other),
   );
-  const named = candidates.filter(({ path }) => stemOf(path) === stemOf(mainFile || "main"));
+  // Functions are as often in a module as in `main`.
+  const wanted = mainFile || (isForFunction ? null : "main");
+  const named = candidates.filter(({ path }) => wanted !== null && stemOf(path) === stemOf(wanted));
   // A `main` in a subfolder can be a backup, unless the instructor has asked for that name.
   const top = (mainFile !== "" && named[0]) || candidates[0];
   const onTop = named.filter((file) => top !== undefined && depthOf(file) === depthOf(top));

@@ -1,5 +1,5 @@
 /** From a student's files to what the runner needs: what to compile, what to start, and the inputs. */
-import { basename, dirname, extname, join } from "node:path/posix";
+import { basename, dirname, extname, join, parse } from "node:path/posix";
 import { z } from "zod";
 import { isFolder, type NamedFile, packFiles, UnusableFiles } from "#engines/sandbox/pack-files.ts";
 import type { ProgrammingLanguage, ProgramOrder } from "#engines/sandbox/port.ts";
@@ -43,7 +43,7 @@ function sourcesToTry(
   language: ProgrammingLanguage,
   files: readonly NamedFile[],
   main: NamedFile,
-): string[][] {
+): NamedFile[][] {
   const distanceOf = (file: NamedFile) => (dirname(file.path) === dirname(main.path) ? 0 : depthOf(file));
   const others = files.filter((file) => isSource(language, file) && file.path !== main.path);
   const byName = Map.groupBy(
@@ -53,9 +53,29 @@ function sourcesToTry(
   const withoutCopies = [...byName].flatMap(([name, same]) =>
     name === basename(main.path) ? [] : same.slice(0, 1),
   );
-  const lists = [withoutCopies, withoutCopies.filter((file) => !hasEntry(language, file)), [], others];
-  const distinct = new Map(lists.map((list) => [list.length, list.map(({ path }) => path)]));
-  return [...distinct.values()];
+  const parts = withoutCopies.filter((file) => !hasEntry(language, file));
+  const headers = new Set(files.filter(isHeader).map(({ path }) => parse(path).name));
+  // Of any two of these, one is within the other, so those of the same length are the same.
+  const lists = [withoutCopies, parts, parts.filter(({ path }) => headers.has(parse(path).name)), [], others];
+  return [...new Map(lists.map((list) => [list.length, list])).values()];
+}
+
+const isHeader = ({ path }: NamedFile) => /\.h(pp|h)?$/.test(path);
+const headerFoldersMax = 20;
+
+/** Tells the compiler where the student's own headers or classes are, as their build tool would. */
+function searchPathOf(
+  files: readonly NamedFile[],
+  main: NamedFile,
+  java: { packageName: string | undefined } | null,
+) {
+  if (java !== null) {
+    const root = join(dirname(main.path), ...(java.packageName?.split(".") ?? []).map(() => ".."));
+    return ["-sourcepath", `./${root}`];
+  }
+  const headers = files.filter(isHeader).toSorted((one, other) => depthOf(one) - depthOf(other));
+  const folders = [...new Set(headers.map(({ path }) => dirname(path)))].slice(0, headerFoldersMax);
+  return folders.flatMap((folder) => ["-idirafter", `./${folder}`]);
 }
 
 interface Program {
@@ -84,7 +104,10 @@ export async function programOrderOf(
   const withEach = (paths: readonly string[]) =>
     ["python", "javascript"].includes(language)
       ? []
-      : sourcesToTry(language, files, main).map((list) => [...paths, ...list]);
+      : sourcesToTry(language, files, main).map((list) => [
+          ...searchPathOf(files, main, java),
+          ...[...paths, ...list.map(({ path }) => path)].map((path) => `./${path}`),
+        ]);
   const inPackage = (name: string) => [java?.packageName ?? [], name].flat().join(".");
 
   if (isForFunction) {
@@ -93,7 +116,7 @@ export async function programOrderOf(
     return {
       ...{ language, inputPath, files: await packFiles(files) },
       start: java ? inPackage(basename(fileName, ".java")) : inputPath,
-      sources: withEach(java ? [inputPath, main.path] : [inputPath]),
+      compilerArguments: withEach(java ? [inputPath, main.path] : [inputPath]),
       inputs: inputs.map((call) => sourceOf(main, call)),
     };
   }
@@ -104,7 +127,7 @@ export async function programOrderOf(
   return {
     ...{ language, inputPath: null, files: await packFiles(starter ? [...files, starter] : files) },
     start: java ? inPackage(java.mainClass ?? basename(main.path, ".java")) : (starter || main).path,
-    sources: withEach([main.path]),
+    compilerArguments: withEach([main.path]),
     inputs: inputs.map((input) => (input === "" || input.endsWith("\n") ? input : `${input}\n`)),
   };
 }

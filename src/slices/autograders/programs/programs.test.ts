@@ -29,6 +29,13 @@ test("the main file is only taken if it's clear, and otherwise there is a choice
   assert.throws(() => mainOf("main.py.txt"), UnusableFiles);
 });
 
+test("functions aren't assumed to be in main, and too much code is refused before it's read", () => {
+  const files = ["main.c", "sums.c"].map((path) => ({ path, content: Buffer.alloc(900_000) }));
+  const tests = { language: "c", mainFile: "", isForFunction: true } as const;
+  assert.equal(findProgram(files, tests).main, null);
+  assert.throws(() => findProgram([...files, ...files], tests), /too much code/);
+});
+
 test("Java starts the class that has the main method", () => {
   const source = `package a.b; /* public class No { */ public final class Shapes { class Inner {} }
     class Start { String s = "}"; static class App { public static void main (String[] x) {} } }`;
@@ -54,6 +61,7 @@ test("values are the same whatever their spaces, quotes and the order of a set",
   const same = [
     ['{"b": [1,2], "a": 1}', "{'a': 1, 'b': [1, 2]}"],
     ["3", "3.0"],
+    ["0", "-0"],
     ["it's", `"it's"`],
   ];
   const different = [
@@ -65,6 +73,7 @@ test("values are the same whatever their spaces, quotes and the order of a set",
     ["'a b'", "'a  b'"],
     ["[[1], 2]", "[[1, 2]]"],
     ["12345678901234567890", "12345678901234567891"],
+    ["999999999999998", "999999999999999"],
     ["0", ""],
   ];
   for (const [expected = "", actual = ""] of [...same, ...different])

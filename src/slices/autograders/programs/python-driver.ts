@@ -4,9 +4,10 @@
  * (https://ipython.readthedocs.io/en/stable/interactive/reference.html). What those print goes to standard error.
  */
 export const pythonDriver = String.raw`import sys
-own_folder = sys.path.pop(0)  # The student's files can have the names of these modules.
-import __future__, ast, builtins, contextlib, inspect, io, json, linecache, os, re, subprocess, traceback, types
-sys.path.insert(0, own_folder)
+# The student's files can have the names of these modules. Their folders are first on the path.
+own_folders, sys.path[:2] = sys.path[:2], []
+import __future__, ast, builtins, contextlib, importlib.util, inspect, io, json, linecache, os, re, subprocess, traceback, types
+sys.path[:0] = own_folders
 
 MAGIC = re.compile(r"(\s*)((?:[\w.,\[\]() ]+=\s*)?)(!!?|%|(?=(?:pip|conda|cd|ls) ))(.*)")
 HELP = re.compile(r"(\s*)(\?+[\w.*]*|[\w.*]+\?+)\s*$")
@@ -19,6 +20,7 @@ class Shell:
         self.names = vars(self.module)
         self.flags = ast.PyCF_ALLOW_TOP_LEVEL_AWAIT
         self.cells = 0
+        self.goes_on = False
 
     def getoutput(self, command, shell="sh"):
         if re.search(r"\b(pip3?|conda|apt|apt-get)\b.*\binstall\b", command):
@@ -77,8 +79,12 @@ class Shell:
             tree = ast.Expression(statement.value) if is_value else ast.Module([statement], [])
             code = compile(tree, name, "eval" if is_value else "exec", self.flags)
             self.flags |= code.co_flags & __future__.annotations.compiler_flag
-            value = eval(code, self.names)
-            if code.co_flags & inspect.CO_COROUTINE: value = __import__("asyncio").run(value)
+            try:
+                value = eval(code, self.names)
+                if code.co_flags & inspect.CO_COROUTINE: value = __import__("asyncio").run(value)
+            except (Exception, SystemExit) as error:
+                if not self.goes_on: raise
+                report(error)
         return value
 
     def statements(self, source, name):
@@ -92,19 +98,20 @@ class Shell:
         if magic: return self.run_cell_magic(magic[1], magic[2], source[magic.end():])
         self.cells += 1
         name = "Cell %d" % self.cells
-        return self.run(self.statements(source, name), name)
+        try: statements = self.statements(source, name)
+        except SyntaxError as error:
+            if not self.goes_on: raise
+            return report(error)
+        return self.run(statements, name)
 
-    def steps(self, path):
-        """A notebook's cells, or a script's statements."""
+    def load(self, path):
+        """Runs a script or a notebook. Returns the last value that a cell would show."""
         with open(path, encoding="utf-8-sig", errors="replace") as file: text = file.read()
         if not path.endswith(".ipynb"):
             self.names["__file__"] = os.path.abspath(path)
-            return [lambda each=each: self.run([each], path) for each in self.statements(text, path)]
-        cells = [cell for cell in json.loads(text)["cells"] if cell["cell_type"] == "code"]
-        return [lambda cell=cell: self.run_cell("".join(cell["source"])) for cell in cells]
-
-    def load(self, path):
-        values = [step() for step in self.steps(path)]
+            return self.run(self.statements(text, path), path)
+        os.chdir(os.path.dirname(path) or ".")
+        values = [self.run_cell("".join(cell["source"])) for cell in json.loads(text)["cells"] if cell["cell_type"] == "code"]
         return next((value for value in reversed(values) if value is not None), None)
 
 def report(error):
@@ -118,7 +125,13 @@ sys.excepthook = lambda _type, error, _traceback: report(error)
 def open_shell(name):
     shell = Shell(name)
     builtins.get_ipython = lambda: shell
-    builtins.display = lambda *values: print(*map(repr, values), sep="\n")
+    builtins.display = lambda *values, **options: print("".join(repr(each) + "\n" for each in values if each is not None), end="")
+    if importlib.util.find_spec("IPython") is None:
+        # There is no screen, so pictures and the like are skipped.
+        package, screen = sys.modules["IPython"], sys.modules["IPython.display"] = [types.ModuleType(each) for each in ("IPython", "IPython.display")]
+        package.display, package.get_ipython, screen.display = screen, get_ipython, display
+        for each in "Audio HTML IFrame Image JSON Latex Markdown Math SVG Video YouTubeVideo clear_output".split():
+            setattr(screen, each, lambda *values, **options: None)
     return shell
 
 class Output(io.TextIOWrapper):
@@ -138,11 +151,22 @@ def plain(value):
     if type(value) in (list, tuple): return type(value)(map(plain, value))
     return value.tolist() if hasattr(value, "tolist") else value
 
+def no_input(prompt=""):
+    """Also raises the error in the code that handles it, or a loop that asks again would never end."""
+    def stop(frame, event, argument):
+        if event == "line": raise EOFError("Tests of a function have no input.")
+        return stop
+    frame = sys._getframe(1)
+    while frame.f_code.co_filename != __file__: frame.f_trace, frame = stop, frame.f_back
+    sys.settrace(lambda *values: None)
+    raise EOFError("Tests of a function have no input.")
+
 def call_function(path, call, mark):
     """The file can also be a program that asks for input. Its functions are still tested if that fails."""
     shell = open_shell("submission")
-    for step in shell.steps(path):
-        try: step()
-        except (Exception, SystemExit) as error: report(error)
-    print(mark + repr(plain(shell.run(shell.statements(call, "Test"), "Test"))))
+    shell.goes_on, builtins.input = True, no_input
+    shell.load(path)
+    sys.settrace(None)
+    shell.goes_on = False
+    print(mark + repr(plain(shell.run(shell.statements(call, "Test"), "Test"))) + mark)
 `;

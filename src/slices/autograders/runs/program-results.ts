@@ -29,8 +29,9 @@ export function answerOf(
 ) {
   const failure: TestFailure | null = ending !== "exited" ? ending : status !== 0 ? "crash" : null;
   if (!isForFunction) return { failure, answer: stdout, rest: stderr };
-  const at = stdout.includes(valueMark) ? stdout.lastIndexOf(valueMark) : stdout.length;
-  return { failure, answer: stdout.slice(at + 1), rest: stdout.slice(0, at) + stderr };
+  const parts = stdout.split(valueMark);
+  const [answer = ""] = parts.length < 3 ? [] : parts.splice(-2, 1);
+  return { failure, answer, rest: parts.join("") + stderr };
 }
 
 function resultOf(

@@ -27,7 +27,14 @@ import {
   setRunnerState,
   settingsOf,
 } from "../rows.ts";
-import { extraCreditOf, isAboutFiles, noResults, type Results, shortened } from "../stored-values.ts";
+import {
+  extraCreditOf,
+  hasTestedCode,
+  isAboutFiles,
+  noResults,
+  type Results,
+  shortened,
+} from "../stored-values.ts";
 import type { AutogradersTables, Db, RunRow, Writing } from "../tables.ts";
 import { job } from "../tables.ts";
 import { loadOrder, runTests } from "./run-tests.ts";
@@ -105,16 +112,15 @@ async function runWith(db: Db, input: Ticket): Promise<RunRow | undefined> {
   return run?.ticket === input.ticket && run.state !== "done" ? run : undefined;
 }
 
-async function isWithdrawn(db: Db, { submission_id, attempt }: RunKey): Promise<boolean> {
-  const history = await loadHistory(db, submission_id, null);
-  return history?.attempts.some((each) => each.attempt === attempt && each.withdrawn_at !== null) === true;
-}
-
 async function complete(step: Writing, run: RunRow, results: Results): Promise<void> {
   const { tx, emit } = step;
   const { course_id: courseId, assignment_id: assignmentId } = run;
-  // Withdrawing before there was a score gave the attempt back, so its results must not appear now.
-  if (run.score_hundredths === null && (await isWithdrawn(tx, run))) {
+  const history = await loadHistory(tx, run.submission_id, null);
+  const isWithdrawn = history?.attempts.some(
+    (each) => each.attempt === run.attempt && each.withdrawn_at !== null,
+  );
+  // Withdrawing before it was tested gave the attempt back, so its results must not appear now.
+  if (isWithdrawn && !hasTestedCode(run)) {
     await deleteRun(tx, run);
     return queueNext(step, run.submission_id);
   }
@@ -126,7 +132,9 @@ async function complete(step: Writing, run: RunRow, results: Results): Promise<v
     results,
     failure,
     score_hundredths,
-    extra_hundredths: toHundredths(extraCreditOf(results)) || null,
+    // As in the gradebook, more than twice the points is a mistake.
+    extra_hundredths:
+      Math.min(toHundredths(extraCreditOf(results)), history?.assignment.points_max_hundredths ?? 0) || null,
   });
   if (run.score_hundredths !== null && run.score_hundredths !== score_hundredths)
     await noteNewTestScore(tx, run.submission_id);

@@ -78,9 +78,67 @@ export const rightPrograms: Readonly<Record<string, RightProgram>> = {
     language: "c",
     files: { "main.c": `#include "add.c"\n${cMain}`, "add.c": cAdd },
   },
+  "a Maven project with unit tests": {
+    language: "java",
+    files: {
+      "src/main/java/hw/Main.java": `package hw; public class Main { ${javaMain} }`,
+      "src/main/java/hw/Sums.java": `package hw; ${javaSums}`,
+      "src/test/java/hw/SumsTest.java": "package hw; import org.junit.Test; class SumsTest {}",
+      "pom.xml": "",
+    },
+  },
+  "C with a folder of headers and an old version": {
+    language: "c",
+    files: {
+      "src/main.c": `#include "add.h"\n${cMain}`,
+      "src/add.c": cAdd,
+      "src/add_old.c": cAdd,
+      "include/add.h": "int add(int, int);",
+    },
+  },
+  "a Python package": {
+    language: "python",
+    files: {
+      "sums/__init__.py": "",
+      "sums/main.py": "from sums.util import total\nprint(total)",
+      "sums/util.py": `total = ${sum}`,
+    },
+  },
+  "a notebook with its own data and a picture": {
+    language: "python",
+    files: {
+      "README.md": "",
+      "nb/zero.txt": "0",
+      "nb/a.ipynb": Object.values(
+        notebook(
+          "from IPython.display import display, Image\ndisplay(Image('a.png'))",
+          `print(${sum} + int(open('zero.txt').read()))`,
+        ),
+      ).join(""),
+    },
+  },
+  "a Python function above a loop that asks again": {
+    language: "python",
+    isForFunction: true,
+    files: {
+      "a.py":
+        "def add(a, b): return a + b\ndef ask():\n  while True:\n    try: return int(input())\n    except: pass\nwhile True:\n  try: ask(); break\n  except: print('Again')",
+    },
+    tests: { "add(1, 2)": "3" },
+  },
+  "a C++ class that prints when it ends": {
+    language: "cpp",
+    isForFunction: true,
+    files: {
+      "a.cpp":
+        '#include <iostream>\n#define int long long\nstruct Box { int n = 1; ~Box() { std::cout << "freed"; } };',
+    },
+    tests: { "Box box;\nbox.n": "1" },
+  },
   "Python functions in a script that asks for input": {
     language: "python",
     isForFunction: true,
+    mainFile: "main.py",
     files: {
       "json.py": "oops",
       "main.py":
@@ -96,7 +154,7 @@ export const rightPrograms: Readonly<Record<string, RightProgram>> = {
   "a function in a notebook": {
     language: "python",
     isForFunction: true,
-    files: notebook("%time x = input()", "def add(a, b): return a + b"),
+    files: notebook("oops(", "%time x = input()\ndef add(a, b): return a + b"),
     tests: { "add(1, 2)": "3" },
   },
   "JavaScript functions, exported or not": {
@@ -104,7 +162,7 @@ export const rightPrograms: Readonly<Record<string, RightProgram>> = {
     isForFunction: true,
     files: {
       "a.js":
-        '#!/usr/bin/env node\nconst pair = (a) => [a, a];\nexports.later = async () => "done";\nconsole.log(1);',
+        '#!/usr/bin/env node\nconst pair = (a) => [a, a];\nexports.later = async () => "done";\nconsole.log(1);\nprocess.exit(1);',
     },
     tests: { "pair(2)": "[2,2]", "later()": '"done"' },
   },

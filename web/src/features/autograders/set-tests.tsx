@@ -142,7 +142,7 @@ function Editor(props: TestsProps & { readonly hasRubric: boolean }) {
             <TextField
               {...form.field("mainFile")}
               label={text(isForFunction ? "tests.functionFile" : "tests.mainFile")}
-              hint={text("tests.mainFileHint")}
+              hint={text(isForFunction ? "tests.functionFileHint" : "tests.mainFileHint")}
               value={mainFile}
               onChange={setMainFile}
             />

@@ -134,7 +134,7 @@ export function GradeForm({
   }
 
   async function submit(goOn: boolean) {
-    const adjustments = adjustmentsOf(typedPoints, pointsMax);
+    const adjustments = adjustmentsOf(typedPoints, max);
     if (adjustments === null) return;
     if (rubric === null ? points === null : missing.length > 0) {
       setWrong(true);
@@ -249,7 +249,7 @@ export function GradeForm({
       {(memberPoints.length > 1 || memberPoints[0]?.isOwn) && !(isShared && !isAgreeing) && (
         <MemberPoints
           members={memberPoints}
-          pointsMax={pointsMax}
+          pointsMax={max}
           typed={typedPoints}
           onChange={(next) => {
             setTypedPoints(next);
