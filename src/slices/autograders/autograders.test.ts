@@ -403,6 +403,17 @@ test("a rubric that leaves points to the tests is added to their score", async (
   const { grade } = await inAssignments("instructor", "gradeSubmission", { submissionId, version, levels });
   assert.partialDeepStrictEqual(grade, { points: 10, testPoints: 7 });
 
+  const own = { submissionId, levels, adjustments: [{ studentId: built.people.student.id, points: 8 }] };
+  const points = async (input: JsonObject) => {
+    await inAssignments("instructor", "gradeSubmission", {
+      ...input,
+      version: (await opened({ submissionId })).version,
+    });
+    return (await inAssignments("instructor", "getSubmission", { submissionId })).memberPoints;
+  };
+  assert.partialDeepStrictEqual(await points(own), [{ points: 8, isOwn: true }]);
+  assert.partialDeepStrictEqual(await points({ submissionId, levels }), [{ points: 10, isOwn: false }]);
+
   const heavier = rubric.criteria.map((criterion) => ({
     ...criterion,
     levels: criterion.levels.map((level) => ({ ...level, points: 2 * level.points })),

@@ -104,6 +104,8 @@ export const listScores = operation({
             .boolean()
             .meta({ description: "With a rubric or without a score, so the tests don't change it." }),
           newGrade: z.number().nullable().meta({ description: "Null if nothing would change." }),
+          points: z.number().nullable().meta({ description: "`grade` after its deductions." }),
+          newPoints: z.number().nullable().meta({ description: "`newGrade` after its deductions." }),
           hasMoreTime: z.boolean().meta({
             description:
               "Whether they have a later deadline than the class, which hasn't passed. False while names are hidden.",
@@ -120,14 +122,29 @@ export const listScores = operation({
     return {
       ...grading,
       scores: scores
-        .map(({ submissionId, name, studentId, isDone, isGradedByHand, hasMoreTime, run, start, next }) => ({
-          ...{ submissionId, name, studentId, isDone, isGradedByHand, hasMoreTime },
-          isOutdated: run?.state === "done" && run.edition !== settings.edition,
-          failure: run?.failure ?? null,
-          score: pointsOf(run?.score_hundredths),
-          grade: pointsOf(start),
-          newGrade: pointsOf(next),
-        }))
+        .map(
+          ({
+            submissionId,
+            name,
+            studentId,
+            isDone,
+            isGradedByHand,
+            hasMoreTime,
+            run,
+            start,
+            next,
+            ...after
+          }) => ({
+            ...{ submissionId, name, studentId, isDone, isGradedByHand, hasMoreTime },
+            isOutdated: run?.state === "done" && run.edition !== settings.edition,
+            failure: run?.failure ?? null,
+            score: pointsOf(run?.score_hundredths),
+            grade: pointsOf(start),
+            newGrade: pointsOf(next),
+            points: pointsOf(after.hundredths),
+            newPoints: next === null ? null : pointsOf(after.nextHundredths),
+          }),
+        )
         .sort((a, b) => a.name.localeCompare(b.name) || a.submissionId.localeCompare(b.submissionId)),
     };
   },

@@ -111,6 +111,9 @@ export async function loadTestedWork(
       /** Before deductions. `next` is null if no attempt's points would change. */
       start: startOfGrade(grade),
       next: isSame ? null : startOfGrade(withTests),
+      /** The same two after deductions. */
+      hundredths: grade.shown?.hundredths ?? null,
+      nextHundredths: isSame ? null : (withTests.shown?.hundredths ?? null),
       isGradedByHand: grade.shown?.byGrader?.replaces_tests === true,
       // An extension has a name, so it would tell whose pseudonym this is.
       hasMoreTime: !names.hidesNames && end !== null && end !== usualEnd && !hasPassed(end, looking.now),

@@ -11,7 +11,13 @@ import {
   startedDaysLate,
 } from "#slices/activities/api.ts";
 import { courseTimeZone } from "#slices/courses/api.ts";
-import { currentRubric, fromHundredths, requestsAbout, shownDeductions } from "#slices/grading/api.ts";
+import {
+  addsToTests,
+  currentRubric,
+  fromHundredths,
+  requestsAbout,
+  shownDeductions,
+} from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { assignmentOf, assignmentRow } from "../assignment/assignments.ts";
 import {
@@ -151,7 +157,9 @@ export const getSubmission = operation({
     const places = members.map((student_id) => ({ ...placeOfWork(row), student_id }));
     const memberGrades = places.map(await loadCountedGrades(school, places, "staff"));
     const grades = await gradesOf(db, row.id);
-    const whosePoints = await loadWhosePoints(db, assignment, [row]);
+    // With a rubric on top of tests, a total of their own is the only way to give back points that the tests took.
+    const hasOwnPoints = (row.group_id !== null || addsToTests(rubric)) && !names.hidesNames;
+    const whosePoints = await loadWhosePoints(db, assignment, hasOwnPoints ? [row] : []);
     const regradeRequests = await requestsAbout(db, { work_id: row.id });
     const [work] = await workOf(school, assignment, [row], attempt);
     const timeZone = await courseTimeZone(db, assignment.course_id);
@@ -184,21 +192,20 @@ export const getSubmission = operation({
         receivedAt: made.received_at,
         timeZone,
       }),
-      memberPoints:
-        row.group_id === null || names.hidesNames
-          ? []
-          : members.map((studentId, at) => {
-              const { scored = [], shown, countedAttempt = null } = memberGrades[at] ?? {};
-              const raw = (scored.find((each) => each.attempt === attempt) ?? shown)?.hundredths ?? null;
-              return {
-                studentId: names.idOf(studentId),
-                name: names.nameOf(studentId),
-                points: raw === null ? null : fromHundredths(raw),
-                countedAttempt,
-                isReleased: grades.get(studentId)?.released_at != null,
-                isOwn: whosePoints(row, studentId, attempt) === "own",
-              };
-            }),
+      memberPoints: !hasOwnPoints
+        ? []
+        : members.map((studentId, at) => {
+            const { scored = [], shown, countedAttempt = null } = memberGrades[at] ?? {};
+            const raw = (scored.find((each) => each.attempt === attempt) ?? shown)?.hundredths ?? null;
+            return {
+              studentId: names.idOf(studentId),
+              name: names.nameOf(studentId),
+              points: raw === null ? null : fromHundredths(raw),
+              countedAttempt,
+              isReleased: grades.get(studentId)?.released_at != null,
+              isOwn: whosePoints(row, studentId, attempt) === "own",
+            };
+          }),
       needsRegrading: row.needs_regrading && (toRegrade.length === 0 || toRegrade.includes(attempt)),
       hasMoreToRegrade: toRegrade.some((each) => each !== attempt),
       membersToGrade: waiting.map((each) => ({

@@ -82,7 +82,11 @@ export async function workOf(
     ...[...members.values()].flat(),
   ]);
   const gradeOf = await loadShownGrades(looking, grades, "staff");
-  const whosePoints = await loadWhosePoints(db, assignment, rows);
+  const whosePoints = await loadWhosePoints(
+    db,
+    assignment,
+    rows.filter((row) => row.group_id !== null),
+  );
   const staff = await peopleByIds(
     db,
     attempts.flatMap((each) => (each.staff_reason === null ? [] : each.submitted_by)),

@@ -1,4 +1,7 @@
-/** For tests of a function: the source of a program that makes one call, and prints its value between two `valueMark`s. */
+/**
+ * For tests of a function: the source of a program that makes one call, and prints its value between two `valueMark`s.
+ * If the call throws, it prints the error's name there instead, and fails.
+ */
 import { basename } from "node:path/posix";
 import type { NamedFile } from "#engines/sandbox/pack-files.ts";
 import type { ProgrammingLanguage } from "#engines/sandbox/port.ts";
@@ -46,19 +49,16 @@ writeFileSync(copy, "globalThis.lyceumEval = (lyceumCall) => eval(lyceumCall);" 
 process.on("uncaughtException", console.error);
 const { exit } = process;
 process.exit = () => { throw new Error("The code called process.exit."); };
+await import(pathToFileURL(copy)).catch(console.error);
 try {
-  const { default: exported } = await import(pathToFileURL(copy));
+  const exported = globalThis.lyceumEval('typeof module === "object" ? module.exports : null');
   Object.assign(globalThis, typeof exported === "function" ? { [exported.name]: exported } : exported);
-} catch (error) {
-  console.error(error);
-}
-try {
   const value = await globalThis.lyceumEval(${quoted(call)});
   const text = inspect(value, { depth: null, maxArrayLength: null, maxStringLength: null, breakLength: Infinity, compact: true });
   process.stdout.write(${quoted(valueMark)} + text + ${quoted(valueMark)}, () => exit(0));
 } catch (error) {
   console.error(error);
-  exit(1);
+  process.stdout.write(${quoted(valueMark)} + error?.name + ${quoted(valueMark)}, () => exit(1));
 }
 `,
   },
@@ -72,6 +72,10 @@ try {
 import java.util.*;
 public class LyceumTest {
   public static void main(String[] lyceumArguments) throws Throwable {
+    Thread.setDefaultUncaughtExceptionHandler((lyceumThread, lyceumError) -> {
+      lyceumError.printStackTrace();
+      System.out.println("\036" + lyceumError.getClass().getSimpleName() + "\036");
+    });
     ${statements}
     Object lyceumValue = ${value};
     String lyceumText = java.util.Arrays.deepToString(new Object[] {lyceumValue});

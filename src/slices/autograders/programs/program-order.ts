@@ -8,7 +8,7 @@ import type { ProgramTests } from "../stored-values.ts";
 import { callers } from "./calls.ts";
 import { depthOf, hasEntry, isSource } from "./find-program.ts";
 import { javaNamesOf } from "./java-names.ts";
-import { pythonDriver } from "./python-driver.ts";
+import { promptMarker, pythonDriver } from "./python-driver.ts";
 
 /** It's parsed in the server's own process. */
 const notebookBytesMax = 20_000_000;
@@ -124,8 +124,10 @@ export async function programOrderOf(
     path: beside("lyceum_notebook.py"),
     content: Buffer.from(`${pythonDriver}\nrun_notebook(${JSON.stringify(main.path)})\n`),
   };
+  const marker = language === "python" && { path: "sitecustomize.py", content: Buffer.from(promptMarker) };
+  const helpers = [starter, marker].filter((file) => file !== false);
   return {
-    ...{ language, inputPath: null, files: await packFiles(starter ? [...files, starter] : files) },
+    ...{ language, inputPath: null, files: await packFiles([...files, ...helpers]) },
     start: java ? inPackage(java.mainClass ?? basename(main.path, ".java")) : (starter || main).path,
     compilerArguments: withEach([main.path]),
     inputs: inputs.map((input) => (input === "" || input.endsWith("\n") ? input : `${input}\n`)),

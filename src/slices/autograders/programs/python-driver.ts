@@ -137,7 +137,7 @@ def open_shell(name):
 class Output(io.TextIOWrapper):
     is_used = False
     def write(self, text):
-        self.is_used = self.is_used or text != ""
+        self.is_used = self.is_used or text[:1] not in ("", "\x1f")  # That mark starts a prompt.
         return super().write(text)
 
 def run_notebook(path):
@@ -151,22 +151,36 @@ def plain(value):
     if type(value) in (list, tuple): return type(value)(map(plain, value))
     return value.tolist() if hasattr(value, "tolist") else value
 
-def no_input(prompt=""):
-    """Also raises the error in the code that handles it, or a loop that asks again would never end."""
-    def stop(frame, event, argument):
-        if event == "line": raise EOFError("Tests of a function have no input.")
-        return stop
-    frame = sys._getframe(1)
-    while frame.f_code.co_filename != __file__: frame.f_trace, frame = stop, frame.f_back
-    sys.settrace(lambda *values: None)
-    raise EOFError("Tests of a function have no input.")
-
 def call_function(path, call, mark):
     """The file can also be a program that asks for input. Its functions are still tested if that fails."""
     shell = open_shell("submission")
-    shell.goes_on, builtins.input = True, no_input
+    prompts = []
+
+    def answer():
+        shell.goes_on, builtins.input = False, ask
+        try: print(mark + repr(plain(shell.run(shell.statements(call, "Test"), "Test"))) + mark, flush=True)
+        except BaseException as error:
+            report(error)
+            print(mark + type(error).__name__ + mark, flush=True)
+            os._exit(1)
+        os._exit(0)
+
+    def no_input(prompt=""):
+        prompts.append(prompt)
+        # A loop that asks again after every error would never end, so the call is made from inside it.
+        if len(prompts) > 20: answer()
+        raise EOFError("Tests of a function have no input.")
+
+    ask, builtins.input, shell.goes_on = input, no_input, True
     shell.load(path)
-    sys.settrace(None)
-    shell.goes_on = False
-    print(mark + repr(plain(shell.run(shell.statements(call, "Test"), "Test"))) + mark)
+    answer()
+`;
+
+/** ASCII's unit separator. */
+export const promptMark = "\u001f";
+
+/** Python imports `sitecustomize` before any program. This one puts the prompts of `input` between two marks. */
+export const promptMarker = String.raw`import builtins
+ask = builtins.input
+builtins.input = lambda prompt="": ask("\x1f%s\x1f" % (prompt,))
 `;

@@ -7,6 +7,7 @@ import { valueMark } from "../programs/calls.ts";
 import { firstDifference, isSameValue, linesOf } from "../programs/compare.ts";
 import { findProgram } from "../programs/find-program.ts";
 import { programOrderOf } from "../programs/program-order.ts";
+import { promptMark } from "../programs/python-driver.ts";
 import {
   noResults,
   type ProgramTests,
@@ -22,16 +23,27 @@ import type { AutograderRow } from "../tables.ts";
 /** Shown before the first line that differs, if the outputs are long. */
 const contextLines = 3;
 
-/** `answer` is what a test compares: the output, or a function's value. `rest` is whatever else the code printed. */
+/**
+ * `answer` is what a test compares: the output, or a function's value. `rest` is whatever else the code printed.
+ * An output also passes `withPrompts`, because the expected one can have them.
+ */
 export function answerOf(
   { isForFunction }: Pick<ProgramTests, "isForFunction">,
   { ending, status, stdout, stderr }: Execution,
 ) {
   const failure: TestFailure | null = ending !== "exited" ? ending : status !== 0 ? "crash" : null;
-  if (!isForFunction) return { failure, answer: stdout, rest: stderr };
+  if (!isForFunction) {
+    const parts = stdout.split(promptMark);
+    return {
+      failure,
+      answer: parts.filter((_, at) => at % 2 === 0).join(""),
+      withPrompts: parts.join(""),
+      rest: stderr,
+    };
+  }
   const parts = stdout.split(valueMark);
   const [answer = ""] = parts.length < 3 ? [] : parts.splice(-2, 1);
-  return { failure, answer, rest: parts.join("") + stderr };
+  return { failure, answer, withPrompts: answer, rest: parts.join("") + stderr };
 }
 
 function resultOf(
@@ -52,10 +64,14 @@ function resultOf(
   };
   if (execution === undefined) return failed;
   const { isForFunction, tolerance = 0 } = program;
-  const { failure, answer, rest } = answerOf(program, execution);
+  const { failure, answer, withPrompts, rest } = answerOf(program, execution);
   const [expected, actual] = [linesOf(test.expected), linesOf(answer)];
   const differsAt = firstDifference(expected, actual, tolerance);
-  if (failure === null && (isForFunction ? isSameValue(test.expected, answer, tolerance) : differsAt === -1))
+  const isSameOutput = differsAt === -1 || firstDifference(expected, linesOf(withPrompts), tolerance) === -1;
+  const isRight = isForFunction ? isSameValue(test.expected, answer, tolerance) : isSameOutput;
+  const isExpectedError =
+    isForFunction && failure === "crash" && answer !== "" && answer === test.expected.trim();
+  if ((failure === null && isRight) || isExpectedError)
     return { ...failed, points: pointsMax, isPassed: true };
   const lengthMax = textLengthFor(4 * program.tests.length);
   const skipped = expected.length > 30 ? Math.max(0, differsAt - contextLines) : 0;

@@ -96,6 +96,11 @@ export const rightPrograms: Readonly<Record<string, RightProgram>> = {
       "include/add.h": "int add(int, int);",
     },
   },
+  "Python's prompts, expected or not": {
+    language: "python",
+    files: { "a.py": "print(int(input('First: ')) + int(input('Second: ')))" },
+    tests: { "1\n2": "3", "2\n2": "First: Second: 4" },
+  },
   "a Python package": {
     language: "python",
     files: {
@@ -149,6 +154,7 @@ export const rightPrograms: Readonly<Record<string, RightProgram>> = {
       'count("aba")': '{"b":1, "a":2}',
       "xs = [1]\nempty(xs)\nxs": "[]",
       "0.1 + 0.2": "0.3",
+      "count(1)": "TypeError",
     },
   },
   "a function in a notebook": {
@@ -170,13 +176,17 @@ export const rightPrograms: Readonly<Record<string, RightProgram>> = {
     language: "javascript",
     isForFunction: true,
     files: { "a.mjs": "export function add(a, b) { return a + b; }" },
-    tests: { "add(1, 2);": "3" },
+    tests: { "add(1, 2);": "3", "add(1n, 2)": "TypeError" },
   },
   "Java methods in a package": {
     language: "java",
     isForFunction: true,
     files: { "src/hw/Sums.java": `package hw;\n${javaSums}` },
-    tests: { "Sums.add(1, 2)": "3", "int[] xs = {Sums.add(1, 1), 3};\nxs": "[2, 3]" },
+    tests: {
+      "Sums.add(1, 2)": "3",
+      "1 / Sums.add(0, 0)": "ArithmeticException",
+      "int[] xs = {Sums.add(1, 1), 3};\nxs": "[2, 3]",
+    },
   },
   "C functions next to a main": {
     language: "c",

@@ -16,6 +16,13 @@ export function withEvenPoints<Test extends { readonly points: string }>(
   total: number,
 ): readonly Test[] {
   const wasEven = evenPoints(total, before.length).every((share, at) => String(share) === before[at]?.points);
-  const shares = evenPoints(total, after.length);
-  return wasEven ? after.map((test, at) => ({ ...test, points: String(shares[at]) })) : after;
+  return wasEven ? sharedEvenly(after, total) : after;
+}
+
+export function sharedEvenly<Test extends { readonly points: string }>(
+  tests: readonly Test[],
+  total: number,
+): Test[] {
+  const shares = evenPoints(total, tests.length);
+  return tests.map((test, at) => ({ ...test, points: String(shares[at]) }));
 }

@@ -62,7 +62,11 @@ function Submitted({
       {({ run, runsLeft, nextRunAt }) =>
         run && (
           <div className="stack-tight">
-            <h3>{text("tests.results")}</h3>
+            <h3>
+              {attempts.length > 1
+                ? text("tests.resultsOf", { attempt: attempts[0]?.attempt ?? 1 })
+                : text("tests.results")}
+            </h3>
             <RunView
               run={run}
               isStaff={false}
@@ -130,12 +134,9 @@ export function GraderResults({
     <Loaded of={found}>
       {({ run }) =>
         run && (
-          <section className="stack-tight" aria-labelledby="test-results">
-            <h2 id="test-results" className="item-title">
-              {text("tests.results")}
-            </h2>
+          <section className="stack-tight" aria-label={text("tests.results")}>
+            <RunView run={run} isStaff isFolded />
             {isReplaced && <p className="soft">{text("tests.withRubric")}</p>}
-            <RunView run={run} isStaff />
             {run.mainChoices.length > 0 && (
               <IfOpen>
                 <ChooseMainFile choices={run.mainChoices} submissionId={submissionId} attempt={attempt} />

@@ -36,7 +36,7 @@ export function Scores({ assignment }: Pick<TestsProps, "assignment">) {
                   hasTwoGraders ? "scores.twoGraders" : needsRubric ? "scores.needsRubric" : "scores.lead",
                 )}
               </p>
-              <Actions assignment={assignment} scores={scores} />
+              <Actions assignment={assignment} scores={scores} needsRubric={needsRubric} />
               <ScoreTable assignment={assignment} scores={scores} />
             </>
           )
@@ -48,7 +48,11 @@ export function Scores({ assignment }: Pick<TestsProps, "assignment">) {
 
 type ScoresProps = Pick<TestsProps, "assignment"> & { readonly scores: readonly TestScore[] };
 
-function Actions({ assignment: { assignmentId, dueAt, untilAt, pointsMax }, scores }: ScoresProps) {
+function Actions({
+  assignment: { assignmentId, dueAt, untilAt, pointsMax },
+  scores,
+  needsRubric,
+}: ScoresProps & { readonly needsRubric: boolean }) {
   const { look } = useActivityPage();
   const rerun = useCommand("autograders.rerunTests");
   const apply = useCommand("autograders.applyTestScores");
@@ -61,7 +65,11 @@ function Actions({ assignment: { assignmentId, dueAt, untilAt, pointsMax }, scor
   const waiting = scores.filter(({ isDone }) => !isDone).length;
   const failed = scores.filter(({ isDone, failure }) => isDone && failure !== null).length;
   const outdated = scores.filter(({ isOutdated }) => isOutdated).length;
-  const highest = Math.max(0, ...(asked ?? []).map(({ newGrade }) => newGrade));
+  const askedIds = new Set(asked?.map(({ submissionId }) => submissionId));
+  const highest = Math.max(
+    0,
+    ...scores.flatMap(({ submissionId, newPoints }) => (askedIds.has(submissionId) ? (newPoints ?? []) : [])),
+  );
 
   async function applyAll() {
     const size = limitOf("autograders.applyTestScores", "changes.length");
@@ -110,7 +118,7 @@ function Actions({ assignment: { assignmentId, dueAt, untilAt, pointsMax }, scor
           {text("scores.highest", { points: pointsText(highest), max: pointsText(pointsMax) })}{" "}
           {text("scores.applyHint")}
         </p>
-        {highest < pointsMax && <p>{text("scores.restByHand")}</p>}
+        {highest < pointsMax && !needsRubric && <p>{text("scores.restByHand")}</p>}
         {(untilAt ?? dueAt ?? Number.POSITIVE_INFINITY) > Date.now() && (
           <Notice tone="warm">{text("scores.stillOpen")}</Notice>
         )}
@@ -150,17 +158,17 @@ function ScoreTable({ assignment: { courseId, assignmentId }, scores }: ScoresPr
               <Badge tone="warm">{text("scores.noScore")}</Badge>
             ),
         },
-        { title: text("scores.grade"), align: "end", cell: ({ grade }) => points(grade) },
+        { title: text("scores.grade"), align: "end", cell: (score) => points(score.points) },
         {
           title: text("scores.newGrade"),
           align: "end",
-          cell: ({ newGrade, isGradedByHand, hasMoreTime }) =>
+          cell: ({ newGrade, newPoints, isGradedByHand, hasMoreTime }) =>
             hasMoreTime && newGrade !== null ? (
               <span className="faint">{text("scores.moreTime")}</span>
             ) : isGradedByHand ? (
               <span className="faint">{text("scores.byHand")}</span>
             ) : newGrade === null ? null : (
-              <strong>{points(newGrade)}</strong>
+              <strong>{points(newPoints)}</strong>
             ),
         },
       ]}

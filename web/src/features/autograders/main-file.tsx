@@ -34,7 +34,7 @@ export function LeftOut({ leftOut }: Pick<TestRun, "leftOut">) {
   );
 }
 
-/** Before submitting. It warns, but never keeps anyone from submitting. */
+/** Before submitting. Files that can't be tested can still be submitted. */
 export function DraftProgram({
   program,
   ...choice

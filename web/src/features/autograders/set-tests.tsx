@@ -17,7 +17,7 @@ import { NumberField } from "../../ui/forms/number-field.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import { DataFiles } from "./data-files.tsx";
-import { withEvenPoints } from "./even-points.ts";
+import { sharedEvenly, withEvenPoints } from "./even-points.ts";
 import { FillTests } from "./fill-tests.tsx";
 import { TestsFrame, type TestsProps } from "./tests-frame.tsx";
 
@@ -49,14 +49,17 @@ export function EditTestsPage() {
   return (
     <TestsFrame title={text("tests.editTitle")}>
       {(props) => (
-        <Loaded of={found}>{({ rubric }) => <Editor {...props} hasRubric={rubric !== null} />}</Loaded>
+        <Loaded of={found}>
+          {({ rubric }) => <Editor {...props} pointsMax={rubric?.testPoints || props.assignment.pointsMax} />}
+        </Loaded>
       )}
     </TestsFrame>
   );
 }
 
-function Editor(props: TestsProps & { readonly hasRubric: boolean }) {
-  const { assignment, path, hasRubric } = props;
+/** `pointsMax` is what the tests should be worth: the assignment's points, or what its rubric leaves to them. */
+function Editor(props: TestsProps & { readonly pointsMax: number }) {
+  const { assignment, path, pointsMax } = props;
   const { program, autograder, ...saved } = props.tests;
   const { history } = useRouter();
   const { assignmentId } = assignment;
@@ -68,7 +71,7 @@ function Editor(props: TestsProps & { readonly hasRubric: boolean }) {
     parse: textRows<Row>(columns),
     initial: () =>
       program?.tests.map((test, at) => ({ ...test, id: String(at), points: String(test.points) })) ?? [
-        { ...newRow(1), ...(!hasRubric && { points: String(assignment.pointsMax) }) },
+        { ...newRow(1), points: String(pointsMax) },
       ],
   });
   const [language, setLanguage] = useState<Language>(program?.language ?? "python");
@@ -82,9 +85,7 @@ function Editor(props: TestsProps & { readonly hasRubric: boolean }) {
   latest.current = rows;
   const room = limitOf("autograders.setTests", "program.tests.length") - rows.length;
   const typed = rows.filter(({ input, expected }) => input !== "" || expected !== "");
-  // With a rubric, the tests' points are added to its own, so there is no total to share.
-  const setCount = (next: readonly Row[]) =>
-    setRows(hasRubric ? next : withEvenPoints(rows, next, assignment.pointsMax));
+  const setCount = (next: readonly Row[]) => setRows(withEvenPoints(rows, next, pointsMax));
   const tests = rows.map(({ name, input, expected, points, visibility }) => ({
     name,
     input,
@@ -148,6 +149,7 @@ function Editor(props: TestsProps & { readonly hasRubric: boolean }) {
             />
             <NumberField
               {...form.field("tolerance")}
+              isRequired={false}
               label={text("tests.tolerance")}
               hint={text("tests.toleranceHint")}
               defaultValue={String(program?.tolerance || "")}
@@ -197,7 +199,12 @@ function Editor(props: TestsProps & { readonly hasRubric: boolean }) {
               {text("tests.add")}
             </Button>
             <p className="soft">
-              {text("tests.total", { points: pointsText(total), max: pointsText(assignment.pointsMax) })}
+              {text("tests.total", { points: pointsText(total), max: pointsText(pointsMax) })}{" "}
+              {Math.abs(total - pointsMax) >= 0.005 && (
+                <Button look="link" onPress={() => setRows(sharedEvenly(rows, pointsMax))}>
+                  {text("tests.shareEvenly", { points: pointsText(pointsMax) })}
+                </Button>
+              )}
             </p>
           </div>
           {tests.some(({ visibility }) => visibility === "after_due_date") && assignment.untilAt === null && (

@@ -16,18 +16,36 @@ import "./messages.ts";
 interface RunViewProps {
   readonly run: TestRun;
   readonly isStaff: boolean;
+  /** Only shows the score until someone opens it, so that the grading form stays in view. */
+  readonly isFolded?: boolean;
   /** What a student can do about a failed test. */
   readonly help?: (test: TestResult, at: number) => ReactNode;
 }
 
-export function RunView({ run, isStaff, help }: RunViewProps) {
+export function RunView(props: RunViewProps) {
+  const { run, isFolded } = props;
+  if (isFolded && run.state === "done" && run.failure === null)
+    return (
+      <details>
+        <summary className="item-title">{scoreText(run)}</summary>
+        <Details {...props} />
+      </details>
+    );
+  return (
+    <div className="stack-tight">
+      <div role="status">
+        <Summary {...props} />
+      </div>
+      <Details {...props} />
+    </div>
+  );
+}
+
+function Details({ run, isStaff, help }: RunViewProps) {
   const { tests, failure } = run;
   const firstFailed = tests.findIndex(({ isPassed }) => isPassed === false);
   return (
     <div className="stack-tight">
-      <div role="status">
-        <Summary run={run} isStaff={isStaff} />
-      </div>
       {run.mainFile !== null && <p className="soft">{text("tests.ran", { file: run.mainFile })}</p>}
       <LeftOut leftOut={run.leftOut} />
       <Output {...run.output} />
@@ -54,7 +72,7 @@ export function RunView({ run, isStaff, help }: RunViewProps) {
 }
 
 function Summary({ run, isStaff }: RunViewProps) {
-  const { state, place, failure, score, tests } = run;
+  const { state, place, failure } = run;
   if (run.isWithheld) return <Notice>{text("tests.withheld")}</Notice>;
   if (state === "paused")
     return <Notice tone="warm">{text(isStaff ? "tests.pausedForStaff" : "tests.paused")}</Notice>;
@@ -81,6 +99,10 @@ function Summary({ run, isStaff }: RunViewProps) {
         )}
       </Notice>
     );
+  return <p className="item-title">{scoreText(run)}</p>;
+}
+
+function scoreText({ score, tests, hasHiddenTests }: TestRun): string {
   const checked = tests.filter(({ isPassed }) => isPassed !== null);
   const max = tests.reduce((sum, { pointsMax }) => sum + (pointsMax ?? 0), 0);
   const points = score === null ? "" : pointsText(score);
@@ -91,11 +113,11 @@ function Summary({ run, isStaff }: RunViewProps) {
         count: checked.length,
       }),
     score !== null &&
-      (max > 0 && !run.hasHiddenTests
+      (max > 0 && !hasHiddenTests
         ? text("tests.scoreOf", { points, max: pointsText(max) })
         : text("tests.scoreIs", { points })),
   ];
-  return <p className="item-title">{parts.filter(Boolean).join(" · ") || text("tests.finished")}</p>;
+  return parts.filter(Boolean).join(" · ") || text("tests.finished");
 }
 
 interface OneTestProps {

@@ -22,6 +22,7 @@ export function useDraftProgram(assignmentId: string, enabled: boolean) {
   const path = data?.mainChoices.includes(chosen) ? chosen : "";
   return {
     shown: enabled && data ? { program: data, value: path, onChange: setChosen } : null,
+    needsChoice: enabled && path === "" && (data?.mainChoices.length ?? 0) > 0,
     async sendChoice({ submissionId, attempt }: SubmissionReceipt): Promise<void> {
       // If this fails, the results ask again.
       if (path !== "")
@@ -35,3 +36,4 @@ export const MyResults = lazyPart(async () => (await import("./get-test-results.
 export const GraderResults = lazyPart(async () => (await import("./get-test-results.tsx")).GraderResults);
 
 export const AttemptResults = lazyPart(async () => (await import("./get-test-results.tsx")).AttemptResults);
+export const BeforeRelease = lazyPart(async () => (await import("./before-release.tsx")).BeforeRelease);

@@ -136,7 +136,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
         <Button
           look="primary"
           isPending={isSubmitting}
-          isDisabled={isReadOnly || isEmpty || isIncomplete || written.theirs !== null}
+          isDisabled={isReadOnly || isEmpty || isIncomplete || program.needsChoice || written.theirs !== null}
           onPress={() => void submit()}
         >
           {text(submission?.isSubmitted ? "submit.submitAgain" : "submit.submit")}
@@ -144,11 +144,13 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
         <span className="faint">
           {isEmpty
             ? text("submit.nothingYet")
-            : terms.attemptsMax !== null &&
-              text("submit.attemptOf", {
-                attempt: new Intl.NumberFormat(locale).format(terms.attemptsUsed + 1),
-                count: terms.attemptsMax,
-              })}
+            : program.needsChoice
+              ? text("submit.chooseFirst")
+              : terms.attemptsMax !== null &&
+                text("submit.attemptOf", {
+                  attempt: new Intl.NumberFormat(locale).format(terms.attemptsUsed + 1),
+                  count: terms.attemptsMax,
+                })}
         </span>
       </div>
     </div>

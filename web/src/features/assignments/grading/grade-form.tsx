@@ -232,9 +232,12 @@ export function GradeForm({
       ) : (
         <GraderRubric rubric={rubric} chosen={shown.levels} onChange={(levels) => type({ levels })} />
       )}
-      {addedByTests !== null && (
-        <p className="soft">{text("grading.rubricWithTests", { points: pointsText(addedByTests) })}</p>
-      )}
+      {addedByTests !== null &&
+        (testScore === null ? (
+          <Notice tone="warm">{text("grading.rubricWithoutTests")}</Notice>
+        ) : (
+          <p className="soft">{text("grading.rubricWithTests", { points: pointsText(addedByTests) })}</p>
+        ))}
       <Deductions
         part={part}
         chosenIds={deductionIds}
@@ -246,17 +249,21 @@ export function GradeForm({
           {text("grading.notCountedFor", { names: listText(work.notCountedFor.map(({ name }) => name)) })}
         </Notice>
       )}
-      {(memberPoints.length > 1 || memberPoints[0]?.isOwn) && !(isShared && !isAgreeing) && (
-        <MemberPoints
-          members={memberPoints}
-          pointsMax={max}
-          typed={typedPoints}
-          onChange={(next) => {
-            setTypedPoints(next);
-            type({});
-          }}
-        />
-      )}
+      {(memberPoints.length > 1 ||
+        memberPoints[0]?.isOwn ||
+        (memberPoints.length === 1 && addedByTests !== null)) &&
+        !(isShared && !isAgreeing) && (
+          <MemberPoints
+            members={memberPoints}
+            isGroup={found.assignment.groupSetId !== null}
+            pointsMax={max}
+            typed={typedPoints}
+            onChange={(next) => {
+              setTypedPoints(next);
+              type({});
+            }}
+          />
+        )}
       {found.latePercent + found.lateDays > 0 && (
         <div className="stack-tight">
           <p className="soft">

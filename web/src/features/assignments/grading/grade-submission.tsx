@@ -214,6 +214,13 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
             </Notice>
           )}
           {work.byStaff && <StaffSubmission record={work.byStaff} timeZone={assignment.timeZone} />}
+          {isTested && (
+            <GraderResults
+              submissionId={work.submissionId}
+              attempt={work.attempt}
+              isReplaced={found.rubric?.testPoints === 0}
+            />
+          )}
           <ProvisionalGrades found={found} />
           <fieldset className="bare" disabled={!isOpenCourse}>
             <GradeForm
@@ -227,13 +234,6 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
               onNext={found.hasMoreToRegrade ? () => onOpen() : afterSaving}
             />
           </fieldset>
-          {isTested && (
-            <GraderResults
-              submissionId={work.submissionId}
-              attempt={work.attempt}
-              isReplaced={found.rubric?.testPoints === 0}
-            />
-          )}
           <FeedbackFiles
             submissionId={work.submissionId}
             studentId={work.studentId}

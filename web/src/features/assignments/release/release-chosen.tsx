@@ -10,6 +10,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { formFor } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { BeforeRelease } from "../../autograders/tests-on-page.ts";
 import "../../../shared/grading/grading-messages.ts";
 
 const form = formFor("assignments.hideGrades", ["reason"]);
@@ -55,6 +56,7 @@ export function ChosenBar({ assignmentId, chosen, onDone }: ChosenBarProps) {
           }}
         >
           <p>{text("grading.releaseText", { count: graded.length })}</p>
+          <BeforeRelease assignmentId={assignmentId} />
         </ReleaseDialog>
       )}
       <FormDialog

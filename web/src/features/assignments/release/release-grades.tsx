@@ -6,6 +6,7 @@ import { ReleaseDialog } from "../../../shared/work/release-dialog.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { BeforeRelease } from "../../autograders/tests-on-page.ts";
 import "../../../shared/grading/grading-messages.ts";
 
 export function ReleaseAssignment({ activityId: assignmentId, fallback, onClose }: ReleaseProps) {
@@ -21,6 +22,7 @@ export function ReleaseAssignment({ activityId: assignmentId, fallback, onClose 
   return (
     <ReleaseDialog activityId={assignmentId} onRelease={release} onClose={onClose}>
       <p>{text("grading.releaseText", { count: graded + partlyGraded })}</p>
+      <BeforeRelease assignmentId={assignmentId} />
       {partlyGraded > 0 && (
         <Notice tone="warm" title={text("grading.releasePartly", { count: partlyGraded })} />
       )}

@@ -1,0 +1,18 @@
+/** In the question before a release: the grades that lack what their tests have scored, or may still score. */
+import { useRead } from "../../client/data.ts";
+import { Notice } from "../../ui/notice.tsx";
+import { text } from "../../ui/text.ts";
+import "./messages.ts";
+
+export function BeforeRelease({ assignmentId }: { readonly assignmentId: string }) {
+  const scores = useRead("autograders.listTestScores", { assignmentId }).data?.scores ?? [];
+  const graded = scores.filter(({ grade, isGradedByHand }) => grade !== null && !isGradedByHand);
+  const unapplied = graded.filter(({ newGrade }) => newGrade !== null).length;
+  const unscored = graded.filter(({ score, isDone }) => score === null || !isDone).length;
+  return (
+    <>
+      {unapplied > 0 && <Notice tone="warm">{text("scores.unapplied", { count: unapplied })}</Notice>}
+      {unscored > 0 && <Notice tone="warm">{text("scores.unscored", { count: unscored })}</Notice>}
+    </>
+  );
+}
