@@ -119,6 +119,7 @@ export const uncalledReads: Excuses = {
 
 /** Reads that answer no one in any school, so that comparing them proves little. */
 export const unansweredReads: Excuses = {
+  "It only runs the staff's own solution, on the inputs that they send.": ["autograders.recordTestOutputs"],
   "They read tables that are excused above.": [
     "identity.getPersonMerge",
     "identity.getErasure",

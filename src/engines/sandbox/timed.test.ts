@@ -26,3 +26,8 @@ test("when the clock runs out, code only fails if it has had its CPU time or is 
   await assert.rejects(endingWith(line("5", "S", 150), line("5/task/7", "R", 140)), Unavailable);
   await assert.rejects(endingWith(), Unavailable);
 });
+
+test("a run whose output may be incomplete is repeated", async () => {
+  const run = async () => ({ ending: "exited", status: 0, stdout: "", stderr: "" }) as const;
+  await assert.rejects(timed({ run }, "true", { seconds: 2 }), /lost a run's output/);
+});

@@ -16,10 +16,11 @@ export const clockSecondsFor = (cpuSeconds: number) => 3 * cpuSeconds + 10;
 /**
  * The kernel ends each process a second after the limit, which the code can't lift. `times` then adds up all processes (POSIX).
  * What they have left running would slow down the next script. `kill -1` spares this shell and the container's first process.
+ * The rest of the input is read, because Podman can lose the output of a command that leaves some.
  */
 const limited = `limit=$1 script=$2; shift 2; exec 3>&2 2> /dev/null
   (ulimit -t "$limit"; exec sh -c "$script" sh "$@" 2>&3 3>&-); status=$?
-  kill -KILL -1; echo >&3; times >&3; exit $status`;
+  kill -KILL -1; cat > /dev/null; echo >&3; times >&3; exit $status`;
 const duration = String.raw`(\d+)m([\d.]+)s`;
 /** The shell's own user and system time, and then those of its children. */
 const timesPattern = new RegExp(String.raw`\n${duration} ${duration}\n${duration} ${duration}\n$`);
@@ -64,6 +65,9 @@ export async function timed(
     const listed = await container.run(listAndEnd, { seconds: slackSeconds, bytesMax: 4e6 });
     if (execution.ending === "time" && !(hasSucceeded(listed) && hasStalledItself(listed.stdout, seconds)))
       throw new Unavailable("The machine was too busy to finish a run in time.");
+    // Unless the code has killed that shell, the end of its output is missing.
+    if (execution.ending === "exited" && execution.status !== 137)
+      throw new Unavailable("The container engine lost a run's output.");
     return execution;
   }
   const [minutes = 0, rest = 0, systemMinutes = 0, systemRest = 0] = times.slice(5).map(Number);

@@ -26,7 +26,7 @@ export {
 export { attemptForGraders } from "./grading/counted-grades.ts";
 export { gradableAssignment } from "./grading/gradable.ts";
 export { listSubmitted } from "./grading/list-submitted.ts";
-export { testedAttempts, testScores } from "./grading/test-scores.ts";
+export { loadTestScore, testedAttempts, testScores } from "./grading/test-scores.ts";
 export {
   applyTestScores,
   attemptsAfter,

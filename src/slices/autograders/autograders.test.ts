@@ -354,6 +354,37 @@ test("a group's work that no longer counts for anyone doesn't keep the scores fr
   );
 });
 
+test("a group member's own points are offered on top of a new score, so that saving again keeps them", async () => {
+  const { courseId } = built.course;
+  const teach = <Output>(name: string, input: JsonObject) =>
+    built.test.must<Output>(built.people.instructor.token, name, input);
+  const set = { courseId, name: "Team", groupCount: 1 };
+  const { groupSetId } = await teach<{ groupSetId: string }>("courses.createGroupSet", set);
+  const { assignmentId, submit } = await tested();
+  await teach("assignments.updateAssignment", { assignmentId, version: 1, groupSetId });
+  const { items } = await teach<{ items: { groupId: string }[] }>("courses.listGroups", { groupSetId });
+  const studentId = built.people.student.id;
+  await teach("courses.setGroupOfPerson", {
+    groupSetId,
+    personId: studentId,
+    groupId: items[0]?.groupId ?? "",
+  });
+  const { submissionId } = await submit("1");
+  await settle();
+  const { version } = await opened({ submissionId });
+  await teach("assignments.gradeSubmission", {
+    submissionId,
+    version,
+    points: 3,
+    adjustments: [{ studentId, points: 5 }],
+  });
+  await send("instructor", "setTests", { assignmentId, version: 1, program: program("1") });
+  await send("instructor", "rerunTests", { assignmentId });
+  await settle();
+  const { memberPoints } = await inAssignments("instructor", "getSubmission", { submissionId });
+  assert.partialDeepStrictEqual(memberPoints, [{ points: 9, isOwn: true }]);
+});
+
 test("a total that was typed on top of an old score is refused, and a zero in spite of passed tests stays", async () => {
   const { assignmentId, submit, scores } = await tested();
   const work = await submit("1");
@@ -402,17 +433,6 @@ test("a rubric that leaves points to the tests is added to their score", async (
   const { version } = await opened({ submissionId });
   const { grade } = await inAssignments("instructor", "gradeSubmission", { submissionId, version, levels });
   assert.partialDeepStrictEqual(grade, { points: 10, testPoints: 7 });
-
-  const own = { submissionId, levels, adjustments: [{ studentId: built.people.student.id, points: 8 }] };
-  const points = async (input: JsonObject) => {
-    await inAssignments("instructor", "gradeSubmission", {
-      ...input,
-      version: (await opened({ submissionId })).version,
-    });
-    return (await inAssignments("instructor", "getSubmission", { submissionId })).memberPoints;
-  };
-  assert.partialDeepStrictEqual(await points(own), [{ points: 8, isOwn: true }]);
-  assert.partialDeepStrictEqual(await points({ submissionId, levels }), [{ points: 10, isOwn: false }]);
 
   const heavier = rubric.criteria.map((criterion) => ({
     ...criterion,

@@ -133,9 +133,9 @@ export const chooseMainFile = operation({
         "already_tested",
         "The file can only be chosen for the latest attempt, and before it's tested.",
       );
-    // Hidden tests may be open by then, and would say which file is best.
+    // Hidden tests may be open by then, and would say which file is best. While names are hidden, staff don't get the files' names.
     const isJustIn = context.now < (history?.attempts.at(-1)?.received_at ?? 0) + withSubmissionMs;
-    if (!teaches(found.access) && !isJustIn) {
+    if (!teaches(found.access) && !isJustIn && !history?.assignment.hides_names) {
       const overOf = await loadOver({ database: tx, slices: context.slices, now: context.now }, [
         found.courseId,
       ]);

@@ -49,14 +49,14 @@ export const recordOutputs = operation({
     if (runner === null || !isReady({ ...state, status: await runner.status(signal) }))
       throw new Refusal("no_runner", "Tests can't run yet, so type the expected outputs for now.");
     try {
-      const { files, main } = findProgram(await readFiles(services, [fileOf(solution)]), input);
+      const { main, ...found } = findProgram(await readFiles(services, [fileOf(solution)]), input);
       if (main === null)
         throw new Refusal(
           "no_solution",
           "Your solution has several files. Enter the name of the one to run.",
         );
       const dataFiles = await readFiles(services, data.map(fileOf));
-      const order = await programOrderOf(input, { files, main, dataFiles }, input.inputs);
+      const order = await programOrderOf(input, { ...found, main, dataFiles }, input.inputs);
       const { seconds, mebibytes } = saved?.program ? saved : programLimits;
       const { compilation, executions } = await runner.runProgram({ ...order, seconds, mebibytes }, signal);
       for (const at of input.inputs.keys()) {

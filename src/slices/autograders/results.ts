@@ -13,6 +13,7 @@ import {
   attemptForGraders,
   loadAttempt,
   loadHistory,
+  loadTestScore,
   seesAssignment,
   seesSubmission,
   submissionIdField,
@@ -217,7 +218,9 @@ export const getResults = operation({
                 ...anonymous.files.map(({ fileName }) => fileName),
                 basename(all.mainFile ?? ""),
               ]),
-        extraCredit: fromHundredths(run?.extra_hundredths ?? 0),
+        extraCredit: fromHundredths(
+          (await loadTestScore(looking, history.assignment, { submissionId: row.id, attempt })).extra,
+        ),
         newGrade: await newGradeOf(looking, history.assignment, { submissionId: row.id, attempt }),
       };
     }

@@ -30,7 +30,7 @@ import { requireWithin } from "../submissions/submission.ts";
 import { countedFor, countedMembers } from "../submissions/take-part.ts";
 import type { AssignmentsTable, AssignmentsTables, GradesTable, SubmissionsTable } from "../tables.ts";
 import { addChange, type Change, type GradeContext } from "./change-scores.ts";
-import { loadExtraCredit, loadNewTestParts } from "./test-scores.ts";
+import { loadNewTestParts, loadTestScore } from "./test-scores.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
@@ -74,7 +74,10 @@ export async function givenGrade(
   if (levels === undefined) {
     if (!input.replacesLevels) await requireNoLevels(tx, work.id, attempt);
     const max = assignment.points_max_hundredths;
-    const extra = await loadExtraCredit({ database: tx, slices }, work.id, attempt);
+    const { extra } = await loadTestScore({ database: tx, slices }, assignment, {
+      submissionId: work.id,
+      attempt,
+    });
     const start = points === undefined ? max : requireWithin(toHundredths(points), max + extra);
     return { ...deduct(start, applied), levels: null, rubricVersion: null, feedback, addsToTests: false };
   }
@@ -136,7 +139,10 @@ export async function adjustedBy(
       "You can give members different points once names are shown. Until then, you don't see who is in the group.",
     );
   const members = new Set(await countedMembers(tx, work, attempt));
-  const extra = await loadExtraCredit({ database: tx, slices }, work.id, attempt);
+  const { extra } = await loadTestScore({ database: tx, slices }, assignment, {
+    submissionId: work.id,
+    attempt,
+  });
   return new Map(
     given.map(({ studentId, points }, at) => {
       if (!members.has(studentId))

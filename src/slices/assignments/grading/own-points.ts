@@ -13,7 +13,7 @@ export async function loadWhosePoints(
 ) {
   const scores = await scoresOfWork(
     database,
-    works.map(({ id }) => id),
+    works.flatMap((work) => (work.group_id === null ? [] : work.id)),
   );
   const adjustmentOf = await loadAdjustments(database, assignment, scores);
   const byMember = Map.groupBy(scores, (each) => gradeKey(each.work_id, each.student_id));

@@ -26,21 +26,33 @@ export const testScores =
 export const testedAttempts =
   contributionPoint<(database: Database, submissionId: string) => Promise<readonly number[]>>();
 
-/** Today's scores of these submissions. */
-function loadTestScores({ database, slices }: School, submissionIds: readonly string[]) {
-  return gather(submissionIds.length === 0 ? [] : testScores.of(slices), (read) =>
+/** Today's scores of these submissions. As in the gradebook, more than twice the points is taken for a mistake. */
+async function loadTestScores(
+  { database, slices }: School,
+  { points_max_hundredths: max }: ActivityRow,
+  submissionIds: readonly string[],
+) {
+  const scores = await gather(submissionIds.length === 0 ? [] : testScores.of(slices), (read) =>
     read(database, submissionIds),
   );
+  return scores.map((score) => ({
+    ...score,
+    extraHundredths: Math.min(score.extraHundredths ?? 0, max) || null,
+  }));
 }
 
-/** By how much an attempt's grade can exceed the assignment's points. */
-export async function loadExtraCredit(
+/** What today's score of an attempt counts, or null, and by how much its grade can exceed the assignment's points. */
+export async function loadTestScore(
   school: School,
-  submissionId: string,
-  attempt: number,
-): Promise<number> {
-  const scores = await loadTestScores(school, [submissionId]);
-  return scores.find((each) => each.attempt === attempt)?.extraHundredths ?? 0;
+  assignment: ActivityRow,
+  { submissionId, attempt }: Pick<TestScore, "submissionId" | "attempt">,
+) {
+  const score = (await loadTestScores(school, assignment, [submissionId])).find(
+    (each) => each.attempt === attempt,
+  );
+  const extra = score?.extraHundredths ?? 0;
+  const ceiling = assignment.points_max_hundredths + extra;
+  return { hundredths: score === undefined ? null : Math.min(Math.max(0, score.hundredths), ceiling), extra };
 }
 
 /** Returns a function that gives the parts which are new or different in one student's scores if today's test scores are applied. */
@@ -49,7 +61,7 @@ export async function loadNewTestParts(
   assignment: ActivityRow,
   submissionIds: readonly string[],
 ) {
-  const found = await loadTestScores({ database, slices }, submissionIds);
+  const found = await loadTestScores({ database, slices }, assignment, submissionIds);
   const bySubmission = Map.groupBy(found, ({ submissionId }) => submissionId);
   const { countableAttempts } = await loadParticipation(tablesOf(database), [...bySubmission.keys()]);
   return (work_id: string, student_id: string, scores: readonly Score[]): Score[] =>

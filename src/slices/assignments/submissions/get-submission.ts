@@ -11,13 +11,7 @@ import {
   startedDaysLate,
 } from "#slices/activities/api.ts";
 import { courseTimeZone } from "#slices/courses/api.ts";
-import {
-  addsToTests,
-  currentRubric,
-  fromHundredths,
-  requestsAbout,
-  shownDeductions,
-} from "#slices/grading/api.ts";
+import { currentRubric, fromHundredths, requestsAbout, shownDeductions } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { assignmentOf, assignmentRow } from "../assignment/assignments.ts";
 import {
@@ -39,6 +33,7 @@ import {
 import { gradingRow, gradingSettingsOf } from "../grading/grading-settings.ts";
 import { loadWhosePoints } from "../grading/own-points.ts";
 import { nameView } from "../grading/pseudonyms.ts";
+import { loadTestScore } from "../grading/test-scores.ts";
 import { placesSeenBy } from "../grading/two-graders.ts";
 import { gradesSubmission } from "../policy.ts";
 import { regradeRequestsForGraders } from "../regrade-requests/regrade-request.ts";
@@ -157,9 +152,11 @@ export const getSubmission = operation({
     const places = members.map((student_id) => ({ ...placeOfWork(row), student_id }));
     const memberGrades = places.map(await loadCountedGrades(school, places, "staff"));
     const grades = await gradesOf(db, row.id);
-    // With a rubric on top of tests, a total of their own is the only way to give back points that the tests took.
-    const hasOwnPoints = (row.group_id !== null || addsToTests(rubric)) && !names.hidesNames;
-    const whosePoints = await loadWhosePoints(db, assignment, hasOwnPoints ? [row] : []);
+    const whosePoints = await loadWhosePoints(db, assignment, [row]);
+    const testScore =
+      row.group_id === null
+        ? null
+        : (await loadTestScore(school, assignment, { submissionId: row.id, attempt })).hundredths;
     const regradeRequests = await requestsAbout(db, { work_id: row.id });
     const [work] = await workOf(school, assignment, [row], attempt);
     const timeZone = await courseTimeZone(db, assignment.course_id);
@@ -192,20 +189,37 @@ export const getSubmission = operation({
         receivedAt: made.received_at,
         timeZone,
       }),
-      memberPoints: !hasOwnPoints
-        ? []
-        : members.map((studentId, at) => {
-            const { scored = [], shown, countedAttempt = null } = memberGrades[at] ?? {};
-            const raw = (scored.find((each) => each.attempt === attempt) ?? shown)?.hundredths ?? null;
-            return {
-              studentId: names.idOf(studentId),
-              name: names.nameOf(studentId),
-              points: raw === null ? null : fromHundredths(raw),
-              countedAttempt,
-              isReleased: grades.get(studentId)?.released_at != null,
-              isOwn: whosePoints(row, studentId, attempt) === "own",
-            };
-          }),
+      memberPoints:
+        row.group_id === null || names.hidesNames
+          ? []
+          : members.map((studentId, at) => {
+              const { scored = [], shown, countedAttempt = null } = memberGrades[at] ?? {};
+              const own = scored.find((each) => each.attempt === attempt) ?? shown;
+              const isOwn = whosePoints(row, studentId, attempt) === "own";
+              // Saving applies today's test score, and a member's own points must stay on top of that.
+              const gained =
+                isOwn && own?.testHundredths != null
+                  ? (testScore ?? own.testHundredths) - own.testHundredths
+                  : 0;
+              const raw =
+                own === undefined
+                  ? null
+                  : Math.max(
+                      0,
+                      Math.min(
+                        own.hundredths + gained,
+                        Math.max(own.hundredths, testScore ?? 0, assignment.points_max_hundredths),
+                      ),
+                    );
+              return {
+                studentId: names.idOf(studentId),
+                name: names.nameOf(studentId),
+                points: raw === null ? null : fromHundredths(raw),
+                countedAttempt,
+                isReleased: grades.get(studentId)?.released_at != null,
+                isOwn,
+              };
+            }),
       needsRegrading: row.needs_regrading && (toRegrade.length === 0 || toRegrade.includes(attempt)),
       hasMoreToRegrade: toRegrade.some((each) => each !== attempt),
       membersToGrade: waiting.map((each) => ({

@@ -82,11 +82,7 @@ export async function workOf(
     ...[...members.values()].flat(),
   ]);
   const gradeOf = await loadShownGrades(looking, grades, "staff");
-  const whosePoints = await loadWhosePoints(
-    db,
-    assignment,
-    rows.filter((row) => row.group_id !== null),
-  );
+  const whosePoints = await loadWhosePoints(db, assignment, rows);
   const staff = await peopleByIds(
     db,
     attempts.flatMap((each) => (each.staff_reason === null ? [] : each.submitted_by)),

@@ -1,6 +1,6 @@
 /**
  * For tests of a function: the source of a program that makes one call, and prints its value between two `valueMark`s.
- * If the call throws, it prints the error's name there instead, and fails.
+ * If the call throws, it prints the names of the error's class and of its base classes there instead, and fails.
  */
 import { basename } from "node:path/posix";
 import type { NamedFile } from "#engines/sandbox/pack-files.ts";
@@ -58,7 +58,9 @@ try {
   process.stdout.write(${quoted(valueMark)} + text + ${quoted(valueMark)}, () => exit(0));
 } catch (error) {
   console.error(error);
-  process.stdout.write(${quoted(valueMark)} + error?.name + ${quoted(valueMark)}, () => exit(1));
+  const names = new Set(error instanceof Error ? [error.name] : []);
+  for (let type = error?.constructor; type?.prototype instanceof Error || type === Error; type = Object.getPrototypeOf(type)) names.add(type.name);
+  process.stdout.write(${quoted(valueMark)} + [...names].join(", ") + ${quoted(valueMark)}, () => exit(1));
 }
 `,
   },
@@ -74,7 +76,10 @@ public class LyceumTest {
   public static void main(String[] lyceumArguments) throws Throwable {
     Thread.setDefaultUncaughtExceptionHandler((lyceumThread, lyceumError) -> {
       lyceumError.printStackTrace();
-      System.out.println("\036" + lyceumError.getClass().getSimpleName() + "\036");
+      java.util.StringJoiner lyceumNames = new java.util.StringJoiner(", ", "\036", "\036");
+      for (Class<?> lyceumType = lyceumError.getClass(); lyceumType != Throwable.class; lyceumType = lyceumType.getSuperclass())
+        lyceumNames.add(lyceumType.getSimpleName());
+      System.out.println(lyceumNames);
     });
     ${statements}
     Object lyceumValue = ${value};

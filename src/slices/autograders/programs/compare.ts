@@ -66,7 +66,7 @@ function tokensOf(value: string): string[] {
 }
 
 /** What the five languages write for values that aren't texts. */
-const otherValue = /^([[({].*|true|false|none|null|undefined)$/is;
+const otherValue = /^([[({].*|true|false|none|null|undefined|\w*(Error|Exception))$/is;
 
 /** A text can be expected without its quotes, unless it would then pass for another kind of value. */
 export function isSameValue(expected: string, actual: string, tolerance: number): boolean {

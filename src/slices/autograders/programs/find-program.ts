@@ -40,6 +40,8 @@ export const isSource = (language: ProgrammingLanguage, file: NamedFile) =>
 
 export interface FoundProgram {
   readonly files: readonly NamedFile[];
+  /** If the folder around the files is a Python package: its modules under their full paths, so that it can import itself. */
+  readonly packageFiles: readonly NamedFile[];
   /** Null if it's unclear. It's never guessed, because the wrong file would score 0. */
   readonly main: NamedFile | null;
   /** The files to choose from, if it's unclear without `chosen`. Otherwise empty. */
@@ -55,7 +57,8 @@ export function findProgram(
   // Editors keep copies in hidden folders.
   const own = submitted.filter(({ path }) => !/(^|\/)\.[^/]+\//.test(path));
   const isPackage = own.some(({ path }) => /^[^/]+\/__init__\.py$/.test(path));
-  const files = isPackage ? own : withoutTopFolder(own);
+  const files = withoutTopFolder(own);
+  const packageFiles = isPackage && files !== own ? own.filter(({ path }) => path.endsWith(".py")) : [];
   const sources = files.filter((file) => isSource(language, file));
   if (sources.length === 0)
     throw new UnusableFiles(
@@ -81,10 +84,11 @@ export function findProgram(
   const top = (mainFile !== "" && named[0]) || candidates[0];
   const onTop = named.filter((file) => top !== undefined && depthOf(file) === depthOf(top));
   const [clear, other] = candidates.length === 1 ? candidates : onTop;
-  if (clear !== undefined && other === undefined) return { files, main: clear, choices: [] };
+  if (clear !== undefined && other === undefined) return { files, packageFiles, main: clear, choices: [] };
   const choices = candidates.slice(0, choicesMax);
   return {
     files,
+    packageFiles,
     main: choices.find(({ path }) => path === chosen) ?? null,
     choices: choices.map(({ path }) => path),
   };

@@ -6,7 +6,7 @@ import type { ProgrammingLanguage, ProgramOrder } from "#engines/sandbox/port.ts
 import { translatable } from "#shared/languages.ts";
 import type { ProgramTests } from "../stored-values.ts";
 import { callers } from "./calls.ts";
-import { depthOf, hasEntry, isSource } from "./find-program.ts";
+import { depthOf, type FoundProgram, hasEntry, isSource } from "./find-program.ts";
 import { javaNamesOf } from "./java-names.ts";
 import { promptMarker, pythonDriver } from "./python-driver.ts";
 
@@ -35,6 +35,23 @@ export function requireReadable({ path, content }: NamedFile): void {
   }
 }
 
+/** Of several files with one name, the real one is next to the main file or in a project's usual folders, and a copy is elsewhere. */
+function nearestFirst(files: readonly NamedFile[], main: NamedFile): NamedFile[] {
+  const usual = new Set(["src", "lib", "include", ...main.path.split("/")]);
+  const mainFolder = main.path.slice(0, main.path.lastIndexOf("/") + 1);
+  const distanceOf = ({ path }: NamedFile) =>
+    2 *
+      path
+        .split("/")
+        .slice(0, -1)
+        .filter((folder) => !usual.has(folder)).length +
+    Number(!path.startsWith(mainFolder));
+  return files
+    .map((file) => ({ file, distance: distanceOf(file), depth: depthOf(file) }))
+    .sort((one, other) => one.distance - other.distance || one.depth - other.depth)
+    .map(({ file }) => file);
+}
+
 /**
  * What to try compiling, most likely first. A folder can also hold older copies, other programs, and files that `main` includes,
  * and none of those may cost a right program its points.
@@ -44,12 +61,8 @@ function sourcesToTry(
   files: readonly NamedFile[],
   main: NamedFile,
 ): NamedFile[][] {
-  const distanceOf = (file: NamedFile) => (dirname(file.path) === dirname(main.path) ? 0 : depthOf(file));
   const others = files.filter((file) => isSource(language, file) && file.path !== main.path);
-  const byName = Map.groupBy(
-    others.toSorted((one, other) => distanceOf(one) - distanceOf(other)),
-    ({ path }) => basename(path),
-  );
+  const byName = Map.groupBy(nearestFirst(others, main), ({ path }) => basename(path));
   const withoutCopies = [...byName].flatMap(([name, same]) =>
     name === basename(main.path) ? [] : same.slice(0, 1),
   );
@@ -73,13 +86,12 @@ function searchPathOf(
     const root = join(dirname(main.path), ...(java.packageName?.split(".") ?? []).map(() => ".."));
     return ["-sourcepath", `./${root}`];
   }
-  const headers = files.filter(isHeader).toSorted((one, other) => depthOf(one) - depthOf(other));
+  const headers = nearestFirst(files.filter(isHeader), main);
   const folders = [...new Set(headers.map(({ path }) => dirname(path)))].slice(0, headerFoldersMax);
   return folders.flatMap((folder) => ["-idirafter", `./${folder}`]);
 }
 
-interface Program {
-  readonly files: readonly NamedFile[];
+interface Program extends Pick<FoundProgram, "files" | "packageFiles"> {
   readonly main: NamedFile;
   /** The instructor's. They replace the student's files of the same name. */
   readonly dataFiles: readonly NamedFile[];
@@ -88,7 +100,7 @@ interface Program {
 /** Throws `UnusableFiles`. */
 export async function programOrderOf(
   { language, isForFunction }: Pick<ProgramTests, "language" | "isForFunction">,
-  { files: own, main: submitted, dataFiles }: Program,
+  { files: own, packageFiles, main: submitted, dataFiles }: Program,
   inputs: readonly string[],
 ): Promise<Omit<ProgramOrder, "seconds" | "mebibytes">> {
   requireReadable(submitted);
@@ -99,7 +111,7 @@ export async function programOrderOf(
   const data = dataFiles
     .filter((file) => !isFolder(file))
     .flatMap((file) => [file, { ...file, path: beside(file.path) }]);
-  const all = [...own.filter((file) => file !== submitted), ...data, main];
+  const all = [...packageFiles, ...own.filter((file) => file !== submitted), ...data, main];
   const files = [...new Map(all.map((file) => [file.path, file])).values()];
   const withEach = (paths: readonly string[]) =>
     ["python", "javascript"].includes(language)

@@ -106,11 +106,13 @@ class Shell:
 
     def load(self, path):
         """Runs a script or a notebook. Returns the last value that a cell would show."""
+        path = os.path.abspath(path)
         with open(path, encoding="utf-8-sig", errors="replace") as file: text = file.read()
         if not path.endswith(".ipynb"):
-            self.names["__file__"] = os.path.abspath(path)
+            self.names["__file__"] = path
             return self.run(self.statements(text, path), path)
-        os.chdir(os.path.dirname(path) or ".")
+        # Jupyter works in the folder of the notebook that is open, also while that runs another.
+        if self.cells == 0: os.chdir(os.path.dirname(path))
         values = [self.run_cell("".join(cell["source"])) for cell in json.loads(text)["cells"] if cell["cell_type"] == "code"]
         return next((value for value in reversed(values) if value is not None), None)
 
@@ -128,10 +130,13 @@ def open_shell(name):
     builtins.display = lambda *values, **options: print("".join(repr(each) + "\n" for each in values if each is not None), end="")
     if importlib.util.find_spec("IPython") is None:
         # There is no screen, so pictures and the like are skipped.
-        package, screen = sys.modules["IPython"], sys.modules["IPython.display"] = [types.ModuleType(each) for each in ("IPython", "IPython.display")]
-        package.display, package.get_ipython, screen.display = screen, get_ipython, display
+        screen = types.ModuleType("IPython")
+        for each in ("", ".display", ".core", ".core.display", ".core.interactiveshell"): sys.modules["IPython" + each] = screen
+        # The name "display" is both a module and a function.
+        vars(display).update(display=display)
+        screen.display, screen.core, screen.get_ipython, screen.InteractiveShell = display, screen, get_ipython, Shell
         for each in "Audio HTML IFrame Image JSON Latex Markdown Math SVG Video YouTubeVideo clear_output".split():
-            setattr(screen, each, lambda *values, **options: None)
+            vars(screen)[each] = vars(display)[each] = lambda *values, **options: None
     return shell
 
 class Output(io.TextIOWrapper):
@@ -161,7 +166,7 @@ def call_function(path, call, mark):
         try: print(mark + repr(plain(shell.run(shell.statements(call, "Test"), "Test"))) + mark, flush=True)
         except BaseException as error:
             report(error)
-            print(mark + type(error).__name__ + mark, flush=True)
+            print(mark + ", ".join(each.__name__ for each in type(error).__mro__[:-2]) + mark, flush=True)
             os._exit(1)
         os._exit(0)
 

@@ -23,31 +23,28 @@ import type { AutograderRow } from "../tables.ts";
 /** Shown before the first line that differs, if the outputs are long. */
 const contextLines = 3;
 
-/**
- * `answer` is what a test compares: the output, or a function's value. `rest` is whatever else the code printed.
- * An output also passes `withPrompts`, because the expected one can have them.
- */
+type Reading = Pick<ProgramTests, "language" | "isForFunction"> & {
+  /** Whether the prompts of Python's `input` are part of the output. */
+  readonly withPrompts?: boolean;
+};
+
+/** `answer` is what a test compares: the output, or a function's value. `rest` is whatever else the code printed. */
 export function answerOf(
-  { isForFunction }: Pick<ProgramTests, "isForFunction">,
+  { language, isForFunction, withPrompts }: Reading,
   { ending, status, stdout, stderr }: Execution,
 ) {
   const failure: TestFailure | null = ending !== "exited" ? ending : status !== 0 ? "crash" : null;
   if (!isForFunction) {
-    const parts = stdout.split(promptMark);
-    return {
-      failure,
-      answer: parts.filter((_, at) => at % 2 === 0).join(""),
-      withPrompts: parts.join(""),
-      rest: stderr,
-    };
+    const parts = language === "python" ? stdout.split(promptMark) : [stdout];
+    return { failure, answer: parts.filter((_, at) => withPrompts || at % 2 === 0).join(""), rest: stderr };
   }
   const parts = stdout.split(valueMark);
   const [answer = ""] = parts.length < 3 ? [] : parts.splice(-2, 1);
-  return { failure, answer, withPrompts: answer, rest: parts.join("") + stderr };
+  return { failure, answer, rest: parts.join("") + stderr };
 }
 
 function resultOf(
-  program: ProgramTests,
+  program: ProgramTests & Reading,
   test: ProgramTests["tests"][number],
   execution: Execution | undefined,
 ): TestResult {
@@ -64,13 +61,15 @@ function resultOf(
   };
   if (execution === undefined) return failed;
   const { isForFunction, tolerance = 0 } = program;
-  const { failure, answer, withPrompts, rest } = answerOf(program, execution);
+  const { failure, answer, rest } = answerOf(program, execution);
   const [expected, actual] = [linesOf(test.expected), linesOf(answer)];
   const differsAt = firstDifference(expected, actual, tolerance);
-  const isSameOutput = differsAt === -1 || firstDifference(expected, linesOf(withPrompts), tolerance) === -1;
-  const isRight = isForFunction ? isSameValue(test.expected, answer, tolerance) : isSameOutput;
+  const isRight = isForFunction ? isSameValue(test.expected, answer, tolerance) : differsAt === -1;
   const isExpectedError =
-    isForFunction && failure === "crash" && answer !== "" && answer === test.expected.trim();
+    isForFunction &&
+    failure === "crash" &&
+    answer !== "" &&
+    answer.split(", ").includes(test.expected.trim());
   if ((failure === null && isRight) || isExpectedError)
     return { ...failed, points: pointsMax, isPassed: true };
   const lengthMax = textLengthFor(4 * program.tests.length);
@@ -113,7 +112,7 @@ export async function testProgram(
     readonly chosen: string | null;
   },
 ): Promise<Results> {
-  const { files, main, choices } = findProgram(submitted.files, program, submitted.chosen);
+  const { main, choices, ...found } = findProgram(submitted.files, program, submitted.chosen);
   if (main === null) {
     const text = translatable("The tests can't tell which file to run. Choose it on the assignment's page.");
     return {
@@ -128,15 +127,21 @@ export async function testProgram(
     program.tests.filter((test) => test.visibility === visibility),
   );
   const inputs = inOrder.map(({ input }) => input);
-  const order = await programOrderOf(program, { files, main, dataFiles: submitted.dataFiles }, inputs);
+  const order = await programOrderOf(program, { ...found, main, dataFiles: submitted.dataFiles }, inputs);
   const { compilation, executions } = await runner.runProgram({ ...order, seconds, mebibytes }, signal);
   const ran = { ...noResults, mainFile: main.path };
   if (compilation !== null && compilation.ending !== "exited") return { ...ran, failure: compilation.ending };
-  const tests = program.tests.map((test) => resultOf(program, test, executions[inOrder.indexOf(test)]));
+  function scored(withPrompts: boolean) {
+    const tests = program.tests.map((test) =>
+      resultOf({ ...program, withPrompts }, test, executions[inOrder.indexOf(test)]),
+    );
+    return { tests, points: tests.reduce((sum, test) => sum + (test.points ?? 0), 0) };
+  }
+  // The expected outputs can have the prompts. One reading counts for all tests, or a prompt would be a second guess in each.
+  const [without, withPrompts] = [scored(false), scored(true)];
   return {
     ...ran,
-    tests,
-    points: tests.reduce((sum, test) => sum + (test.points ?? 0), 0),
+    ...(withPrompts.points > without.points ? withPrompts : without),
     output: { text: compilerOutputOf(compilation), isMarkdown: false },
   };
 }

@@ -132,9 +132,7 @@ async function complete(step: Writing, run: RunRow, results: Results): Promise<v
     results,
     failure,
     score_hundredths,
-    // As in the gradebook, more than twice the points is a mistake.
-    extra_hundredths:
-      Math.min(toHundredths(extraCreditOf(results)), history?.assignment.points_max_hundredths ?? 0) || null,
+    extra_hundredths: toHundredths(extraCreditOf(results)) || null,
   });
   if (run.score_hundredths !== null && run.score_hundredths !== score_hundredths)
     await noteNewTestScore(tx, run.submission_id);

@@ -96,16 +96,34 @@ export const rightPrograms: Readonly<Record<string, RightProgram>> = {
       "include/add.h": "int add(int, int);",
     },
   },
-  "Python's prompts, expected or not": {
+  "Python's prompts": {
+    language: "python",
+    files: { "a.py": "print(sum(map(int, input('Two numbers: ').split())))" },
+  },
+  "a program that reads none of its input": {
+    language: "c",
+    files: { "a.c": '#include <stdio.h>\nint main() { puts("3"); }' },
+    tests: Object.fromEntries(Array.from({ length: 100 }, (_, at) => [`${at} 2`, "3"])),
+  },
+  "C with a backup that sorts first": {
+    language: "c",
+    files: {
+      "backup/add.c": "int add(int a, int b) { return 0; }",
+      "lib/add.c": cAdd,
+      "main.c": `int add(int, int);\n${cMain}`,
+    },
+  },
+  "Python's prompts, where the expected output has them": {
     language: "python",
     files: { "a.py": "print(int(input('First: ')) + int(input('Second: ')))" },
-    tests: { "1\n2": "3", "2\n2": "First: Second: 4" },
+    tests: { "2\n2": "First: Second: 4" },
   },
   "a Python package": {
     language: "python",
     files: {
       "sums/__init__.py": "",
-      "sums/main.py": "from sums.util import total\nprint(total)",
+      "sums/main.py": "from sums.util import total\nprint(total + int(open('zero.txt').read()))",
+      "sums/zero.txt": "0",
       "sums/util.py": `total = ${sum}`,
     },
   },
@@ -116,7 +134,7 @@ export const rightPrograms: Readonly<Record<string, RightProgram>> = {
       "nb/zero.txt": "0",
       "nb/a.ipynb": Object.values(
         notebook(
-          "from IPython.display import display, Image\ndisplay(Image('a.png'))",
+          "from IPython.display import display, Image\nfrom IPython.core.interactiveshell import InteractiveShell\nfrom IPython import display as d\ndisplay(Image('a.png')); d.clear_output()",
           `print(${sum} + int(open('zero.txt').read()))`,
         ),
       ).join(""),
@@ -155,6 +173,7 @@ export const rightPrograms: Readonly<Record<string, RightProgram>> = {
       "xs = [1]\nempty(xs)\nxs": "[]",
       "0.1 + 0.2": "0.3",
       "count(1)": "TypeError",
+      "[][0]": "LookupError",
     },
   },
   "a function in a notebook": {

@@ -9,9 +9,11 @@ export function BeforeRelease({ assignmentId }: { readonly assignmentId: string 
   const graded = scores.filter(({ grade, isGradedByHand }) => grade !== null && !isGradedByHand);
   const unapplied = graded.filter(({ newGrade }) => newGrade !== null).length;
   const unscored = graded.filter(({ score, isDone }) => score === null || !isDone).length;
+  const outdated = graded.filter(({ isOutdated }) => isOutdated).length;
   return (
     <>
       {unapplied > 0 && <Notice tone="warm">{text("scores.unapplied", { count: unapplied })}</Notice>}
+      {outdated > 0 && <Notice tone="warm">{text("scores.outdated", { count: outdated })}</Notice>}
       {unscored > 0 && <Notice tone="warm">{text("scores.unscored", { count: unscored })}</Notice>}
     </>
   );

@@ -29,13 +29,13 @@ export function CodeHead({ pair, lead }: { readonly pair?: string; readonly lead
   const title = useRead("assignments.getAssignment", { assignmentId }).data?.title ?? "…";
   return (
     <PageHead
-      title={pair ?? text("code.title")}
-      documentTitle={`${text("code.title")} · ${title}`}
+      title={pair ?? text("similarCode.title")}
+      documentTitle={`${text("similarCode.title")} · ${title}`}
       lead={<p className="soft prose">{lead}</p>}
       path={
         <Breadcrumbs>
           <PlaceLink href={`${home}/grading`}>{title}</PlaceLink>
-          {pair !== undefined && <PlaceLink href={path}>{text("code.title")}</PlaceLink>}
+          {pair !== undefined && <PlaceLink href={path}>{text("similarCode.title")}</PlaceLink>}
         </Breadcrumbs>
       }
     />

@@ -24,16 +24,18 @@ export function CodePairPage() {
     <>
       <CodeHead
         pair={
-          pair ? text("code.pair", { one: pair.one.name, other: pair.other.name }) : text("code.programs")
+          pair
+            ? text("similarCode.pair", { one: pair.one.name, other: pair.other.name })
+            : text("similarCode.programs")
         }
-        lead={pair && text("code.share", { share: percentText(pair.share) })}
+        lead={pair && text("similarCode.share", { share: percentText(pair.share) })}
       />
       <Loaded of={found}>
         {() =>
           pair ? (
             <SideBySide {...pair} />
           ) : (
-            <EmptyState icon="grade" title={text("code.gone")} hint={text("code.goneHint")} />
+            <EmptyState icon="grade" title={text("similarCode.gone")} hint={text("similarCode.goneHint")} />
           )
         }
       </Loaded>
@@ -48,10 +50,12 @@ function SideBySide({ one, other }: Pair) {
     <div className="stack">
       {count > 1 && (
         <div className="row">
-          <Button onPress={() => setPart(part === 1 ? count : part - 1)}>{text("code.previous")}</Button>
-          <Button onPress={() => setPart((part % count) + 1)}>{text("code.next")}</Button>
+          <Button onPress={() => setPart(part === 1 ? count : part - 1)}>
+            {text("similarCode.previous")}
+          </Button>
+          <Button onPress={() => setPart((part % count) + 1)}>{text("similarCode.next")}</Button>
           <span className="soft" role="status">
-            {text("code.partOf", { part, count })}
+            {text("similarCode.partOf", { part, count })}
           </span>
         </div>
       )}
@@ -82,7 +86,7 @@ function Program({
       <div className="code-pair-head">
         <h2>{name}</h2>
         <PlaceLink href={places.grade(courseId, assignmentId, submissionId)}>
-          {text("code.open")} <span className="visually-hidden">{name}</span>
+          {text("similarCode.open")} <span className="visually-hidden">{name}</span>
         </PlaceLink>
       </div>
       {/* Scrollable areas need the focus, or people can't scroll them by keyboard. */}
@@ -90,7 +94,7 @@ function Program({
         ref={pane}
         className="code-pane"
         dir="ltr"
-        aria-label={text("code.codeOf", { name })}
+        aria-label={text("similarCode.codeOf", { name })}
         tabIndex={0}
       >
         {files.map(({ path, language, text: code, parts }) => (
@@ -125,7 +129,7 @@ function Lines({
       aria-current={isCurrent || undefined}
     >
       {parts.length > 0 && (
-        <span className="visually-hidden">{text("code.part", { part: parts.join(", ") })}</span>
+        <span className="visually-hidden">{text("similarCode.part", { part: parts.join(", ") })}</span>
       )}
       <pre aria-hidden="true">{lines.map((_, at) => firstLine + at).join("\n")}</pre>
       <pre>

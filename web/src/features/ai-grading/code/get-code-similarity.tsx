@@ -21,13 +21,13 @@ export function CodeSimilarityPage() {
   const compare = useCommand("ai-grading.compareCode");
   return (
     <>
-      <CodeHead lead={`${text("code.lead")} ${text("code.starter")}`} />
+      <CodeHead lead={`${text("similarCode.lead")} ${text("similarCode.starter")}`} />
       <Loaded of={found}>
         {(report) => {
           const { job, madeAt, compared, isOutdated } = report;
           return (
             <div className="stack">
-              {isOutdated && <Notice tone="warm">{text("code.outdated")}</Notice>}
+              {isOutdated && <Notice tone="warm">{text("similarCode.outdated")}</Notice>}
               <ErrorNotice error={compare.error} />
               <div className="row">
                 <IfOpen>
@@ -36,14 +36,15 @@ export function CodeSimilarityPage() {
                     isPending={compare.isPending || (job !== null && !hasStopped(job))}
                     onPress={() => void compare.run({ assignmentId }).catch(() => undefined)}
                   >
-                    {text(madeAt === null ? "code.compare" : "code.again")}
+                    {text(madeAt === null ? "similarCode.compare" : "similarCode.again")}
                   </Button>
                 </IfOpen>
                 <span className="soft" role="status">
-                  {madeAt !== null && text("code.compared", { count: compared, when: dateTimeText(madeAt) })}
+                  {madeAt !== null &&
+                    text("similarCode.compared", { count: compared, when: dateTimeText(madeAt) })}
                 </span>
               </div>
-              {job !== null && <JobProgress job={job} label={text("code.working")} />}
+              {job !== null && <JobProgress job={job} label={text("similarCode.working")} />}
               {madeAt !== null && <Pairs {...report} />}
               {report.partial.length > 0 && <NotInFull partial={report.partial} />}
             </div>
@@ -57,31 +58,33 @@ export function CodeSimilarityPage() {
 function Pairs({ pairs, compared, leftOut, isOutdated }: Report) {
   const { path } = useAddress();
   if (compared < 2)
-    return <EmptyState icon="grade" title={text("code.tooFew")} hint={text("code.tooFewHint")} />;
+    return (
+      <EmptyState icon="grade" title={text("similarCode.tooFew")} hint={text("similarCode.tooFewHint")} />
+    );
   if (pairs.length === 0)
     return isOutdated ? null : (
-      <EmptyState icon="check" title={text("code.noPairs")} hint={text("code.noPairsHint")} />
+      <EmptyState icon="check" title={text("similarCode.noPairs")} hint={text("similarCode.noPairsHint")} />
     );
   return (
     <>
       <Table
-        caption={text("code.title")}
+        caption={text("similarCode.title")}
         rows={pairs}
         keyOf={({ one, other }) => `${one.submissionId} ${other.submissionId}`}
         columns={[
           {
-            title: text("code.programs"),
+            title: text("similarCode.programs"),
             isLead: true,
             cell: ({ one, other }) => (
               <PlaceLink href={`${path}/${one.submissionId}/${other.submissionId}`}>
-                {text("code.pair", { one: one.name, other: other.name })}
+                {text("similarCode.pair", { one: one.name, other: other.name })}
               </PlaceLink>
             ),
           },
-          { title: text("code.alike"), align: "end", cell: ({ share }) => percentText(share) },
+          { title: text("similarCode.alike"), align: "end", cell: ({ share }) => percentText(share) },
         ]}
       />
-      {leftOut > 0 && <p className="soft">{text("code.leftOut", { count: leftOut })}</p>}
+      {leftOut > 0 && <p className="soft">{text("similarCode.leftOut", { count: leftOut })}</p>}
     </>
   );
 }
@@ -89,8 +92,8 @@ function Pairs({ pairs, compared, leftOut, isOutdated }: Report) {
 function NotInFull({ partial }: Pick<Report, "partial">) {
   const { courseId, assignmentId } = useAddress();
   return (
-    <Notice title={text("code.partial")}>
-      <p>{text("code.partialHint")}</p>
+    <Notice title={text("similarCode.partial")}>
+      <p>{text("similarCode.partialHint")}</p>
       <div className="row">
         {partial.map(({ submissionId, name }) => (
           <PlaceLink key={submissionId} href={places.grade(courseId, assignmentId, submissionId)}>

@@ -31,6 +31,8 @@ interface PapersProps {
   readonly attempts?: readonly number[];
   /** Whether the student's name is hidden. The names in their ZIP files are then hidden too. */
   readonly hidesNames?: boolean;
+  /** The file that the tests ran. It opens first. */
+  readonly mainFile?: string | null;
 }
 
 /** A submission with the graders' notes. */
@@ -51,7 +53,16 @@ interface AnnotatedPapersProps extends PapersProps {
 
 /** The same with notes that the caller has loaded. */
 export function AnnotatedPapers(props: AnnotatedPapersProps) {
-  const { target, saved, papers, mayAnnotate, attempts = [], hidesNames = false, children } = props;
+  const {
+    target,
+    saved,
+    papers,
+    mayAnnotate,
+    attempts = [],
+    hidesNames = false,
+    mainFile = null,
+    children,
+  } = props;
   const changes = useUnsentChanges().changes.filter((change) => idOfTarget(change) === idOfTarget(target));
   const annotations = applyChanges(saved, changes);
   const isLatest = ({ attempt }: Paper) => attempt === papers[0]?.attempt;
@@ -67,7 +78,7 @@ export function AnnotatedPapers(props: AnnotatedPapersProps) {
       <div className="annotated-work">
         {children}
         <CodeReview
-          {...{ target, papers, annotations, changes, mayAnnotate, attempts, hidesNames }}
+          {...{ target, papers, annotations, changes, mayAnnotate, attempts, hidesNames, mainFile }}
           offered={[...new Set(options.map(({ paper }) => paper.attempt))]}
         />
       </div>

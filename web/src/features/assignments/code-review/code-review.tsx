@@ -42,6 +42,7 @@ interface CodeReviewProps {
   readonly changes: readonly Change[];
   readonly mayAnnotate: boolean;
   readonly hidesNames: boolean;
+  readonly mainFile: string | null;
 }
 
 export function CodeReview(props: CodeReviewProps) {
@@ -94,6 +95,7 @@ function AttemptCode(props: AttemptCodeProps) {
   const file =
     listed.find(({ key }) => key === opened?.key) ??
     (mayAnnotate ? undefined : notes[0]?.file) ??
+    files.find(({ path }) => path === props.mainFile) ??
     likelyStart(files);
   const paper = file?.paper ?? files[0]?.paper;
   const change = file && comparison?.changes.get(file.key);

@@ -249,21 +249,17 @@ export function GradeForm({
           {text("grading.notCountedFor", { names: listText(work.notCountedFor.map(({ name }) => name)) })}
         </Notice>
       )}
-      {(memberPoints.length > 1 ||
-        memberPoints[0]?.isOwn ||
-        (memberPoints.length === 1 && addedByTests !== null)) &&
-        !(isShared && !isAgreeing) && (
-          <MemberPoints
-            members={memberPoints}
-            isGroup={found.assignment.groupSetId !== null}
-            pointsMax={max}
-            typed={typedPoints}
-            onChange={(next) => {
-              setTypedPoints(next);
-              type({});
-            }}
-          />
-        )}
+      {(memberPoints.length > 1 || memberPoints[0]?.isOwn) && !(isShared && !isAgreeing) && (
+        <MemberPoints
+          members={memberPoints}
+          pointsMax={max}
+          typed={typedPoints}
+          onChange={(next) => {
+            setTypedPoints(next);
+            type({});
+          }}
+        />
+      )}
       {found.latePercent + found.lateDays > 0 && (
         <div className="stack-tight">
           <p className="soft">

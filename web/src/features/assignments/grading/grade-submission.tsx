@@ -172,7 +172,11 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
         </div>
       </header>
       <div className="grade-desk">
-        <Work found={found} mayAnnotate={isOpenCourse && !found.isWithdrawn} />
+        <Work
+          found={found}
+          mainFile={tests?.run?.mainFile ?? null}
+          mayAnnotate={isOpenCourse && !found.isWithdrawn}
+        />
         <aside className="grade-side stack" aria-label={text("grading.gradeOf", { name: work.studentName })}>
           <div className="grade-who">
             <p className="item-title">
@@ -246,8 +250,14 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
   );
 }
 
+interface WorkProps {
+  readonly found: SubmissionToGrade;
+  readonly mainFile: string | null;
+  readonly mayAnnotate: boolean;
+}
+
 /** The graded attempt: its text or one of its files, with the notes on it. */
-function Work({ found, mayAnnotate }: { readonly found: SubmissionToGrade; readonly mayAnnotate: boolean }) {
+function Work({ found, mainFile, mayAnnotate }: WorkProps) {
   const { work, grading } = found;
   const papers = usePapers([work]);
   return (
@@ -259,6 +269,7 @@ function Work({ found, mayAnnotate }: { readonly found: SubmissionToGrade; reado
           mayAnnotate={mayAnnotate}
           attempts={work.attempts.map(({ attempt }) => attempt)}
           hidesNames={grading.hidesNames}
+          mainFile={mainFile}
         />
       )}
     </div>

@@ -1,4 +1,4 @@
-/** Group members who get different points from the rest of their group, or one student who gets another total than tests and rubric give. */
+/** Group members who get different points from the rest of their group. */
 import type { SubmissionToGrade } from "../../../client/contract.ts";
 import { pointsOf } from "../../../shared/grading/chosen-levels.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
@@ -8,23 +8,22 @@ import "../../../shared/grading/grading-messages.ts";
 
 export interface MemberPointsProps {
   readonly members: SubmissionToGrade["memberPoints"];
-  readonly isGroup: boolean;
   readonly pointsMax: number;
   /** By the member's id; empty if they get the group's points. */
   readonly typed: Readonly<Record<string, string>>;
   readonly onChange: (typed: Readonly<Record<string, string>>) => void;
 }
 
-export function MemberPoints({ members, isGroup, pointsMax, typed, onChange }: MemberPointsProps) {
+export function MemberPoints({ members, pointsMax, typed, onChange }: MemberPointsProps) {
   return (
     <details className="grade-more" open={Object.values(typed).some((points) => points !== "")}>
-      <summary>{text(isGroup ? "grading.memberPoints" : "grading.ownTotal")}</summary>
+      <summary>{text("grading.memberPoints")}</summary>
       <div className="stack-tight">
-        <p className="faint">{text(isGroup ? "grading.memberPointsHint" : "grading.ownTotalHint")}</p>
+        <p className="faint">{text("grading.memberPointsHint")}</p>
         {members.map(({ studentId, name }) => (
           <TextField
             key={studentId}
-            label={isGroup ? name : text("grading.points")}
+            label={name}
             inputMode="decimal"
             autoComplete="off"
             value={typed[studentId] ?? ""}
@@ -49,9 +48,7 @@ export function memberPointsOf(
 ): Readonly<Record<string, string>> {
   return Object.fromEntries(
     members.flatMap(({ studentId, points, isOwn }) =>
-      points === null || ((points === groupPoints || members.length === 1) && !isOwn)
-        ? []
-        : [[studentId, String(points)]],
+      points === null || (points === groupPoints && !isOwn) ? [] : [[studentId, String(points)]],
     ),
   );
 }
