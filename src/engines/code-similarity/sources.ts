@@ -2,9 +2,9 @@
 import { extname } from "node:path/posix";
 import { buffer } from "node:stream/consumers";
 import yauzl from "yauzl";
-import { z } from "zod";
 import { leftOutAmong } from "#shared/left-out-files.ts";
 import { decodeText } from "#shared/text/text-kinds.ts";
+import { codeCellsOf } from "../notebook-code.ts";
 import { namedEntries } from "../zip-entries.ts";
 import { isArchive, languageOf } from "./languages.ts";
 
@@ -76,19 +76,3 @@ export async function sourcesIn(uploads: readonly UploadedFile[]): Promise<Sourc
 
 const isHiddenFolder = (name: string, at: number, names: readonly string[]) =>
   name.startsWith(".") && name !== "." && at < names.length - 1;
-
-/** Jupyter's nbformat 4. The cells are counted first, because each invalid one is costly. */
-const Notebook = z.object({
-  cells: z
-    .array(z.unknown())
-    .max(5_000)
-    .pipe(z.array(z.object({ cell_type: z.string(), source: z.string().or(z.array(z.string())) }))),
-});
-
-function codeCellsOf(notebook: string): string {
-  return Notebook.parse(JSON.parse(notebook))
-    .cells.filter((cell) => cell.cell_type === "code")
-    .map(({ source }) => [source].flat().join("").trimEnd())
-    .join("\n\n")
-    .toWellFormed();
-}

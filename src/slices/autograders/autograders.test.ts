@@ -244,7 +244,7 @@ test("deep paths and huge notebooks are refused before they can cost anything", 
     /too long/,
   );
   const content = Buffer.from(
-    JSON.stringify({ cells: Array(2_001).fill({ cell_type: "code", source: "" }) }),
+    JSON.stringify({ cells: Array(5_001).fill({ cell_type: "code", source: "" }) }),
   );
   assert.throws(() => requireReadable({ path: "main.ipynb", content }), UnusableFiles);
 });

@@ -208,6 +208,7 @@ export const getResults = operation({
     if (run === undefined && (attempt !== row.attempt || row.withdrawn_at !== null)) return nothing;
     if (isStaff) {
       const all = shownRun(run, staffReach);
+      const { ceiling } = await loadTestScore(looking, history.assignment, row.id, attempt);
       const anonymous = history.assignment.hides_names ? await loadAttempt(db, row.id, attempt) : null;
       return {
         ...nothing,
@@ -218,9 +219,7 @@ export const getResults = operation({
                 ...anonymous.files.map(({ fileName }) => fileName),
                 basename(all.mainFile ?? ""),
               ]),
-        extraCredit: fromHundredths(
-          (await loadTestScore(looking, history.assignment, { submissionId: row.id, attempt })).extra,
-        ),
+        extraCredit: fromHundredths(ceiling - history.assignment.points_max_hundredths),
         newGrade: await newGradeOf(looking, history.assignment, { submissionId: row.id, attempt }),
       };
     }

@@ -74,11 +74,8 @@ export async function givenGrade(
   if (levels === undefined) {
     if (!input.replacesLevels) await requireNoLevels(tx, work.id, attempt);
     const max = assignment.points_max_hundredths;
-    const { extra } = await loadTestScore({ database: tx, slices }, assignment, {
-      submissionId: work.id,
-      attempt,
-    });
-    const start = points === undefined ? max : requireWithin(toHundredths(points), max + extra);
+    const { ceiling } = await loadTestScore({ database: tx, slices }, assignment, work.id, attempt);
+    const start = points === undefined ? max : requireWithin(toHundredths(points), ceiling);
     return { ...deduct(start, applied), levels: null, rubricVersion: null, feedback, addsToTests: false };
   }
   const { current } = rubrics;
@@ -139,15 +136,12 @@ export async function adjustedBy(
       "You can give members different points once names are shown. Until then, you don't see who is in the group.",
     );
   const members = new Set(await countedMembers(tx, work, attempt));
-  const { extra } = await loadTestScore({ database: tx, slices }, assignment, {
-    submissionId: work.id,
-    attempt,
-  });
+  const { ceiling } = await loadTestScore({ database: tx, slices }, assignment, work.id, attempt);
   return new Map(
     given.map(({ studentId, points }, at) => {
       if (!members.has(studentId))
         throw invalidField(`adjustments.${at}.studentId`, "This submission doesn't count for this person.");
-      return [studentId, requireWithin(toHundredths(points), assignment.points_max_hundredths + extra)];
+      return [studentId, requireWithin(toHundredths(points), ceiling)];
     }),
   );
 }

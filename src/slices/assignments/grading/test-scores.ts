@@ -5,7 +5,7 @@ import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { contributionPoint, gather } from "#kernel/contributions/point.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
-import type { Score } from "#slices/grading/api.ts";
+import type { Score, ScoredAttempt } from "#slices/grading/api.ts";
 import { loadParticipation } from "../submissions/own-attempts.ts";
 
 interface TestScore {
@@ -41,18 +41,29 @@ async function loadTestScores(
   }));
 }
 
-/** What today's score of an attempt counts, or null, and by how much its grade can exceed the assignment's points. */
+/** What today's score of an attempt counts, or null. `ceiling` is the most that its grade can be: the assignment's points and any extra credit. */
 export async function loadTestScore(
   school: School,
   assignment: ActivityRow,
-  { submissionId, attempt }: Pick<TestScore, "submissionId" | "attempt">,
+  submissionId: string,
+  attempt: number,
 ) {
-  const score = (await loadTestScores(school, assignment, [submissionId])).find(
-    (each) => each.attempt === attempt,
-  );
-  const extra = score?.extraHundredths ?? 0;
-  const ceiling = assignment.points_max_hundredths + extra;
-  return { hundredths: score === undefined ? null : Math.min(Math.max(0, score.hundredths), ceiling), extra };
+  const scores = await loadTestScores(school, assignment, [submissionId]);
+  const score = scores.find((each) => each.attempt === attempt);
+  const ceiling = assignment.points_max_hundredths + (score?.extraHundredths ?? 0);
+  return {
+    hundredths: score === undefined ? null : Math.min(Math.max(0, score.hundredths), ceiling),
+    ceiling,
+  };
+}
+
+/** An attempt's points once today's score has replaced the one in them. What a grader added stays on top. */
+export function withTodaysScore(
+  { hundredths, testHundredths: applied }: Pick<ScoredAttempt, "hundredths" | "testHundredths">,
+  today: Awaited<ReturnType<typeof loadTestScore>>,
+): number {
+  if (applied === null || today.hundredths === null) return hundredths;
+  return Math.min(Math.max(0, hundredths + today.hundredths - applied), today.ceiling);
 }
 
 /** Returns a function that gives the parts which are new or different in one student's scores if today's test scores are applied. */

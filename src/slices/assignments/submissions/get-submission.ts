@@ -33,7 +33,7 @@ import {
 import { gradingRow, gradingSettingsOf } from "../grading/grading-settings.ts";
 import { loadWhosePoints } from "../grading/own-points.ts";
 import { nameView } from "../grading/pseudonyms.ts";
-import { loadTestScore } from "../grading/test-scores.ts";
+import { loadTestScore, withTodaysScore } from "../grading/test-scores.ts";
 import { placesSeenBy } from "../grading/two-graders.ts";
 import { gradesSubmission } from "../policy.ts";
 import { regradeRequestsForGraders } from "../regrade-requests/regrade-request.ts";
@@ -153,10 +153,7 @@ export const getSubmission = operation({
     const memberGrades = places.map(await loadCountedGrades(school, places, "staff"));
     const grades = await gradesOf(db, row.id);
     const whosePoints = await loadWhosePoints(db, assignment, [row]);
-    const testScore =
-      row.group_id === null
-        ? null
-        : (await loadTestScore(school, assignment, { submissionId: row.id, attempt })).hundredths;
+    const testScore = row.group_id === null ? null : await loadTestScore(school, assignment, row.id, attempt);
     const regradeRequests = await requestsAbout(db, { work_id: row.id });
     const [work] = await workOf(school, assignment, [row], attempt);
     const timeZone = await courseTimeZone(db, assignment.course_id);
@@ -197,20 +194,8 @@ export const getSubmission = operation({
               const own = scored.find((each) => each.attempt === attempt) ?? shown;
               const isOwn = whosePoints(row, studentId, attempt) === "own";
               // Saving applies today's test score, and a member's own points must stay on top of that.
-              const gained =
-                isOwn && own?.testHundredths != null
-                  ? (testScore ?? own.testHundredths) - own.testHundredths
-                  : 0;
               const raw =
-                own === undefined
-                  ? null
-                  : Math.max(
-                      0,
-                      Math.min(
-                        own.hundredths + gained,
-                        Math.max(own.hundredths, testScore ?? 0, assignment.points_max_hundredths),
-                      ),
-                    );
+                own && isOwn && testScore ? withTodaysScore(own, testScore) : (own?.hundredths ?? null);
               return {
                 studentId: names.idOf(studentId),
                 name: names.nameOf(studentId),

@@ -271,24 +271,19 @@ export async function allowanceOf(
   { assignment, extension, dates }: SubmissionContext,
   submission: Pick<SubmissionsTable, "id" | "attempt"> | undefined,
 ): Promise<OwnAllowance> {
-  const ids = submission === undefined ? [] : [submission.id];
-  const attempts = await gather(ids, (id) =>
-    tablesOf<AssignmentsTables>(school.database)
-      .selectFrom("submission_attempts")
-      .select(["attempt", "withdrawn_at"])
-      .where("submission_id", "=", id)
-      .execute(),
+  const limits = { attemptsMax: dates.attemptsMax, mayFollowGrade: mayFollowGrade(assignment, extension) };
+  if (submission === undefined) return { ...limits, used: 0, isLatestTested: false };
+  const attempts = await tablesOf<AssignmentsTables>(school.database)
+    .selectFrom("submission_attempts")
+    .select(["attempt", "withdrawn_at"])
+    .where("submission_id", "=", submission.id)
+    .execute();
+  const readers = dates.attemptsMax === null ? [] : testedAttempts.of(school.slices);
+  const tested = await gather(readers, (read) => read(school.database, submission.id));
+  const used = attempts.filter(
+    ({ attempt, withdrawn_at }) => withdrawn_at === null || tested.includes(attempt),
   );
-  const tested = await gather(dates.attemptsMax === null ? [] : ids, (id) =>
-    gather(testedAttempts.of(school.slices), (read) => read(school.database, id)),
-  );
-  return {
-    used: attempts.filter(({ attempt, withdrawn_at }) => withdrawn_at === null || tested.includes(attempt))
-      .length,
-    isLatestTested: tested.includes(submission?.attempt ?? 0),
-    attemptsMax: dates.attemptsMax,
-    mayFollowGrade: mayFollowGrade(assignment, extension),
-  };
+  return { ...limits, used: used.length, isLatestTested: tested.includes(submission.attempt) };
 }
 
 /** Whether this student or group can submit again after a grade was released. */

@@ -1,6 +1,6 @@
 /** From a student's files to what the runner needs: what to compile, what to start, and the inputs. */
 import { basename, dirname, extname, join, parse } from "node:path/posix";
-import { z } from "zod";
+import { codeCellsOf } from "#engines/notebook-code.ts";
 import { isFolder, type NamedFile, packFiles, UnusableFiles } from "#engines/sandbox/pack-files.ts";
 import type { ProgrammingLanguage, ProgramOrder } from "#engines/sandbox/port.ts";
 import { translatable } from "#shared/languages.ts";
@@ -13,14 +13,6 @@ import { promptMarker, pythonDriver } from "./python-driver.ts";
 /** It's parsed in the server's own process. */
 const notebookBytesMax = 20_000_000;
 
-/** Jupyter's nbformat 4. The cells are counted first, because each invalid one is costly. */
-const Notebook = z.object({
-  cells: z
-    .array(z.unknown())
-    .max(2_000)
-    .pipe(z.array(z.object({ cell_type: z.string(), source: z.string().or(z.array(z.string())) }))),
-});
-
 /** A damaged notebook gets no score instead of a zero. Throws `UnusableFiles`. */
 export function requireReadable({ path, content }: NamedFile): void {
   if (extname(path) !== ".ipynb") return;
@@ -29,7 +21,7 @@ export function requireReadable({ path, content }: NamedFile): void {
       translatable("The notebook is too large to test. Clear its outputs, and submit again."),
     );
   try {
-    Notebook.parse(JSON.parse(new TextDecoder().decode(content)));
+    codeCellsOf(new TextDecoder().decode(content));
   } catch (cause) {
     throw new UnusableFiles(translatable("The notebook can't be read. Save it again in Jupyter."), { cause });
   }
