@@ -25,7 +25,7 @@ import { PlannedModules } from "./planned-modules.tsx";
 import { byPath } from "./propose-modules.ts";
 import { type Folder, readFolder, type SkippedFile, unpackedBytesMax } from "./read-folder.ts";
 import "../messages.ts";
-import "./messages.ts";
+import "./plan-messages.ts";
 
 /** More names of skipped files are folded away, so that the modules stay in view. */
 const namesShownMax = 5;

@@ -8,7 +8,7 @@ import { text } from "../../../ui/text.ts";
 import { type CourseSoFar, existingModule, type Plan, type PlannedFile } from "./folder-plan.ts";
 import { nameKey } from "./propose-modules.ts";
 import "../messages.ts";
-import "./messages.ts";
+import "./plan-messages.ts";
 
 /** With more files, modules start closed, so that they can be seen together. */
 const openFilesMax = 20;
