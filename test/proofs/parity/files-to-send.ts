@@ -199,6 +199,7 @@ export function handsOf({ exam, assignmentId, quiz, recordingId }: Things): Read
     "quizzes.addAnswerFile": { by: "student", file: pdf, input: { attemptId: quiz.attemptId } },
     "autograders.uploadAutograder": { by: "teacher", file: autograder },
     "autograders.trySolution": { by: "teacher", file: text("main.py", ["print(3)"]) },
+    "autograders.addTestDataFile": { by: "teacher", file: text("words.txt", ["quokka"]) },
     "problems.uploadSheet": { by: "teacher", file: pdf },
     "paper-exams.uploadBlankExam": { by: "teacher", file: pdf, input: { examId: exam.homeworkId } },
     "paper-exams.uploadScans": {
