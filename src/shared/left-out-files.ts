@@ -20,3 +20,6 @@ export function leftOutAmong(paths: readonly string[]): (path: string) => string
     return madeByTools.exec(path)?.[0] ?? null;
   };
 }
+
+/** Editors keep copies of source files in hidden folders. */
+export const isInHiddenFolder = (path: string) => /(^|\/)\.[^/]+\//.test(path);

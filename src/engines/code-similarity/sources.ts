@@ -2,7 +2,7 @@
 import { extname } from "node:path/posix";
 import { buffer } from "node:stream/consumers";
 import yauzl from "yauzl";
-import { leftOutAmong } from "#shared/left-out-files.ts";
+import { isInHiddenFolder, leftOutAmong } from "#shared/left-out-files.ts";
 import { decodeText } from "#shared/text/text-kinds.ts";
 import { codeCellsOf } from "../notebook-code.ts";
 import { namedEntries } from "../zip-entries.ts";
@@ -63,7 +63,7 @@ export async function sourcesIn(uploads: readonly UploadedFile[]): Promise<Sourc
     const leftOut = leftOutAmong(entries.map(({ fileName }) => fileName));
     for (const entry of entries) {
       const { fileName: path, uncompressedSize } = entry;
-      if (leftOut(path) !== null || path.split("/").some(isHiddenFolder)) continue;
+      if (leftOut(path) !== null || isInHiddenFolder(path)) continue;
       // yauzl refuses an entry that is larger than it says.
       await tryTo(add(path, uncompressedSize, async () => buffer(await zip.openReadStreamPromise(entry))));
     }
@@ -73,6 +73,3 @@ export async function sourcesIn(uploads: readonly UploadedFile[]): Promise<Sourc
     await tryTo(isArchive(path) ? addArchive(content) : add(path, content.length, async () => content));
   return { sources, isPartial };
 }
-
-const isHiddenFolder = (name: string, at: number, names: readonly string[]) =>
-  name.startsWith(".") && name !== "." && at < names.length - 1;

@@ -139,9 +139,10 @@ export function createRunner({
       `export HOME=/tmp LANG=C.UTF-8 HEAP=${Math.floor(mebibytes / 2)}; cd /tmp/work && exec ${script}`;
 
     async function compiled(): Promise<Execution | null> {
+      if (compile === undefined) return null;
       let first: Execution | null = null;
-      for (const args of compile === undefined ? [] : compilerArguments) {
-        const execution = await timed(container, inFolder(compile ?? ""), { seconds: compileSeconds, args });
+      for (const args of compilerArguments) {
+        const execution = await timed(container, inFolder(compile), { seconds: compileSeconds, args });
         if (hasSucceeded(execution) || execution.ending !== "exited") return execution;
         first ??= execution;
       }

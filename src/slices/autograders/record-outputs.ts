@@ -47,7 +47,10 @@ export const recordOutputs = operation({
     if (solution === undefined) throw new Refusal("no_solution", "Upload your solution first.");
     const { runner } = services;
     if (runner === null || !isReady({ ...state, status: await runner.status(signal) }))
-      throw new Refusal("no_runner", "Tests can't run yet, so type the expected outputs for now.");
+      throw new Refusal(
+        "no_runner",
+        "No test runner is ready. Ask an admin to set one up, or type the expected outputs.",
+      );
     try {
       const { main, ...found } = findProgram(await readFiles(services, [fileOf(solution)]), input);
       if (main === null)

@@ -28,7 +28,7 @@ export function whyInstructorOnly(
 ): string | null {
   const column = columns.find((each) => each.columnId === columnId);
   const cell = line?.cells.find((each) => each.columnId === columnId);
-  // A 0 for missing work only stands in for the grade.
+  // A 0 for missing work is temporary, so it doesn't count as a released grade.
   const isReleased = cell?.isReleased && !cell.isZeroForMissing;
   // Students see an override immediately, so it would release a grade.
   if (hasPoints && column?.work && column.posted && !isReleased)

@@ -94,6 +94,27 @@ eachCourse(
       assert.partialDeepStrictEqual(await seen(), { points: null, isOptional: true });
     });
 
+    test("it stays temporary when the student is excused in an import", async () => {
+      const { columnId: activityId, courseId, seen } = await missed();
+      await teach("activities.updateActivity", { activityId, title: "Imported" });
+      const { test: school, people } = built();
+      const file = Buffer.from(`Email,Imported\n${people.student.email},EX`);
+      const uploadId = await school.upload(`person:${people.instructor.id}`, "grades.csv", file);
+      const { importId } = await school.must<{ importId: string }>(
+        people.instructor.token,
+        "grades.uploadGradeImport",
+        { courseId, uploadId },
+      );
+      await school.kernel.settle();
+      await school.call(people.instructor.token, "grades.resolveGradeConflicts", {
+        importId,
+        choice: "file",
+      });
+      await teach("grades.applyGradeImport", { importId });
+      await school.kernel.settle();
+      assert.partialDeepStrictEqual(await seen(), { isExcused: true, isZeroForMissing: true });
+    });
+
     test("an assistant can excuse the student, but can't replace it with a grade that stays", async () => {
       const { courseId, columnId, seen } = await missed();
       const { test: school, people } = built();

@@ -5,6 +5,7 @@ import { languages } from "#engines/sandbox/languages.ts";
 import { isFolder, type NamedFile, UnusableFiles, withoutTopFolder } from "#engines/sandbox/pack-files.ts";
 import type { ProgrammingLanguage } from "#engines/sandbox/port.ts";
 import { translatable } from "#shared/languages.ts";
+import { isInHiddenFolder } from "#shared/left-out-files.ts";
 import type { ProgramTests } from "../stored-values.ts";
 
 /** They are read in the server's own process, and are the arguments of a compiler. */
@@ -54,8 +55,7 @@ export function findProgram(
   { language, mainFile, isForFunction }: Pick<ProgramTests, "language" | "mainFile" | "isForFunction">,
   chosen: string | null = null,
 ): FoundProgram {
-  // Editors keep copies in hidden folders.
-  const own = submitted.filter(({ path }) => !/(^|\/)\.[^/]+\//.test(path));
+  const own = submitted.filter(({ path }) => !isInHiddenFolder(path));
   const isPackage = own.some(({ path }) => /^[^/]+\/__init__\.py$/.test(path));
   const files = withoutTopFolder(own);
   const packageFiles = isPackage && files !== own ? own.filter(({ path }) => path.endsWith(".py")) : [];

@@ -12,8 +12,8 @@ const imagesLengthMax = 1_000_000;
 /** An image in HTML or in Markdown. */
 const imagePattern = /<img\b[^<>]*>|!\[([^[\]\n]*)\]\((data:[\w+/=;,.-]*)\)/gi;
 const dataUrl = /data:image\/(?:png|jpe?g|gif|webp|svg\+xml);(?:charset=[\w-]+;)?base64, ?[\w+/=\r\n]+/i;
-/** Stands in for an image while the text is shortened and converted. */
-const placeholder = (at: number | string) => `LYCEUMIMAGE${at}X`;
+/** Marks the place of an image while the text is shortened and converted. The image is put back afterward. */
+const imageMark = (at: number | string) => `LYCEUMIMAGE${at}X`;
 
 /** Reads the outputs of one run. HTML is never shown as such: it becomes Markdown, or else plain text. */
 export function outputReader() {
@@ -50,7 +50,7 @@ export function outputReader() {
         .slice(0, 200);
       if (url === undefined || url.length > imagesLeft) return `(${alt || "image"})`;
       imagesLeft -= url.length;
-      return placeholder(images.push({ url, alt }) - 1);
+      return imageMark(images.push({ url, alt }) - 1);
     });
     return { text, images };
   }
@@ -68,7 +68,7 @@ export function outputReader() {
         ? text
         : await markdownOf(format === "html" ? text : text.replaceAll("\n", "<br>"));
     const withImages = (source: string, shown: (at: number) => string) =>
-      source.replaceAll(new RegExp(placeholder(String.raw`(\d+)`), "g"), (_, at) => shown(Number(at)));
+      source.replaceAll(new RegExp(imageMark(String.raw`(\d+)`), "g"), (_, at) => shown(Number(at)));
     if (markdown === null)
       return {
         text: withImages(text, () => "(image)").replace(/<\/?[a-z][^<>]*>/gi, " "),

@@ -138,7 +138,8 @@ export async function testProgram(
     return { tests, points: tests.reduce((sum, test) => sum + (test.points ?? 0), 0) };
   }
   // The expected outputs can have the prompts. One reading counts for all tests, or a prompt would be a second guess in each.
-  const [without, withPrompts] = [scored(false), scored(true)];
+  const without = scored(false);
+  const withPrompts = executions.some(({ stdout }) => stdout.includes(promptMark)) ? scored(true) : without;
   return {
     ...ran,
     ...(withPrompts.points > without.points ? withPrompts : without),

@@ -71,8 +71,8 @@ async function joinLine({ tx, newId, enqueue }: Writing, run: Queued): Promise<v
 }
 
 /**
- * Attempts run in their order, because an autograder can carry the score of one over to the next. A new attempt only goes ahead
- * of reruns, which have a score to tell it already.
+ * Attempts run in their order, because an autograder can carry the score of one over to the next. A new attempt can go ahead
+ * of reruns, because those attempts already have a score.
  */
 async function queueNext(step: Writing, submissionId: string): Promise<void> {
   const open = (await runsOfSubmission(step.tx, submissionId)).filter(({ state }) => state !== "done");

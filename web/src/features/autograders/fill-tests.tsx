@@ -64,13 +64,12 @@ export function FillTests({ tests, room, program, solutionName, onImported, onRe
     const fitting = pairs.filter(
       ({ input, expected }) => Math.max(input.file.size, expected?.file.size ?? 0) <= lengthMax,
     );
-    const textOf = async (file: File | undefined) =>
-      (await file?.text())?.replaceAll("\r\n", "\n").trimEnd() ?? "";
+    const textOf = async (file: File | undefined) => (await file?.text())?.replaceAll("\r\n", "\n") ?? "";
     const imported = await Promise.all(
       fitting.slice(0, room).map(async ({ name, input, expected }) => ({
         name,
-        input: (await input.file.text()).replaceAll("\r\n", "\n"),
-        expected: await textOf(expected?.file),
+        input: await textOf(input.file),
+        expected: (await textOf(expected?.file)).trimEnd(),
       })),
     );
     if (imported.length > 0) onImported(imported);

@@ -21,7 +21,7 @@ export function UnlockSection() {
   if (!isLocked) return null;
   // Without an address, no one can get a password that unlocks it, so starting over is the only way.
   const hasNoAddress = !person.email.includes("@") && !isChosen;
-  // The step appears even if there is nothing to delete, or whoever has the link would learn whether there is.
+  // This step always appears. Skipping it would tell anyone with the link that the account has no private data.
   const startOver = text(hasNoAddress ? "unlock.startFresh" : "unlock.startOver");
 
   async function unlock(input: Parameters<typeof command.run>[0], key: string) {
