@@ -8,6 +8,15 @@ export { quoteStudents, writtenByStaff } from "./contents/staff-materials.ts";
 export { pageOfSlide } from "./documents/page-of-slide.ts";
 export { materialChanges } from "./events.ts";
 export { addingRefusals } from "./material/new-material.ts";
+export { PageReadingOffer, pageReadingOffer } from "./page-texts/offer.ts";
+export {
+  pageImage,
+  pageRules,
+  pageTextCharactersMax,
+  pageTokensMax,
+  readsPages,
+  safePageText,
+} from "./page-texts/read-page.ts";
 export { addPage } from "./pages/add-page.ts";
 export { readingByCourse, readingOfStudent } from "./reading/reading-of-courses.ts";
 export {

@@ -44,6 +44,7 @@ import { restoreMaterial } from "./material/restore-material.ts";
 import { updateMaterial } from "./material/update-material.ts";
 import { migrations } from "./migrations.ts";
 import { materialsNotifications } from "./notifications.ts";
+import { pageTrial } from "./page-texts/trial.ts";
 import { addPageImage } from "./pages/add-page-image.ts";
 import { createPage } from "./pages/create-page.ts";
 import { getPage } from "./pages/get-page.ts";
@@ -225,6 +226,7 @@ export const materialsSlice = {
     ...materialsActs,
     ...materialsNotifications,
     indexedMaterials,
+    pageTrial,
     readingEvidence,
     materialsOfGroupSet,
     calendarDates({ about: materialSubject, between: datedMaterials }),
