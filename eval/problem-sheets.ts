@@ -7,10 +7,12 @@ import { join } from "node:path";
 import { z } from "zod";
 import { foldText } from "#base/folding.ts";
 import { readStrips } from "#engines/documents/cutting/cut.ts";
+import { withScannedText } from "#engines/documents/cutting/scanned-text.ts";
 import { createDocumentReader } from "#engines/documents/document-reader.ts";
 import { readingTypeOf } from "#engines/documents/port.ts";
-import { findMarks, withSolutions } from "#slices/problems/marks/find-marks.ts";
-import { outlineOf, type Span, spansOf } from "#slices/problems/marks/marks.ts";
+import { contentOf, outlineOf } from "#shared/sheets/spans.ts";
+import { proposeMarks } from "#slices/problems/marks/find-marks.ts";
+import { spansIn } from "#slices/problems/marks/marks.ts";
 
 const Labeled = z.object({
   label: z.string(),
@@ -32,7 +34,7 @@ async function stripsOf(name: string) {
     signal: AbortSignal.timeout(120_000),
     onPicture: async () => {},
   };
-  return (await readStrips(cutting, type)).strips;
+  return withScannedText(cutting, await readStrips(cutting, type));
 }
 
 /** Formulas are read in different ways, so most of the phrase's words are enough. */
@@ -44,18 +46,17 @@ function has(text: string, phrase: string): boolean {
 
 const totals = { problems: 0, extra: 0, cut: 0, withParts: 0, solutions: 0, paired: 0 };
 for (const sheet of Truth.parse(JSON.parse(readFileSync(join(folder, "truth.json"), "utf8")))) {
+  const isApart = sheet.solutions !== sheet.problems;
   const problems = await stripsOf(sheet.problems);
-  const solutions = sheet.solutions === sheet.problems ? [] : await stripsOf(sheet.solutions);
-  const own = findMarks(problems);
-  const marks =
-    solutions.length === 0
-      ? own
-      : withSolutions(own, problems, { file: "solutions", strips: solutions, from: 0 });
-  const spans = spansOf(marks, { problems: problems.length, solutions: solutions.length });
-  const textOf = (some: readonly Span[]) =>
+  const none = { strips: [], pages: [], figures: [] };
+  const files = { problems, solutions: isApart ? await stripsOf(sheet.solutions) : none };
+  // In the order in which an instructor adds the files.
+  const own = proposeMarks({ problems, solutions: none }, {});
+  const spans = spansIn(proposeMarks(files, { marks: own, only: "solutions" }), files);
+  const textOf = (some: typeof spans) =>
     some
-      .flatMap(({ file, at, end }) =>
-        ({ problems, solutions })[file].slice(at, end).map(({ text, markdown }) => markdown || text),
+      .flatMap((span) =>
+        contentOf(files[span.file].strips, span).map(({ text, markdown }) => markdown || text),
       )
       .join(" ");
   const outline = outlineOf(spans);
@@ -71,7 +72,7 @@ for (const sheet of Truth.parse(JSON.parse(readFileSync(join(folder, "truth.json
     const statement = found === undefined ? [] : [found.problem, ...found.parts];
     const solution = textOf(spans.filter(({ solves }) => statement.some(({ markId }) => markId === solves)));
     // A solution that is left in the problem is the worst mistake.
-    const showsSolution = solutionBegins !== null && solution === "" && solutions.length === 0;
+    const showsSolution = solutionBegins !== null && solution === "" && !isApart;
     const isCut = found !== undefined && has(textOf(statement), begins) && !showsSolution;
     const isPaired = solutionBegins !== null && solution !== "" && has(solution, solutionBegins);
     totals.problems++;

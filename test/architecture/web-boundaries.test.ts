@@ -37,7 +37,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   scorm: ["activities"],
   lti: ["activities", "identity"],
   practice: ["question-bank", "recommendations", "skills", "tutor"],
-  problems: ["practice", "tutor"],
+  problems: ["practice", "tutor", "language-models"],
   "paper-exams": ["activities", "tutor"],
   surveys: ["activities", "question-bank"],
   quizzes: ["activities", "games", "question-bank", "ai-grading", "tutor", "materials"],

@@ -1,6 +1,5 @@
 /** What other slices may use from problems. Everything else in this folder is private. */
 
 export { findMarks } from "./marks/find-marks.ts";
-export { outlineOf, spansOf } from "./marks/marks.ts";
 export { ListedProblem } from "./schema.ts";
 export { problemsOfPerson } from "./work/own-problems.ts";

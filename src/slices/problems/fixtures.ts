@@ -28,7 +28,7 @@ export async function buildProblem(
       .values({
         ...{ id: sheetId, course_id: courseId, title: "Sheet 1", module_id: "", activity_id: null },
         ...{ material_ids: null, earlier_hashes: null, is_released: false },
-        ...{ state: "confirmed", failure: "", marks: [], problem_strips: 1, solution_strips: 0 },
+        ...{ state: "confirmed", failure: "", marks: [], texts: null, problem_strips: 1, solution_strips: 0 },
         ...{ job_token: null, removed_at: null, version: 1, updated_by: by, updated_at: clock.now() },
       })
       .execute();
@@ -36,7 +36,7 @@ export async function buildProblem(
       .insertInto("problems")
       .values({
         ...{ id: problemId, course_id: courseId, sheet_id: sheetId, mark_id: 1, position: 0, label: "1" },
-        ...{ text, statement: text, part_count: 1 },
+        ...{ text, statement: text, part_count: 1, picture_texts: null },
         parts: [{ ...part, steps: ["Double three times."], solutionText: "Double three times." }],
       })
       .execute();

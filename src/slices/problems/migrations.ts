@@ -79,4 +79,8 @@ export const migrations = [
   migration("problems/0003-earlier-files", [
     { addColumn: "earlier_hashes", to: "problem_sheets", as: "json" },
   ]),
+  migration("problems/0004-sheet-texts", [
+    { addColumn: "texts", to: "problem_sheets", as: "json" },
+    { addColumn: "picture_texts", to: "problems", as: "json" },
+  ]),
 ];

@@ -12,9 +12,12 @@ import {
   problemsLife,
 } from "./contributions.ts";
 import { migrations } from "./migrations.ts";
+import { getSheetModel, startSheetModel, stopSheetModel } from "./model/ask-model.ts";
+import { readWithModel } from "./model/model-job.ts";
 import { addSheetFromMaterial, uploadSheet } from "./sheets/add-sheet.ts";
 import { getSheet, getSheetStrips, listSheets } from "./sheets/get-sheet.ts";
 import { sheetsOfWork } from "./sheets/portable-sheets.ts";
+import { proposeMarks } from "./sheets/propose-marks.ts";
 import { saveSheet, setSheetRemoved } from "./sheets/save-sheet.ts";
 import { cutSheet, readSheet } from "./sheets/sheet-jobs.ts";
 import { problemsTables } from "./tables.ts";
@@ -46,6 +49,10 @@ export const problemsSlice = {
     listSheets,
     getSheet,
     getSheetStrips,
+    proposeMarks,
+    getSheetModel,
+    startSheetModel,
+    stopSheetModel,
     saveSheet,
     setSheetRemoved,
     listStuckParts,
@@ -79,7 +86,7 @@ export const problemsSlice = {
   ],
   tables: problemsTables,
   course: problemsLife,
-  jobs: [readSheet, cutSheet],
+  jobs: [readSheet, readWithModel, cutSheet],
   contributes: [
     problemEvidence,
     problemsForTutor,

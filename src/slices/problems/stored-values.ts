@@ -20,6 +20,17 @@ export const Part = z.object({
 });
 export type Part = z.output<typeof Part>;
 
+/** What a picture of a problem or a step says. */
+export const PictureText = z
+  .object({
+    imageId: z.string(),
+    markdown: z.string(),
+    isByModel: z.boolean().meta({ description: "Whether AI wrote it down. An instructor has confirmed it." }),
+    needsPicture: z.boolean().meta({ description: "Whether the picture shows more, such as a figure." }),
+  })
+  .meta({ id: "ProblemPictureText" });
+export type PictureText = z.output<typeof PictureText>;
+
 /** What a student has done on one part. */
 export const PartWork = z.object({
   partId: z.int(),

@@ -5,9 +5,9 @@ import { flag, integer, json, text, versioned } from "#kernel/declare/column.ts"
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import { type FileRole, Mark } from "./marks/marks.ts";
+import { type FileRole, Mark, SheetText } from "./marks/marks.ts";
 import type { SheetState } from "./schema.ts";
-import { Part, PartWork } from "./stored-values.ts";
+import { Part, PartWork, PictureText } from "./stored-values.ts";
 
 export const problemsTables = declareTables({
   /** An exercise sheet, a past exam or a textbook's exercises. */
@@ -30,6 +30,8 @@ export const problemsTables = declareTables({
       /** Why the last file couldn't be read or cut. Empty if it could. */
       failure: text,
       marks: json(z.array(Mark)),
+      /** Its PDFs as a model wrote them down, in reading order. */
+      texts: json(z.array(SheetText)).orNull,
       /** The number of strips in each file. */
       problem_strips: integer,
       solution_strips: integer,
@@ -75,6 +77,8 @@ export const problemsTables = declareTables({
       statement: text,
       parts: json(z.array(Part)),
       part_count: integer,
+      /** For the pictures that have one. A student only gets it with its picture. */
+      picture_texts: json(z.array(PictureText)).orNull,
     },
     key: ["id"],
     indexes: { problems_by_sheet: ["course_id", "sheet_id"] },
@@ -106,6 +110,8 @@ export const problemsTables = declareTables({
 
 export type ProblemsTables = RowsOf<typeof problemsTables>;
 export type ProblemSheetsTable = ProblemsTables["problem_sheets"];
+/** What lists need of a sheet. */
+export type SheetSummary = Omit<ProblemSheetsTable, "marks" | "texts">;
 export type ProblemFilesTable = ProblemsTables["problem_files"];
 export type ProblemsTable = ProblemsTables["problems"];
 export type ProblemAttemptsTable = ProblemsTables["problem_attempts"];

@@ -1,8 +1,9 @@
 /** The process behind `cutPages`. */
 import { PDFiumLibrary } from "@hyzyla/pdfium";
-import { readerArguments, serveReader } from "../far-side.ts";
-import { type Bitmap, drawPage } from "./bitmap.ts";
-import type { PageArea } from "./cut.ts";
+import { nextInput, serveReader } from "../far-side.ts";
+import { type Bitmap, drawPage, pngOf } from "./bitmap.ts";
+import type { Cut } from "./cut.ts";
+import { withLineNumbers } from "./line-numbers.ts";
 
 /** Sharp on a phone, also when it's enlarged. */
 const pixelsPerPoint = 2.5;
@@ -12,15 +13,19 @@ const margin = 4;
 await serveReader(async function* (bytes) {
   const document = await (await PDFiumLibrary.init()).loadDocument(bytes);
   let drawn = null as { readonly page: number; readonly bitmap: Bitmap } | null;
-  for (const area of readerArguments().map((json): PageArea => JSON.parse(json))) {
-    if (drawn?.page !== area.page)
-      drawn = { page: area.page, bitmap: await drawPage(document, area.page, pixelsPerPoint) };
-    const { top, bottom } = drawn.bitmap.inked(area) ?? { top: area.top, bottom: area.top };
+  for (let cut = await nextInput<Cut>(); cut !== null; cut = await nextInput<Cut>()) {
+    if (drawn?.page !== cut.page)
+      drawn = { page: cut.page, bitmap: await drawPage(document, cut.page, pixelsPerPoint) };
+    const bitmap = drawn.bitmap.without(cut.blanks ?? []);
+    if (cut.lineTops !== undefined) {
+      const { top, bottom, lineTops } = cut;
+      const shares = lineTops.map((each) => (each - top) / (bottom - top));
+      yield pngOf(withLineNumbers(bitmap.crop(cut), shares));
+      continue;
+    }
+    const { top, bottom } = bitmap.inked(cut) ?? { top: cut.top, bottom: cut.top };
     // All cuts of a column are equally wide, so that their print is equally large.
-    yield drawn.bitmap.png({
-      ...area,
-      top: Math.max(area.top, top - margin),
-      bottom: Math.min(area.bottom, bottom + margin),
-    });
+    const trimmed = { top: Math.max(cut.top, top - margin), bottom: Math.min(cut.bottom, bottom + margin) };
+    yield pngOf(bitmap.crop({ ...cut, ...trimmed }));
   }
 });

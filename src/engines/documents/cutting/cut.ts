@@ -2,33 +2,8 @@
  * Reads a file into strips that can be shown as their author made them, and cuts parts out of the pages of a PDF. Both run in
  * a process of the reader, under its limits.
  */
-import { z } from "zod";
+import type { PageArea, Strip, StrippedFile } from "#shared/sheets/strips.ts";
 import { type DocumentReader, UnreadableFile } from "../port.ts";
-
-/** A rectangle on a page, in points from its top left. Pages count from 1. */
-export const PageArea = z
-  .object({ page: z.int(), left: z.number(), top: z.number(), right: z.number(), bottom: z.number() })
-  .meta({ id: "PageArea", description: "A rectangle on a page, in points from its top left." });
-export type PageArea = z.output<typeof PageArea>;
-
-/** A line of a PDF with all that is drawn below it, or a paragraph of another file. A file is only cut between strips. */
-export const Strip = z
-  .object({
-    text: z.string().meta({ description: "Without formatting. In a PDF, formulas can be misread." }),
-    style: z.enum(["heading", "bold", "plain", "code"]).meta({ id: "StripStyle" }),
-    indent: z.number().meta({ description: "In points, or in spaces." }),
-    markdown: z.string().meta({ description: "Empty in a PDF." }),
-    area: PageArea.nullable().meta({ description: "Only in a PDF." }),
-  })
-  .meta({ id: "Strip" });
-export type Strip = z.output<typeof Strip>;
-
-export const PicturedPage = z
-  .object({ imageId: z.string(), width: z.number(), height: z.number() })
-  .meta({ id: "PicturedPage", description: "The picture of a page, and its size in points." });
-
-export const StrippedFile = z.object({ strips: z.array(Strip), pages: z.array(PicturedPage) });
-export type StrippedFile = z.output<typeof StrippedFile>;
 
 /** Its id is the start of its SHA-256. */
 export interface Picture {
@@ -51,7 +26,7 @@ export type StripChunk =
   | { readonly file: StrippedFile }
   | { readonly isTooLong: true };
 
-interface Cutting {
+export interface Cutting {
   readonly documents: DocumentReader;
   readonly path: string;
   readonly signal: AbortSignal;
@@ -78,18 +53,24 @@ export async function readStrips(
   );
 }
 
-/** Makes one picture of each area of a PDF, in order. Nothing else of its page is in it. */
+/** A picture to make of a PDF. */
+export interface Cut extends PageArea {
+  /** These parts of it stay white. */
+  readonly blanks?: readonly PageArea[];
+  /** For a model: the heights at which its lines begin. They are numbered from 1 in a margin. */
+  readonly lineTops?: readonly number[];
+}
+
+/** Makes one picture of each cut, in order. Nothing else of its page is in it. */
 export async function cutPages(
   { documents, path, signal, onPicture }: Cutting,
-  areas: readonly PageArea[],
+  cuts: readonly Cut[],
 ): Promise<void> {
-  if (areas.length === 0) return;
+  if (cuts.length === 0) return;
   const program = new URL("./cut-process.ts", import.meta.url);
-  await documents.readWith(
-    path,
-    { program, args: areas.map((area) => JSON.stringify(area)), onChunk: onPicture },
-    signal,
-  );
+  const waiting = [...cuts];
+  const nextInput = async () => waiting.shift() ?? null;
+  await documents.readWith(path, { program, nextInput, onChunk: onPicture }, signal);
 }
 
 /** The fewest areas that cover these strips: one for each page or column. */

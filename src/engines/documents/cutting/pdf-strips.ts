@@ -1,16 +1,18 @@
 /** Divides the pages of a PDF into strips. Text says where lines are, and pixels say where a cut goes through no ink. */
 import { PDFiumLibrary } from "@hyzyla/pdfium";
 import { legibleToStudents } from "#shared/html/legibility.ts";
+import { type Strip, type StrippedFile } from "#shared/sheets/strips.ts";
 import { type Fragment, fragmentsOf } from "../pages/fragments.ts";
 import { charactersOf } from "../pages/glyphs.ts";
-import { lineOf, lookOf } from "../pages/line-text.ts";
 import { openPdf } from "../pages/open-pdf.ts";
 import { onPage } from "../pages/page-reader.ts";
 import { isRightToLeft } from "../pages/right-to-left.ts";
 import { drawingOf } from "../visible/pdf-drawing.ts";
 import { sortedGlyphs } from "../visible/pdf-page.ts";
-import { type Bitmap, drawPage } from "./bitmap.ts";
-import { type Picture, type Strip, type StrippedFile, stripLimits } from "./cut.ts";
+import { type Bitmap, drawPage, pngOf } from "./bitmap.ts";
+import { type Picture, stripLimits } from "./cut.ts";
+import { type Drawings, drawingsOf } from "./drawings.ts";
+import { linesOf, type TextLine } from "./text-lines.ts";
 
 const pixelsPerPoint = 1.6;
 /** In points, left and right of the ink. */
@@ -18,7 +20,10 @@ const margin = 4;
 /** Running heads and page numbers are within this share of the top or bottom. */
 const edge = 0.13;
 /** On a scan, rows of handwriting are at least this many points apart. */
-const scanGapMin = 4;
+const scanGapMin = 3;
+/** A page with fewer characters, and with ink on this share of it that is no text, is a scan. */
+const scanCharactersMax = 60;
+const scanInkMin = 0.01;
 
 /** Yields the picture of each page. Null if there are too many. */
 export async function* stripsOfPdf(bytes: Buffer): AsyncGenerator<Picture, StrippedFile | null> {
@@ -26,13 +31,13 @@ export async function* stripsOfPdf(bytes: Buffer): AsyncGenerator<Picture, Strip
   if (text.numPages > stripLimits.pages) return null;
   const layers = await text.getOptionalContentConfig();
   const drawn = await (await PDFiumLibrary.init()).loadDocument(bytes);
-  const file: StrippedFile = { strips: [], pages: [] };
+  const file: StrippedFile = { strips: [], pages: [], figures: [] };
   for (let page = 1; page <= text.numPages; page++) {
     const bitmap = await drawPage(drawn, page, pixelsPerPoint);
     const { width, height } = bitmap;
-    const picture = bitmap.png({ left: 0, top: 0, right: width, bottom: height });
+    const whole = { left: 0, top: 0, right: width, bottom: height };
+    const picture = pngOf(bitmap.crop(whole));
     yield picture;
-    file.pages.push({ imageId: picture.imageId, width, height });
     const drawing = await onPage(text, page, (each) => drawingOf(each, (layer) => layers.isVisible(layer)));
     const upright =
       drawing === null
@@ -40,11 +45,21 @@ export async function* stripsOfPdf(bytes: Buffer): AsyncGenerator<Picture, Strip
         : sortedGlyphs(drawing, legibleToStudents).shown.filter(({ angle }) => angle === 0);
     const glyphs = charactersOf(upright, drawing?.rules ?? []);
     const direction = { number: null, isRightToLeft: isRightToLeft(glyphs) };
-    const columns = columnsOf(fragmentsOf(glyphs, direction.isRightToLeft), width);
-    for (const column of direction.isRightToLeft ? columns.toReversed() : columns)
-      file.strips.push(...stripsOfColumn(column, { page, bitmap, direction }));
+    const fragments = fragmentsOf(glyphs, direction.isRightToLeft);
+    const drawings = drawingsOf(bitmap, fragments);
+    const isScan =
+      glyphs.length < scanCharactersMax && drawings.inkIn(whole, false) > scanInkMin * width * height;
+    file.pages.push({ imageId: picture.imageId, width, height, isScan });
+    if (!isScan) file.figures.push(...drawings.figures.map((figure) => ({ ...figure, page })));
+    const columns = columnsOf(fragments, width);
+    for (const column of direction.isRightToLeft ? columns.toReversed() : columns) {
+      const lines = linesOf(column.fragments, direction);
+      file.strips.push(
+        ...stripsOfColumn({ ...column, lines }, { page, bitmap, drawings, isScan, ...direction }),
+      );
+    }
   }
-  return { ...file, strips: withoutRunningHeads(file) };
+  return { ...file, strips: withRunningHeads(file) };
 }
 
 interface Column {
@@ -67,33 +82,18 @@ function columnsOf(fragments: readonly Fragment[], width: number): Column[] {
   ];
 }
 
-/** Numerators, limits and indexes stay with their line. */
-function linesOf(fragments: readonly Fragment[]): Fragment[][] {
-  const lines: Fragment[][] = [];
-  for (const fragment of fragments.toSorted((one, other) => one.baseline - other.baseline)) {
-    const last = lines.at(-1)?.at(-1);
-    const startsHere = (line: readonly Fragment[]) =>
-      line.some(
-        ({ left, baseline, size }) =>
-          Math.abs(left - fragment.left) < size &&
-          fragment.baseline - baseline > size &&
-          fragment.glyphs.length > 12,
-      );
-    if (
-      last !== undefined &&
-      fragment.baseline - last.baseline < 0.78 * Math.max(last.size, fragment.size) &&
-      !startsHere(lines.at(-1) ?? [])
-    )
-      lines.at(-1)?.push(fragment);
-    else lines.push([fragment]);
-  }
-  return lines;
+interface Page extends Readonly<Record<"isScan" | "isRightToLeft", boolean>> {
+  readonly page: number;
+  readonly bitmap: Bitmap;
+  readonly drawings: Drawings;
 }
 
+/** A strip begins at each line, and wherever other ink begins after a gap. */
 function stripsOfColumn(
-  column: Column,
-  { page, bitmap, direction }: { page: number; bitmap: Bitmap; direction: Parameters<typeof lineOf>[1] },
+  column: Column & { readonly lines: readonly TextLine[] },
+  { page, bitmap, drawings, isScan, isRightToLeft }: Page,
 ): Strip[] {
+  const { lines } = column;
   const inked = bitmap.inked({ ...column, top: 0, bottom: bitmap.height });
   if (inked === null) return [];
   const sides = {
@@ -102,36 +102,32 @@ function stripsOfColumn(
     right: Math.min(column.right, inked.right + margin),
   };
   const ink = bitmap.inkByRow(column.left, column.right);
-  const lines = linesOf(column.fragments);
-  const tops =
-    lines.length === 0
-      ? topsOfScan(ink)
-      : lines.map(([first], at) => {
-          const above = lines[at - 1]?.at(-1)?.baseline;
-          const { baseline = 0, size = 0 } = first ?? {};
-          return above === undefined
-            ? Math.max(0, Math.floor(inked.top) - margin)
-            : clearestRow(ink, Math.max(above, baseline - 3 * size), baseline - size / 2);
-        });
-  return tops.map((top, at) => {
-    const fragments = (lines[at] ?? []).toSorted(
-      (one, other) => (one.left - other.left) * (direction.isRightToLeft ? -1 : 1),
-    );
-    const [first] = fragments;
-    const opening = first?.glyphs.at(direction.isRightToLeft ? -1 : 0);
-    const start = direction.isRightToLeft
-      ? column.right - (first?.right ?? 0)
-      : (first?.left ?? 0) - column.left;
+  const first = Math.max(0, Math.floor(inked.top) - margin);
+  const ofLines = lines.map((line, at) => {
+    const { highest, size } = line;
+    const above = Math.max(first, lines[at - 1]?.lowest ?? 0, highest - 3 * size);
+    const isFirst = at === 0 && inked.top > highest - 2 * size;
+    return { line, top: isFirst ? first : clearestRow(ink, above, highest - size / 2) };
+  });
+  const isInLine = (row: number) =>
+    ofLines.some(({ line, top }) => row > top - scanGapMin && row < line.lowest + line.size / 3);
+  const others = [first, ...topsOfInk(ink).filter((top) => top > first + 2 * margin)];
+  const starts = [...ofLines, ...others.flatMap((top) => (isInLine(top) ? [] : { line: null, top }))].sort(
+    (one, other) => one.top - other.top,
+  );
+  return starts.map(({ line, top }, at) => {
+    const bottom = starts[at + 1]?.top ?? Math.min(bitmap.height, Math.ceil(inked.bottom) + margin);
+    const area = { ...sides, top: at === 0 ? Math.min(top, first) : top, bottom };
+    const start = line?.start ?? bitmap.inked(area) ?? area;
     return {
-      text: fragments.map(({ glyphs }) => lineOf(glyphs, direction).text).join(" "),
-      style: opening !== undefined && lookOf(opening) === "bold" ? "bold" : "plain",
-      indent: Math.round(start),
+      text: line?.text ?? "",
+      style: line?.style ?? "plain",
+      indent: Math.round(isRightToLeft ? column.right - start.right : start.left - column.left),
       markdown: "",
-      area: {
-        ...sides,
-        top,
-        bottom: tops[at + 1] ?? Math.min(bitmap.height, Math.ceil(inked.bottom) + margin),
-      },
+      area,
+      ...(line && { prose: line.prose, baseline: Math.round(line.baseline), size: Math.round(line.size) }),
+      hue: bitmap.hue(start),
+      drawing: drawings.inkIn(area, line !== null && !isScan),
     };
   });
 }
@@ -149,19 +145,24 @@ function clearestRow(ink: readonly number[], from: number, to: number): number {
   return start + best.end - Math.min(margin, Math.ceil(best.length / 2));
 }
 
-/** Where ink begins after a gap. The instructor then marks the problems by hand. */
-function topsOfScan(ink: readonly number[]): number[] {
-  const noise = Math.max(...ink) / 50;
+/** Where ink begins after a gap. Rows with hardly any are a frame, or the noise of a scan. */
+function topsOfInk(ink: readonly number[]): number[] {
+  const sorted = ink.toSorted((one, other) => one - other);
+  const [border = 0, usual = 0] = [sorted[ink.length >> 4], sorted.at(-(ink.length >> 4) - 1)];
+  const noise = border + (usual - border) / 10;
   return ink.flatMap((amount, row) =>
     amount > noise && ink.slice(Math.max(0, row - scanGapMin), row).every((above) => above <= noise)
-      ? Math.max(0, row - scanGapMin / 2)
+      ? clearestRow(ink, Math.max(0, row - 3 * scanGapMin), row)
       : [],
   );
 }
 
 /** A page number is a line of digits at an edge. A running head is at the same height on another page. */
-function withoutRunningHeads({ strips, pages }: StrippedFile): Strip[] {
-  const byPage = Map.groupBy(strips, ({ area }) => area?.page);
+function withRunningHeads({ strips, pages }: StrippedFile): Strip[] {
+  const byPage = Map.groupBy(
+    strips.filter(({ text, drawing }) => text !== "" || drawing),
+    ({ area }) => area?.page,
+  );
   const atEdge = [...byPage.values()].flatMap((own) =>
     [...new Set([own[0], own[1], own.at(-2), own.at(-1)])].flatMap((strip) => {
       const share = (strip?.area?.top ?? 0) / (pages[(strip?.area?.page ?? 0) - 1]?.height ?? 1);
@@ -174,13 +175,14 @@ function withoutRunningHeads({ strips, pages }: StrippedFile): Strip[] {
   const copies = Map.groupBy(atEdge, keyOf);
   const isLastNumber = (strip: Strip) =>
     byPage.get(strip.area?.page)?.at(-1) === strip &&
+    (strip.baseline ?? 0) > (pages[(strip.area?.page ?? 0) - 1]?.height ?? 0) / 2 &&
     /^(?:\p{L}+\.? )?[\d\s/–-]+$/u.test(strip.text) &&
     strip.style !== "bold";
-  const dropped = new Set(
+  const heads = new Set(
     atEdge.filter(
       (strip) =>
         isLastNumber(strip) || (copies.get(keyOf(strip))?.length ?? 0) >= Math.max(2, pages.length / 3),
     ),
   );
-  return strips.filter((strip) => !dropped.has(strip));
+  return strips.map((strip) => (heads.has(strip) ? { ...strip, isRunningHead: true } : strip));
 }

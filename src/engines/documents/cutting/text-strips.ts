@@ -2,6 +2,7 @@
 import { DomUtils, parseDocument } from "htmlparser2";
 import { z } from "zod";
 import { tableMarkdown } from "#shared/html/tables.ts";
+import type { Strip, StrippedFile } from "#shared/sheets/strips.ts";
 import { closesFence, fenceLine, headingLine } from "#shared/text/markdown-blocks.ts";
 import { shownMarkdown } from "#shared/text/markdown-file.ts";
 import { plainText } from "#shared/text/plain-text.ts";
@@ -10,7 +11,7 @@ import { type DocumentFormat, documentFormatOf } from "../documents/formats.ts";
 import { decodeFile } from "../passages/decode.ts";
 import { blocksOfHtml } from "../passages/html.ts";
 import { pictureOf } from "./bitmap.ts";
-import type { Picture, Strip, StrippedFile } from "./cut.ts";
+import type { Picture } from "./cut.ts";
 
 const solution = inAnyLanguage("solutions");
 /** How generators fold a solution away: Hugo's and Liquid's tags, `<details>`, and the fences of Pandoc and MyST. */
@@ -42,7 +43,7 @@ export async function* stripsOfText(bytes: Buffer, type: string): AsyncGenerator
     (_, mediaType, base64) => keep(mediaType, base64),
   );
   yield* pictures;
-  return { strips: stripsOfMarkdown(linked), pages: [] };
+  return { strips: stripsOfMarkdown(linked), pages: [], figures: [] };
 }
 
 /** A paragraph is also divided where a line starts a numbered item or begins with emphasis. */

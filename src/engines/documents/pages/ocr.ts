@@ -49,6 +49,15 @@ export async function recognize(picture: Buffer, bodySize = 11): Promise<Recogni
   };
 }
 
+/** The rows of an upright page from top to bottom, in pixels. A number in the margin stays in the row of its text. */
+export async function recognizeRows(picture: Buffer): Promise<Tesseract.Line[]> {
+  started ??= startWorker();
+  const worker = await started;
+  const { PSM } = (await import("tesseract.js")).default;
+  await worker.setParameters({ tessedit_pageseg_mode: PSM.SINGLE_BLOCK });
+  return sureLines((await worker.recognize(picture, {}, { blocks: true })).data);
+}
+
 /**
  * A JPEG or PGM file turned in the three other ways. The library's own rotation cuts off the ends of a page, but it
  * follows an EXIF orientation anywhere in the first bytes, so we put one in a comment.

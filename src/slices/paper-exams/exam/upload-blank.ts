@@ -75,7 +75,9 @@ export const readBlank = job<Order, Read | { failure: string }>({
         return {
           failure: translatable("The pages must be between A5 and A3 in size. Export the exam again."),
         };
-      const { strips } = await readStrips({ ...source, onPicture: async () => {} }, "application/pdf");
+      const file = await readStrips({ ...source, onPicture: async () => {} }, "application/pdf");
+      // The room for an answer lies between lines of text, even if it's ruled or framed.
+      const strips = file.strips.filter(({ text, isRunningHead }) => text !== "" && !isRunningHead);
       const pages = placePages(measured);
       const found_boxes = measured
         .flatMap(({ boxes }, at) => boxes.map((box) => ({ ...box, page: at + 1 })))

@@ -1,19 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { stripsOfMarkdown } from "#engines/documents/cutting/text-strips.ts";
-import { findMarks, withSolutions } from "./find-marks.ts";
-import type { Mark } from "./marks.ts";
+import { findMarks, proposeMarks } from "./find-marks.ts";
+import { filesOf, outlineText } from "./testing.ts";
 
 const strips = (...paragraphs: string[]) => stripsOfMarkdown(paragraphs.join("\n\n"));
-
-/** "1 a b =a" is problem 1 with two parts, and the solution to part a. */
-function outline(marks: readonly Mark[]): string {
-  const labelOf = (id: number) => marks.find(({ markId }) => markId === id)?.label;
-  return marks
-    .filter(({ kind }) => kind !== "skip")
-    .map(({ kind, label, solves }) => (kind === "solution" ? `=${labelOf(solves)}` : label))
-    .join(" ");
-}
 
 test("problems and their parts are found in several languages, with the solutions that follow them", () => {
   for (const [problem, solution] of [
@@ -25,7 +16,7 @@ test("problems and their parts are found in several languages, with the solution
       ...["# Week 3", `## ${problem} 1`, "A train leaves at noon.", `**${solution}:** It arrives at two.`],
       ...[`## ${problem} 2`, "A ball falls.", "(a) How long does it take?", "(b) How fast is it?"],
     );
-    assert.equal(outline(findMarks(sheet)), "1 =1 2 a b", problem);
+    assert.equal(outlineText(findMarks(sheet)), "1 =1 2 a b", problem);
   }
 });
 
@@ -43,7 +34,7 @@ test("a numbered list inside a problem starts no new problem", () => {
 
 test("the labels of a figure are no parts", () => {
   const sheet = strips("## Problem 1", "a: 1, 2", "b: 3", "## Problem 2", "Part a: Add.", "Part b: Halve.");
-  assert.equal(outline(findMarks(sheet)), "1 2 a b");
+  assert.equal(outlineText(findMarks(sheet)), "1 2 a b");
 });
 
 test("solutions in another file are paired by their numbers, also if one is missing", () => {
@@ -56,25 +47,21 @@ test("solutions in another file are paired by their numbers, also if one is miss
     "Add 3 and 3.",
   );
   const solutions = strips("## Problem 1", "That makes two.", "## Problem 3", "That makes six.");
-  const marks = withSolutions(findMarks(sheet), sheet, { file: "solutions", strips: solutions, from: 0 });
-  assert.equal(outline(marks), "1 2 3 =1 =3");
+  const marks = proposeMarks(filesOf(sheet, solutions), {});
+  assert.equal(outlineText(marks), "1 2 3 =1 =3");
 });
 
 test("numbers can have different depths, and a longer series wins over a few examples", () => {
   const examples = ["## Example 1", "Two and two.", "## Example 2", "Three and three."];
   const questions = ["1", "2.1", "2.2", "3", "3.1", "4"].flatMap((label) => [`**Q-${label}.** Think.`]);
-  assert.equal(outline(findMarks(strips(...examples, ...questions))), "1 2.1 2.2 3 4");
+  assert.equal(outlineText(findMarks(strips(...examples, ...questions))), "1 2.1 2.2 3 4");
 });
 
 test("in a file with the solutions to several sheets, repeated words find the right ones", () => {
   const own = ["**Exercise 1:** Find the rank of the first matrix.", "**Exercise 2:** Find its kernel."];
   const other = ["**Exercise 1:** Add the vectors.", "**Exercise 2:** Subtract them."];
   const solutions = strips(...[...other, ...own].flatMap((each) => [each, "Like this."]));
-  const marks = withSolutions(findMarks(strips(...own)), strips(...own), {
-    file: "solutions",
-    strips: solutions,
-    from: 0,
-  });
+  const marks = proposeMarks(filesOf(strips(...own), solutions), {});
   assert.deepEqual(
     marks.filter(({ kind }) => kind === "solution").map(({ at }) => at),
     [5, 7],

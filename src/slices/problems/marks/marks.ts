@@ -1,5 +1,8 @@
 /** Marks say where the problems, parts and solutions of a sheet begin. Each holds until the next one in its file. */
 import { z } from "zod";
+import { type ByFile, type Span, spansOf } from "#shared/sheets/spans.ts";
+import { PageArea, type StrippedFile } from "#shared/sheets/strips.ts";
+import { pageTextCharactersMax } from "#slices/materials/api.ts";
 
 export const FileRole = z
   .enum(["problems", "solutions"])
@@ -8,6 +11,7 @@ export type FileRole = z.output<typeof FileRole>;
 
 export const marksMax = 900;
 export const labelLengthMax = 24;
+export const hintLengthMax = 1_000;
 export const answerLengthMax = 300;
 
 export const Mark = z
@@ -19,9 +23,17 @@ export const Mark = z
       .meta({ description: "Students' work stays with a problem or part for as long as this does." }),
     file: FileRole,
     at: z.int().min(0).meta({ description: "The index of its first strip." }),
-    kind: z
-      .enum(["problem", "part", "solution", "skip"])
-      .meta({ id: "SheetMarkKind", description: "Students never see what follows `skip`." }),
+    offset: z
+      .number()
+      .min(0)
+      .default(0)
+      .meta({ description: "In a PDF: how many points below the top of that strip it begins." }),
+    kind: z.enum(["problem", "part", "solution", "skip", "figure"]).meta({
+      id: "SheetMarkKind",
+      description:
+        "Students never see what follows `skip`. A `figure` takes its strip or its `area` out of what is around it, and shows it with a whole problem.",
+    }),
+    area: z.strictObject(PageArea.shape).meta({ id: "SheetFigureArea" }).nullable().default(null).meta({ description: "Of a figure in a PDF." }),
     label: z
       .string()
       .trim()
@@ -32,14 +44,27 @@ export const Mark = z
       .int()
       .min(0)
       .default(0)
-      .meta({ description: "For a solution: the `markId` of its problem or part." }),
-    hint: z.string().trim().max(1_000).default("").meta({ description: "Markdown." }),
+      .meta({
+        description:
+          "For a solution or a figure: the `markId` of its problem or part. A second solution right after one is its next step.",
+      }),
+    hint: z.string().trim().max(hintLengthMax).default("").meta({ description: "Markdown." }),
     answer: z
       .string()
       .trim()
       .max(answerLengthMax)
       .default("")
       .meta({ description: "The final answer: a number, an expression or a few words." }),
+    proposedAnswer: z
+      .string()
+      .trim()
+      .max(answerLengthMax)
+      .default("")
+      .meta({ description: "Read from the solution. It only counts once it's copied to `answer`." }),
+    isProposed: z
+      .boolean()
+      .default(false)
+      .meta({ description: "Whether Lyceum has set it, and may replace it with a better proposal." }),
     isDropped: z
       .boolean()
       .default(false)
@@ -48,30 +73,41 @@ export const Mark = z
   .meta({ id: "SheetMark" });
 export type Mark = z.output<typeof Mark>;
 
-/** The strips from `at` up to `end`. */
-export type Span = Mark & { readonly end: number };
-
-/** In reading order. Marks at the same strip keep their order, as in "1. (a) Show that". */
-export function spansOf(marks: readonly Mark[], stripCounts: Readonly<Record<FileRole, number>>): Span[] {
-  return FileRole.options.flatMap((file) =>
-    marks
-      .filter((mark) => mark.file === file)
-      .toSorted((one, other) => one.at - other.at)
-      .map((mark, at, all) => ({ ...mark, end: all[at + 1]?.at ?? stripCounts[file] })),
-  );
+/** A mark that Lyceum proposes. */
+export function proposedMark(fields: Pick<Mark, "markId" | "file" | "at" | "kind"> & Partial<Mark>): Mark {
+  return Mark.parse({ isProposed: true, ...fields });
 }
 
-export interface OutlinedProblem {
-  readonly problem: Span;
-  readonly parts: Span[];
+/** Marks that Lyceum 0.4 saved lack the newer fields. */
+export const storedMarks = ({ marks }: { readonly marks: readonly Mark[] }): Mark[] =>
+  z.array(Mark).parse(marks);
+
+export type SheetFiles = ByFile<StrippedFile>;
+
+/** The spans of a sheet's marks, in reading order. */
+export function spansIn(marks: readonly Mark[], { problems, solutions }: SheetFiles): Span<Mark>[] {
+  return spansOf(marks, { problems: problems.strips.length, solutions: solutions.strips.length });
 }
 
-/** A part belongs to the last problem before it. */
-export function outlineOf(spans: readonly Span[]): OutlinedProblem[] {
-  const problems: OutlinedProblem[] = [];
-  for (const span of spans) {
-    if (span.kind === "problem") problems.push({ problem: span, parts: [] });
-    if (span.kind === "part") problems.at(-1)?.parts.push(span);
-  }
-  return problems;
-}
+/** A model stops reading a sheet at either limit. That's about 60 dense pages. */
+export const textsMax = 2_500;
+export const sheetTextCharactersMax = 200_000;
+
+export const charactersIn = (texts: readonly SheetText[]) =>
+  texts.reduce((sum, { markdown }) => sum + markdown.length, 0);
+
+export const SheetText = z
+  .strictObject({
+    file: FileRole,
+    at: z.int().min(0).meta({ description: "The index of its first strip." }),
+    end: z.int().min(1).meta({ description: "The index after its last strip." }),
+    isFigure: z
+      .boolean()
+      .meta({ description: "Whether it describes a figure. That can lie beside other text." }),
+    markdown: z.string().max(pageTextCharactersMax),
+  })
+  .meta({
+    id: "SheetText",
+    description: "A paragraph of a PDF as a model wrote it down, or as an instructor corrected that.",
+  });
+export type SheetText = z.output<typeof SheetText>;

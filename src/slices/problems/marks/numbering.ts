@@ -1,6 +1,8 @@
 /** Finds the strips at which numbered problems begin. It goes by counting: the look that counts upward most plainly wins. */
-import type { Strip } from "#engines/documents/cutting/cut.ts";
+
 import { inAnyLanguage } from "#engines/text-analysis/languages.ts";
+import type { Strip } from "#shared/sheets/strips.ts";
+import { beginningOf, type Opening } from "./openings.ts";
 
 /** A strip that begins with a number. */
 export interface Start {
@@ -33,6 +35,9 @@ const solutionOpening = new RegExp(
   String.raw`^[^\p{L}\p{N}]{0,6}(?:begin |${problems} (?<before>\d{1,3}(?:\.\d{1,3}){0,2})[.:]? [-–(]? ?)?${solutions}(?:(?: \p{L}{1,12}){0,3}? \(?(?<label>\d{1,3}(?:\.\d{1,3}){0,2})\)?)?(?<rest>(?!\p{L}).*)`,
   "isu",
 );
+
+/** Following a chain takes cubic time at worst. */
+const alikeMax = 600;
 
 const romanValues: Readonly<Record<string, number>> = { I: 1, V: 5, X: 10 };
 
@@ -124,16 +129,50 @@ function chainOf(alike: readonly Candidate[], from: number): Candidate[] {
   return chain;
 }
 
-/** The problems among the strips from `from` up to `end`. */
-export function problemStarts(strips: readonly Strip[], from = 0, end = strips.length): Start[] {
-  const candidates = strips.slice(from, end).flatMap((strip, at) => candidateOf(strip, from + at) ?? []);
-  const chains = [...Map.groupBy(candidates, ({ look }) => look).values()].flatMap((alike) => {
-    // The rules of an exam are often a numbered list before its first problem.
-    const firsts = alike.flatMap((each, at) =>
-      at === 0 || (each.rank === 1 && each.numbers.at(-1) === 1) ? at : [],
-    );
-    return firsts.slice(0, 4).map((first) => chainOf(alike.slice(0, 600), first));
+/** The look of candidates that begin like an example. */
+const learned = "learned";
+
+function candidatesLike(opening: Opening, strips: readonly Strip[], from: number, end: number): Candidate[] {
+  return strips.slice(from, end).flatMap((strip, at) => {
+    const found = beginningOf(strip, opening);
+    if (found === null) return [];
+    const { label, rest } = found;
+    const numbers = /^[\dIVXivx]/.test(label) ? numbersOf(label) : [label.codePointAt(0) ?? 0];
+    return { at: from + at, label, rest, numbers, look: learned, rank: /^\S/.test(opening.shape) ? 2 : 1 };
   });
+}
+
+/** The rules of an exam are often a numbered list before its first problem, so there can be several. */
+function chainsOf(alike: readonly Candidate[]): Candidate[][] {
+  const firsts = alike.flatMap((each, at) =>
+    at === 0 || (each.rank === 1 && each.numbers.at(-1) === 1) ? at : [],
+  );
+  return firsts.slice(0, 4).map((first) => chainOf(alike.slice(0, alikeMax), first));
+}
+
+/** The strips that begin like the one at `example`, and count upward with it. Without numbers, their labels are empty. */
+export function startsLike(opening: Opening, strips: readonly Strip[], example: number, from = 0): Start[] {
+  const alike = candidatesLike(opening, strips, from, strips.length).slice(0, alikeMax);
+  // A heading can take several lines.
+  if (opening.by !== "number")
+    return alike.filter(({ at }, place) => opening.by === "word" || alike[place - 1]?.at !== at - 1);
+  const own = alike.findIndex(({ at }) => at === example);
+  const chains = [...chainsOf(alike), chainOf(alike, Math.max(0, own))];
+  return chains.find((chain) => own < 0 || chain.some(({ at }) => at === example)) ?? [];
+}
+
+/** The problems among the strips from `from` up to `end`. Those that begin with a known `opening` are preferred. */
+export function problemStarts(
+  strips: readonly Strip[],
+  from = 0,
+  end = strips.length,
+  opening?: Opening,
+): Start[] {
+  const candidates = [
+    ...(opening?.by === "number" ? candidatesLike(opening, strips, from, end) : []),
+    ...strips.slice(from, end).flatMap((strip, at) => candidateOf(strip, from + at) ?? []),
+  ];
+  const chains = [...Map.groupBy(candidates, ({ look }) => look).values()].flatMap(chainsOf);
   const scoreOf = (chain: readonly Candidate[]) => {
     const [first, last] = [chain[0], chain.at(-1)];
     if (first === undefined || last === undefined || (chain.length < 2 && first.rank < 2)) return 0;
@@ -149,10 +188,15 @@ export function problemStarts(strips: readonly Strip[], from = 0, end = strips.l
         ? 0.6
         : cover + (strips[first.at]?.style === "heading" ? 0.3 : 0) + 0.1 * first.rank;
   };
-  const [best = []] = chains
+  const preferred = (chain: readonly Candidate[]) => scoreOf(chain) + (chain[0]?.look === learned ? 0.4 : 0);
+  const [best] = chains
     .filter((chain) => scoreOf(chain) > 0)
-    .sort((one, other) => scoreOf(other) - scoreOf(one));
-  return best;
+    .sort((one, other) => preferred(other) - preferred(one));
+  if (opening === undefined || opening.by === "number" || best?.[0]?.rank === 2) return best ?? [];
+  const unnumbered = startsLike(opening, strips.slice(0, end), -1, from);
+  return unnumbered.length > 1
+    ? unnumbered.map((start, at) => ({ ...start, label: String(at + 1) }))
+    : (best ?? []);
 }
 
 /** The label with which a part could begin, such as "(b)", "ii.", "2)", "Part b" or "3.2". "b:" labels a figure. */
@@ -174,9 +218,11 @@ export function nextPartLabel(labels: readonly string[]): string | null {
   const [first] = labels;
   if (first === undefined) return null;
   if (first === "1") return String(labels.length + 1);
+  if (first === "I") return romans[labels.length]?.toUpperCase() ?? null;
   return first === "i"
     ? (romans[labels.length] ?? null)
     : String.fromCharCode(first.charCodeAt(0) + labels.length);
 }
 
-export const firstPartLabels: ReadonlySet<string> = new Set(["a", "A", "1", "i"]);
+/** The last two are the first letters of the Greek and the Cyrillic alphabet. */
+export const firstPartLabels: ReadonlySet<string> = new Set(["a", "A", "1", "i", "I", "α", "а"]);

@@ -164,6 +164,7 @@ async function newSheet(
     state: "draft",
     failure: "",
     marks: [],
+    texts: null,
     problem_strips: 0,
     solution_strips: 0,
     job_token: null,

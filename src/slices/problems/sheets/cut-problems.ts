@@ -1,138 +1,152 @@
 /** Turns the marks of a sheet into problems with their parts, and the steps of each solution. Pure. */
 
-import { areasOf, type PageArea, type Strip, type StrippedFile } from "#engines/documents/cutting/cut.ts";
+import { areasOf, type Cut } from "#engines/documents/cutting/cut.ts";
 import { asMarkdown } from "#engines/documents/passages/blocks.ts";
-import type { Span } from "../marks/marks.ts";
-import { type FileRole, type Mark, outlineOf, spansOf } from "../marks/marks.ts";
-import type { Part } from "../stored-values.ts";
+import { contentOf, outlineOf, overlap, type Piece, type Span } from "#shared/sheets/spans.ts";
+import { type FileRole, type Mark, type SheetFiles, type SheetText, spansIn } from "../marks/marks.ts";
+import type { Part, PictureText } from "../stored-values.ts";
 import type { ProblemsTable } from "../tables.ts";
+import { createTexts } from "./picture-texts.ts";
+import { type Run, stepsOf } from "./steps.ts";
 
 export type CutProblem = Pick<
   ProblemsTable,
-  "mark_id" | "label" | "text" | "statement" | "parts" | "part_count"
+  "mark_id" | "label" | "text" | "statement" | "parts" | "part_count" | "picture_texts"
 >;
 
-const stepsMax = 6;
-/** A shorter run, such as a heading or "Therefore:", is no step of its own. */
-const stepCharactersMin = 90;
 /** Of the texts that are only compared, or given to a model. */
 const textCharactersMax = { problem: 1_500, part: 6_000 };
+const descriptionCharactersMax = 5_000;
 
-/** Strips of one file that follow each other. */
-interface Run {
-  readonly file: FileRole;
-  readonly strips: readonly Strip[];
-}
-
-/** `pictureOf` gives the id of the picture of an area of a PDF. */
+/** `pictureOf` gives the id of the picture of a cut of a PDF. */
 export function cutProblems(
-  marks: readonly Mark[],
-  files: Readonly<Record<FileRole, StrippedFile>>,
-  pictureOf: (file: FileRole, area: PageArea) => string,
+  { marks, texts: written }: { readonly marks: readonly Mark[]; readonly texts: readonly SheetText[] },
+  files: SheetFiles,
+  pictureOf: (file: FileRole, cut: Cut) => string,
 ): CutProblem[] {
-  const spans = spansOf(marks, {
-    problems: files.problems.strips.length,
-    solutions: files.solutions.strips.length,
-  });
-  const runOf = ({ file, at, end }: Span): Run => ({ file, strips: files[file].strips.slice(at, end) });
-  const spansSolving = (...solved: Span[]) =>
-    spans
-      .filter(({ kind, solves }) => kind === "solution" && solved.some(({ markId }) => markId === solves))
-      .map(runOf);
+  const spans = spansIn(marks, files);
+  const figures = marks.filter(({ kind }) => kind === "figure");
+  const texts = createTexts(written, { spans, figures, files });
+  /** Of the problem that is being made. */
+  let pictureTexts: PictureText[] = [];
+
+  function runOf(span: Span<Mark>): Run {
+    const { file } = span;
+    const isFigure = ({ at, area }: Piece) =>
+      area === null && figures.some((each) => each.file === file && each.at === at);
+    return { file, pieces: contentOf(files[file].strips, span).filter((piece) => !isFigure(piece)) };
+  }
+
+  const spansSolving = (...solved: Span<Mark>[]) =>
+    spans.filter(({ kind, solves }) => kind === "solution" && solved.some(({ markId }) => markId === solves));
+
+  function pictureMarkdown(
+    file: FileRole,
+    cut: Cut,
+    pieces: readonly Piece[],
+    text: Omit<PictureText, "imageId"> | null,
+  ) {
+    const imageId = pictureOf(file, cut);
+    if (text !== null) pictureTexts.push({ imageId, ...text });
+    const description = text?.isByModel
+      ? text.markdown
+      : pieces.map((piece) => piece.prose ?? piece.text).join(" ");
+    const line = description.replaceAll(/\s+/g, " ").trim().slice(0, descriptionCharactersMax).toWellFormed();
+    return `![${asMarkdown(line)}](image:${imageId})`;
+  }
 
   function markdownOf(runs: readonly Run[]): string {
-    const fragments = runs.flatMap(({ file, strips }) => [
-      ...strips.flatMap(({ markdown }) => markdown || []),
-      ...areasOf(strips).map((area) => {
-        const inside = strips.filter((each) => each.area?.page === area.page && each.area.left === area.left);
-        return `![${asMarkdown(
-          inside
-            .map(({ text }) => text)
-            .join(" ")
-            .slice(0, 5_000)
-            .toWellFormed(),
-        )}](image:${pictureOf(file, area)})`;
+    const fragments = runs.flatMap(({ file, pieces }) => [
+      ...pieces.flatMap(({ markdown }) => markdown || []),
+      ...areasOf(pieces).map((area) => {
+        const inside = pieces.filter((piece) => piece.area !== null && overlap(piece.area, area));
+        const blanks = figures.flatMap((each) =>
+          each.file === file && each.area && overlap(each.area, area) ? each.area : [],
+        );
+        return pictureMarkdown(file, { ...area, blanks }, inside, texts.ofPieces(file, inside));
       }),
     ]);
     return fragments.join("\n\n");
   }
 
-  function partOf(own: Span, statement: readonly Span[], solution: readonly Run[], stem: Span): Part {
-    return {
-      partId: own.markId,
-      label: own.kind === "part" ? own.label : "",
-      statement: markdownOf(statement.map(runOf)),
-      hint: own.hint,
-      answer: own.answer,
-      reader: 2,
-      steps: stepsOf(solution).map(markdownOf),
-      text: textOf([stem, ...statement].map(runOf), textCharactersMax.part),
-      solutionText: textOf(solution, textCharactersMax.part),
-    };
+  function figureMarkdown(figure: Mark): string {
+    const { file, at, area } = figure;
+    const { strips } = files[file];
+    if (area === null) return strips[at]?.markdown ?? "";
+    // As wide as its column, so that its print is as large as that of the text.
+    const { left, right } = strips.find((strip) => strip.area && overlap(strip.area, area))?.area ?? area;
+    const blanks = [
+      { ...area, left: 0, right: area.left },
+      { ...area, left: area.right, right: Math.max(right, area.right) },
+    ];
+    const cut = { ...area, left: Math.min(left, area.left), right: Math.max(right, area.right), blanks };
+    return pictureMarkdown(file, cut, [], texts.ofFigure(figure));
+  }
+
+  function wordsOf(some: readonly Span<Mark>[], lengthMax: number, own: readonly Mark[] = []): string {
+    const lines = some.map(runOf).map(({ file, pieces }) => {
+      const text = texts.ofPieces(file, pieces);
+      return text?.isByModel ? text.markdown : pieces.map((piece) => piece.text).join("\n");
+    });
+    const descriptions = own.flatMap((figure) => texts.ofFigure(figure)?.markdown ?? []);
+    return [...lines, ...descriptions]
+      .filter(Boolean)
+      .join("\n")
+      .replaceAll("\0", "")
+      .slice(0, lengthMax)
+      .toWellFormed();
   }
 
   return outlineOf(spans)
     .filter(({ problem }) => !problem.isDropped)
     .map(({ problem, parts }) => {
-      const text = textOf([problem, ...parts].map(runOf), textCharactersMax.problem);
+      pictureTexts = [];
+      const ownFigures = figures.filter(({ solves }) =>
+        [problem, ...parts].some(({ markId }) => markId === solves),
+      );
+      const statement = [markdownOf([runOf(problem)]), ...ownFigures.map(figureMarkdown)]
+        .filter(Boolean)
+        .join("\n\n");
+
+      function partOf(own: Span<Mark>, asked: readonly Span<Mark>[], solution: readonly Span<Mark>[]): Part {
+        return {
+          partId: own.markId,
+          label: own.kind === "part" ? own.label : "",
+          statement: markdownOf(asked.map(runOf)),
+          hint: own.hint,
+          answer: own.answer,
+          reader: 2,
+          steps: stepsOf(
+            solution.map((span) => ({ span, ...runOf(span) })),
+            files,
+            written,
+          ).map(markdownOf),
+          text: wordsOf([problem, ...asked], textCharactersMax.part, ownFigures),
+          solutionText: wordsOf(solution, textCharactersMax.part),
+        };
+      }
+
       // A solution that isn't divided would give later parts away, so such a problem is worked as a whole.
+      const isDivided = spansSolving(...parts).length > 0;
       const isWhole =
         parts.length === 0 ||
-        (spansSolving(...parts).length === 0 &&
-          spansSolving(problem).length > 0 &&
-          parts.every(({ answer }) => answer === ""));
+        (!isDivided && spansSolving(problem).length > 0 && parts.every(({ answer }) => answer === ""));
       const hint = [problem, ...parts].flatMap((each) => each.hint || []).join("\n\n");
-      const isDivided = spansSolving(...parts).length > 0;
       const made = isWhole
-        ? [partOf({ ...problem, hint }, parts, spansSolving(problem), problem)]
+        ? [partOf({ ...problem, hint }, parts, spansSolving(problem))]
         : parts.map((part, at) => {
             const hasCommon = at === (isDivided ? 0 : parts.length - 1);
-            return partOf(
-              { ...part, hint: part.hint || problem.hint },
-              [part],
-              hasCommon ? spansSolving(problem, part) : spansSolving(part),
-              problem,
-            );
+            const solution = hasCommon ? spansSolving(problem, part) : spansSolving(part);
+            return partOf({ ...part, hint: part.hint || problem.hint }, [part], solution);
           });
       return {
         mark_id: problem.markId,
         label: problem.label,
-        text,
-        statement: markdownOf([runOf(problem)]),
+        text: wordsOf([problem, ...parts], textCharactersMax.problem),
+        statement,
         parts: made,
         part_count: made.length,
+        picture_texts: pictureTexts,
       };
     });
-}
-
-function textOf(runs: readonly Run[], lengthMax: number): string {
-  const lines = runs.flatMap(({ strips }) => strips.map(({ text }) => text));
-  return lines.join("\n").replaceAll("\0", "").slice(0, lengthMax).toWellFormed();
-}
-
-/** A step ends with a sentence or a displayed formula, and all have about the same length. */
-function stepsOf(solution: readonly Run[]): Run[][] {
-  // A picture or a line of handwriting has no text.
-  const sizeOf = ({ text }: Strip) => text.length || stepCharactersMin / 3;
-  const total = solution.flatMap(({ strips }) => strips).reduce((sum, strip) => sum + sizeOf(strip), 0);
-  const wanted = Math.max(stepCharactersMin, total / stepsMax);
-  const steps: { file: FileRole; strips: Strip[] }[][] = [];
-  let [size, left, hasEnded] = [0, total, true];
-  for (const { file, strips } of solution)
-    for (const strip of strips) {
-      if (steps.length === 0 || (hasEnded && size >= wanted && left >= stepCharactersMin / 2)) {
-        steps.push([]);
-        size = 0;
-      }
-      const [step = [], run] = [steps.at(-1), steps.at(-1)?.at(-1)];
-      if (run?.file === file) run.strips.push(strip);
-      else step.push({ file, strips: [strip] });
-      size += sizeOf(strip);
-      left -= sizeOf(strip);
-      hasEnded =
-        strip.area === null
-          ? strip.style !== "heading" && !strip.text.endsWith(":")
-          : /(?:^|[.!?。؟])$/.test(strip.text);
-    }
-  return steps;
 }

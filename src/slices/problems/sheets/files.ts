@@ -3,12 +3,13 @@
 import { text } from "node:stream/consumers";
 import type { Kysely } from "kysely";
 import type { BlobStore } from "#engines/blobs/port.ts";
-import { type Picture, StrippedFile } from "#engines/documents/cutting/cut.ts";
+import { type Picture } from "#engines/documents/cutting/cut.ts";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { storeBytes } from "#kernel/files/store-bytes.ts";
+import { StrippedFile } from "#shared/sheets/strips.ts";
 import type { FileRole } from "../marks/marks.ts";
 import type { ProblemImage } from "../schema.ts";
 import type { ProblemFilesTable, ProblemSheetsTable, ProblemsTables } from "../tables.ts";
@@ -67,9 +68,9 @@ export async function dropPicturesExcept(
   });
 }
 
-/** The ids of the pictures that some Markdown shows. */
+/** The ids of the pictures that some Markdown shows. One that is only named in a picture's description doesn't count. */
 export const pictureIdsIn = (shown: unknown): string[] => [
-  ...new Set(JSON.stringify(shown).match(/(?<=image:)[0-9a-f]{32}/g)),
+  ...new Set(JSON.stringify(shown).match(/(?<=(?<!\\)\]\(image:)[0-9a-f]{32}/g)),
 ];
 
 /** The sheet's pictures with these ids. Pass only what the reader may see, and nothing that a student wrote. */
@@ -82,7 +83,7 @@ export async function picturesOf(
   return [...new Map(rows.map((row) => [row.name, { imageId: row.name, file: fileOf(row) }])).values()];
 }
 
-interface Reading {
+export interface Reading {
   read<Result>(work: (db: Kysely<ProblemsTables>) => Promise<Result>): Promise<Result>;
 }
 
@@ -96,7 +97,7 @@ export async function loadStrips(
   async function load(role: FileRole): Promise<StrippedFile> {
     const row = rows.find((each) => each.role === role);
     return row === undefined
-      ? { strips: [], pages: [] }
+      ? { strips: [], pages: [], figures: [] }
       : StrippedFile.parse(JSON.parse(await text(await blobs.open(row.sha256))));
   }
   return { problems: await load("problems"), solutions: await load("solutions") };

@@ -1,15 +1,17 @@
 /** What instructors see of sheets. */
 
 import { z } from "zod";
-import { StrippedFile } from "#engines/documents/cutting/cut.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
+import { JobProgress, jobAbout } from "#kernel/jobs/progress.ts";
+import { StrippedFile } from "#shared/sheets/strips.ts";
 import { workInCourse } from "#slices/activities/api.ts";
 import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { moduleTitles } from "#slices/skills/api.ts";
-import { type FileRole, Mark } from "../marks/marks.ts";
+import { type FileRole, Mark, SheetText, storedMarks } from "../marks/marks.ts";
+import { readWithModel } from "../model/model-job.ts";
 import { editsSheet } from "../policy.ts";
 import { ProblemImage, SheetState, SheetWait, sheetIdField } from "../schema.ts";
-import type { ProblemSheetsTable } from "../tables.ts";
+import type { SheetSummary } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { courseProblems, sheetsIn } from "../work/open-problems.ts";
 import { loadStrips, ofSheet, pictureIdsIn, picturesOf, sheetFiles } from "./files.ts";
@@ -22,7 +24,7 @@ const summaryFields = {
   failure: serverText.meta({ description: "Why its last file couldn't be read. Empty if it could." }),
 };
 
-const summaryOf = ({ id, title, module_id, state, failure }: Omit<ProblemSheetsTable, "marks">) => ({
+const summaryOf = ({ id, title, module_id, state, failure }: SheetSummary) => ({
   sheetId: id,
   title,
   moduleId: module_id || null,
@@ -80,6 +82,8 @@ export const getSheet = operation({
       activityId: z.string().nullable(),
       isReleased: z.boolean(),
       marks: z.array(Mark),
+      texts: z.array(SheetText).meta({ description: "Empty unless a model has read its PDFs." }),
+      modelJob: JobProgress.nullable().meta({ description: "Null unless a model is reading it." }),
       fileNames: z.object({ problems: z.string().nullable(), solutions: z.string().nullable() }),
       gradedWork: z
         .array(z.object({ activityId: z.string(), title: z.string() }))
@@ -88,7 +92,7 @@ export const getSheet = operation({
     })
     .meta({ id: "Sheet" }),
   policy: editsSheet,
-  isPending: ({ state }) => state === "reading",
+  isPending: ({ state, modelJob }) => state === "reading" && modelJob === null,
   async handle({ found: { row }, db, slices }) {
     const sources = await sheetFiles.list(db, { ...ofSheet(row), name: "source" });
     const nameOf = (role: FileRole) => sources.find((each) => each.role === role)?.file_name ?? null;
@@ -97,7 +101,9 @@ export const getSheet = operation({
       version: row.version,
       activityId: row.activity_id,
       isReleased: row.is_released,
-      marks: row.marks,
+      marks: storedMarks(row),
+      texts: row.texts ?? [],
+      modelJob: row.job_token === null ? null : await jobAbout(db, [readWithModel], row.job_token),
       fileNames: { problems: nameOf("problems"), solutions: nameOf("solutions") },
       gradedWork: (await workInCourse({ database: db, slices }, row.course_id))
         .filter(({ id, graded, declared }) => id === row.activity_id || (graded && !declared.isParticipation))

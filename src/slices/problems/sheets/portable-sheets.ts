@@ -7,9 +7,9 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { PortablePart } from "#kernel/imports/portable-part.ts";
 import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
 import { problemsChanged } from "../events.ts";
-import { FileRole, Mark, marksMax } from "../marks/marks.ts";
+import { FileRole, Mark, marksMax, SheetText, textsMax } from "../marks/marks.ts";
 import { courseProblemsMax, partsMax, problemsMax, SheetState, sheetsMax } from "../schema.ts";
-import { Part } from "../stored-values.ts";
+import { Part, PictureText } from "../stored-values.ts";
 import {
   type ProblemFilesTable,
   type ProblemSheetsTable,
@@ -32,6 +32,7 @@ export const portableSheets: PortablePart<ProblemsTables, ProblemSheetsTable, Pr
   schema: rowSchema(problemsTables.problem_sheets, {
     state: SheetState,
     marks: z.array(Mark).max(marksMax),
+    texts: z.array(SheetText).max(textsMax).nullable().default(null),
     failure: reset(""),
     is_released: reset(false),
     job_token: reset(null),
@@ -95,6 +96,7 @@ export const portableProblems: PortablePart<ProblemsTables, ProblemRow, ProblemR
     text: z.string(),
     statement: z.string(),
     parts: z.array(Part).min(1).max(partsMax),
+    picture_texts: z.array(PictureText).nullable().default(null),
   }).extend({ module_id: z.string(), activity_id: z.string().nullable().default(null) }),
   max: problemsMax,
   owners: ["problem_sheet"],

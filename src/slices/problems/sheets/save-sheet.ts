@@ -1,18 +1,20 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
+import { outlineOf, spansOf } from "#shared/sheets/spans.ts";
 import { activitiesIn } from "#slices/activities/api.ts";
 import { idField, manages, onlyStaff, versionField } from "#slices/courses/api.ts";
 import { moduleIdField } from "#slices/materials/api.ts";
 import { moduleTitles } from "#slices/skills/api.ts";
 import { problemsChanged } from "../events.ts";
-import { Mark, marksMax, outlineOf, spansOf } from "../marks/marks.ts";
+import { charactersIn, Mark, marksMax, SheetText, sheetTextCharactersMax, textsMax } from "../marks/marks.ts";
 import { editsSheet, sheetRows } from "../policy.ts";
 import { courseProblemsMax, partsMax, problemsMax, sheetIdField } from "../schema.ts";
 import type { ProblemSheetsTable } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { confirmedProblems } from "../work/open-problems.ts";
 import { requireIdle } from "./add-sheet.ts";
+import { requireFit, stripCountsOf } from "./propose-marks.ts";
 import { cutSheet } from "./sheet-jobs.ts";
 
 /** Confirming is the only way in which anything of a sheet reaches students. */
@@ -27,6 +29,11 @@ export const saveSheet = operation({
     moduleId: moduleIdField.nullable().default(null),
     activityId: idField("graded work that asks these problems").nullable().default(null),
     marks: z.array(Mark).max(marksMax),
+    corrections: z
+      .array(SheetText)
+      .max(textsMax)
+      .default([])
+      .meta({ description: "Those of its `texts` that you have changed." }),
     isReleased: z
       .boolean()
       .default(false)
@@ -78,9 +85,8 @@ export const saveSheet = operation({
       .where("course_id", "=", courseId)
       .where("sheet_id", "!=", row.id)
       .execute();
-    const mistake =
-      mistakeIn(marks, row) ??
-      (isConfirmed ? whyUnready(marks, row, courseProblemsMax - others.length) : null);
+    requireFit(marks, row);
+    const mistake = isConfirmed ? whyUnready(marks, row, courseProblemsMax - others.length) : null;
     if (mistake !== null) throw invalidField("marks", mistake);
     const token = isConfirmed ? newId() : null;
     const { version } = await sheetRows.update(context, row, {
@@ -89,6 +95,7 @@ export const saveSheet = operation({
       activity_id: activityId,
       is_released: isReleased,
       marks,
+      ...(input.corrections.length > 0 && { texts: corrected(row.texts ?? [], input.corrections) }),
       failure: "",
       state: isConfirmed ? "cutting" : "draft",
       job_token: token,
@@ -98,23 +105,21 @@ export const saveSheet = operation({
   },
 });
 
-const countsOf = (row: ProblemSheetsTable) => ({
-  problems: row.problem_strips,
-  solutions: row.solution_strips,
-});
-
-/** What no page would send. */
-function mistakeIn(marks: readonly Mark[], row: ProblemSheetsTable): string | null {
-  const isMisplaced = ({ file, at, kind }: Mark) =>
-    at >= countsOf(row)[file] || (file === "solutions" && (kind === "problem" || kind === "part"));
-  return marks.some(isMisplaced) || new Set(marks.map(({ markId }) => markId)).size < marks.length
-    ? "These marks don't fit the sheet. Reload the page."
-    : null;
+/** A correction replaces the text of the same paragraph. */
+function corrected(texts: readonly SheetText[], corrections: readonly SheetText[]): SheetText[] {
+  const keyOf = ({ file, at, end, isFigure }: SheetText) => `${file} ${at} ${end} ${isFigure}`;
+  const byKey = new Map(corrections.map((each) => [keyOf(each), each]));
+  const all = texts.map((text) => byKey.get(keyOf(text)) ?? text);
+  if (byKey.values().some((each) => !all.includes(each)))
+    throw invalidField("corrections", "These corrections don't fit the sheet. Reload the page.");
+  if (charactersIn(all) > 2 * sheetTextCharactersMax)
+    throw invalidField("corrections", "The sheet's text is too long.");
+  return all;
 }
 
 /** What a draft may still have. */
 function whyUnready(marks: readonly Mark[], row: ProblemSheetsTable, room: number): string | null {
-  const spans = spansOf(marks, countsOf(row));
+  const spans = spansOf(marks, stripCountsOf(row));
   const outline = outlineOf(spans);
   const kept = outline.filter(({ problem }) => !problem.isDropped);
   const ids = new Set(
@@ -130,8 +135,12 @@ function whyUnready(marks: readonly Mark[], row: ProblemSheetsTable, room: numbe
     return "Mark where the problem begins before its first part.";
   if (spans.some(({ kind, solves }) => kind === "solution" && !ids.has(solves)))
     return "Choose the problem that each solution belongs to.";
+  if (marks.some(({ kind, solves }) => kind === "figure" && !ids.has(solves)))
+    return "Choose the problem that each figure belongs to.";
   return kept.some(
-    ({ problem, parts }) => problem.label === "" || [problem, ...parts].every(({ at, end }) => at === end),
+    ({ problem, parts }) =>
+      problem.label === "" ||
+      [problem, ...parts].every(({ at, offset, end, endOffset }) => at === end && offset === endOffset),
   )
     ? "Give each problem a number and some text."
     : null;

@@ -1,17 +1,17 @@
-/** The jobs that read a sheet's file and cut its problems. A sheet only takes the results of the job that it waits for. */
+/** The jobs that read a sheet's file and cut its problems. */
 
-import type { Kysely } from "kysely";
 import { z } from "zod";
-import { cutPages, type PageArea, type Picture, readStrips } from "#engines/documents/cutting/cut.ts";
-import { readingTypeOf, UnreadableFile } from "#engines/documents/port.ts";
+import { type Cut, cutPages, type Picture, readStrips } from "#engines/documents/cutting/cut.ts";
+import { withScannedText } from "#engines/documents/cutting/scanned-text.ts";
+import { readingTypeOf } from "#engines/documents/port.ts";
 import type { AnyNodeRun } from "#kernel/declare/job.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { storeBytes } from "#kernel/files/store-bytes.ts";
 import { problemsChanged } from "../events.ts";
-import { findMarks, withSolutions } from "../marks/find-marks.ts";
-import { FileRole, type Mark, marksMax } from "../marks/marks.ts";
-import type { ProblemSheetsTable, ProblemsTables } from "../tables.ts";
+import { proposeMarks } from "../marks/find-marks.ts";
+import { FileRole, type Mark, storedMarks } from "../marks/marks.ts";
+import type { ProblemsTables } from "../tables.ts";
 import { job } from "../tables.ts";
 import type { CutProblem } from "./cut-problems.ts";
 import { cutProblems } from "./cut-problems.ts";
@@ -25,9 +25,9 @@ import {
   sheetFiles,
   storePicture,
 } from "./files.ts";
+import { courseConventions } from "./propose-marks.ts";
+import { asFailure, type Failed, failSheet, Order, release, waitingSheet } from "./waiting.ts";
 
-const Order = z.object({ courseId: z.string(), sheetId: z.string(), token: z.string() });
-type Order = z.output<typeof Order>;
 const Source = z.object({
   file_name: z.string(),
   media_type: z.string(),
@@ -40,35 +40,6 @@ const ReadOrder = Order.extend({ role: FileRole, source: Source });
 const filesPerChunk = 40;
 const cutsMax = 1_500;
 
-/** The sheet, if it still waits for this job. */
-function waitingSheet(
-  db: Kysely<ProblemsTables>,
-  { sheetId, token }: Order,
-): Promise<ProblemSheetsTable | undefined> {
-  return db
-    .selectFrom("problem_sheets")
-    .selectAll()
-    .where("id", "=", sheetId)
-    .where("job_token", "=", token)
-    .executeTakeFirst();
-}
-
-/** Ends the wait. The new version tells open pages that the marks may have changed. */
-async function release(
-  tx: Kysely<ProblemsTables>,
-  sheet: ProblemSheetsTable,
-  changes: Partial<ProblemSheetsTable>,
-): Promise<void> {
-  const columns = {
-    state: "draft",
-    failure: "",
-    job_token: null,
-    version: sheet.version + 1,
-    ...changes,
-  } as const;
-  await tx.updateTable("problem_sheets").set(columns).where("id", "=", sheet.id).execute();
-}
-
 const shared = {
   lane: lanes.documents,
   attemptsMax: 3,
@@ -76,11 +47,7 @@ const shared = {
     const sheet = await waitingSheet(step.tx, step.input);
     if (sheet !== undefined) await keepFiles(step, sheet, step.chunk.files);
   },
-  async fail({ tx, input }: Step<ProblemsTables> & { input: Order }) {
-    const sheet = await waitingSheet(tx, input);
-    if (sheet !== undefined)
-      await release(tx, sheet, { failure: "The server couldn't finish this. Try again." });
-  },
+  fail: failSheet,
 } as const;
 
 /** Stores pictures as they come, and commits them a chunk at a time. */
@@ -97,14 +64,6 @@ function pictureSaver(
     if (waiting.push(await storePicture(services, role, picture)) === filesPerChunk) await flush();
   }
   return { ids, onPicture, flush };
-}
-
-type Failed = { failure: string };
-
-/** Another attempt wouldn't make a file readable. */
-function asFailure(error: unknown): Failed {
-  if (error instanceof UnreadableFile) return { failure: error.message };
-  throw error;
 }
 
 type Read = { marks: Mark[]; count: number; strips: Stored };
@@ -128,28 +87,21 @@ export const readSheet = job<z.output<typeof ReadOrder>, Read | Failed, { files:
       signal,
       onPicture,
     };
-    const file = await readStrips(cutting, readingTypeOf(source.media_type, source.file_name)).catch(
-      asFailure,
-    );
-    if ("failure" in file) return file;
+    const read = await readStrips(cutting, readingTypeOf(source.media_type, source.file_name)).catch(asFailure);
+    if ("failure" in read) return read;
     await flush();
-    const { strips } = file;
-    const own = sheet.marks.filter((mark) => mark.file === "problems");
-    const marks =
-      role === "problems"
-        ? findMarks(strips)
-        : withSolutions(own, (await loadStrips(run, services.blobs, sheet)).problems.strips, {
-            file: role,
-            strips,
-            from: 0,
-          });
+    const file = await withScannedText(cutting, read);
+    const own = role === "problems" ? [] : storedMarks(sheet).filter((mark) => mark.file === "problems");
+    const files = { ...(await loadStrips(run, services.blobs, sheet)), [role]: file };
+    const conventions = await courseConventions(run, services.blobs, sheet);
+    const marks = proposeMarks(files, { marks: own, conventions, only: role === "solutions" ? role : undefined });
     const { sha256, bytes } = await storeBytes(
       services,
       "system:problems",
       Buffer.from(JSON.stringify(file)),
     );
     const stored = { role, name: "strips", media_type: "application/json", sha256, bytes };
-    return { marks: marks.slice(0, marksMax), count: strips.length, strips: stored };
+    return { marks, count: file.strips.length, strips: stored };
   },
   async finish(step) {
     const { tx, input, result } = step;
@@ -161,7 +113,8 @@ export const readSheet = job<z.output<typeof ReadOrder>, Read | Failed, { files:
     await keepFiles(step, sheet, [result.strips, { ...input.source, role: input.role, name: "source" }]);
     const count =
       input.role === "problems" ? { problem_strips: result.count } : { solution_strips: result.count };
-    await release(tx, sheet, { marks: result.marks, ...count, ...earlier });
+    const texts = sheet.texts?.filter(({ file }) => file !== input.role) ?? null;
+    await release(tx, sheet, { marks: result.marks, texts, ...count, ...earlier });
   },
 });
 
@@ -177,9 +130,10 @@ export const cutSheet = job<Order, { problems: CutProblem[] } | Failed, { files:
     const sheet = await run.read((db) => waitingSheet(db, input));
     if (sheet === undefined) return { failure: "" };
     const files = await loadStrips(run, services.blobs, sheet);
+    const marked = { marks: storedMarks(sheet), texts: sheet.texts ?? [] };
     // The first pass only finds out which pictures are needed.
-    const areas: Record<FileRole, PageArea[]> = { problems: [], solutions: [] };
-    cutProblems(sheet.marks, files, (file, area) => String(areas[file].push(area)));
+    const areas: Record<FileRole, Cut[]> = { problems: [], solutions: [] };
+    cutProblems(marked, files, (file, area) => String(areas[file].push(area)));
     const count = areas.problems.length + areas.solutions.length;
     if (count > cutsMax) return { failure: "This sheet has too many parts. Split it into smaller files." };
     const { ids, onPicture, flush } = pictureSaver(run, "cuts", count);
@@ -205,7 +159,7 @@ export const cutSheet = job<Order, { problems: CutProblem[] } | Failed, { files:
     await flush();
     return {
       problems: cutProblems(
-        sheet.marks,
+        marked,
         files,
         (file, area) => imageIds.get(JSON.stringify([file, area])) ?? "",
       ),

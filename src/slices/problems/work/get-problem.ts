@@ -5,7 +5,7 @@ import { resultField } from "#slices/question-bank/api.ts";
 import { worksInCourse } from "../policy.ts";
 import { ProblemImage, ProblemState, problemIdField } from "../schema.ts";
 import { pictureIdsIn, picturesOf } from "../sheets/files.ts";
-import type { Part, PartWork } from "../stored-values.ts";
+import { type Part, type PartWork, PictureText } from "../stored-values.ts";
 import { operation } from "../tables.ts";
 import { dueAtOf, latestAttempt, shownWork, stateOf, stepCountOf, workOn } from "./attempts.ts";
 import { requireOpenProblem } from "./open-problems.ts";
@@ -85,6 +85,7 @@ export const getProblem = operation({
         .meta({ description: "When a missed problem comes back, in milliseconds UTC." }),
       nextProblemId: z.string().nullable().meta({ description: "On the same sheet." }),
       images: z.array(ProblemImage),
+      texts: z.array(PictureText).meta({ description: "For those of the images that have one." }),
     })
     .meta({ id: "Problem" }),
   policy: worksInCourse,
@@ -98,7 +99,7 @@ export const getProblem = operation({
     const work = shownWork(latest, now);
     const parts = row.parts.map((part) => shownPart(part, workOn(work, part.partId)));
     const next = all[all.findIndex(({ id }) => id === row.id) + 1];
-    const written = [row.statement, parts.map(({ statement, steps }) => [statement, steps])];
+    const imageIds = pictureIdsIn([row.statement, parts.map(({ statement, steps }) => [statement, steps])]);
     return {
       sheetTitle: sheet.title,
       label: row.label,
@@ -107,7 +108,8 @@ export const getProblem = operation({
       state: stateOf(latest, now),
       dueAt: latest === undefined ? null : dueAtOf(latest),
       nextProblemId: next?.sheet.id === sheet.id ? next.id : null,
-      images: await picturesOf(db, sheet, pictureIdsIn(written)),
+      images: await picturesOf(db, sheet, imageIds),
+      texts: imageIds.flatMap((id) => row.picture_texts?.find(({ imageId }) => imageId === id) ?? []),
     };
   },
 });

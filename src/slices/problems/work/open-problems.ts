@@ -8,14 +8,11 @@ import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { awaitedWork } from "#slices/activities/api.ts";
 import { loadCourseAccess, teaches } from "#slices/courses/api.ts";
 import { moduleTitles } from "#slices/skills/api.ts";
-import type { ProblemSheetsTable, ProblemsTables } from "../tables.ts";
+import type { ProblemsTables, SheetSummary } from "../tables.ts";
 import { withNoticed, withWaits } from "./withheld.ts";
 
-/** Without their marks, oldest first. */
-export function sheetsIn(
-  db: Kysely<ProblemsTables>,
-  courseId: string,
-): Promise<Omit<ProblemSheetsTable, "marks">[]> {
+/** Without their marks and texts, oldest first. */
+export function sheetsIn(db: Kysely<ProblemsTables>, courseId: string): Promise<SheetSummary[]> {
   return db
     .selectFrom("problem_sheets")
     .select([

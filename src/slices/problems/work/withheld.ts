@@ -10,7 +10,7 @@ import { allActivitiesIn, kindOf, loadOver, loadTask, workOpenTo } from "#slices
 import { loadClosedSources, materialsWithFiles } from "#slices/materials/api.ts";
 import type { SheetWait } from "../schema.ts";
 import { sheetFiles } from "../sheets/files.ts";
-import type { ProblemSheetsTable, ProblemsTables } from "../tables.ts";
+import type { ProblemSheetsTable, ProblemsTables, SheetSummary } from "../tables.ts";
 
 /** Texts that share this many runs of words were copied from each other. A short problem needs half of its own. */
 const copied = { runLength: 6, runs: 14 };
@@ -26,7 +26,7 @@ function hasWordsOf(task: ReadonlySet<string>, problem: string): boolean {
   return own.size > 0 && sharedCount(own, task) >= Math.min(copied.runs, own.size / 2);
 }
 
-type Listed = { readonly text: string; readonly sheet: Omit<ProblemSheetsTable, "marks"> };
+type Listed = { readonly text: string; readonly sheet: SheetSummary };
 
 /** Returns a function that lists the hashes of all files that a sheet has or had. */
 async function loadHashes(database: Database, courseId: string) {

@@ -1,12 +1,13 @@
 /** What the pages of an exam share: its addresses and its pictures. */
 
 import { useParams } from "@tanstack/react-router";
-import type { CSSProperties, MouseEvent, ReactNode } from "react";
+import type { MouseEvent, ReactNode } from "react";
 import { read } from "../../client/client.ts";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useRead } from "../../client/data.ts";
 import { atNode, startDownload } from "../../client/nodes.ts";
 import { PatientImage } from "../../shared/files/patient-image.tsx";
+import { placeIn } from "../../shared/regions/place-in.ts";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { text } from "../../ui/text.ts";
 import { reasonOf, toast } from "../../ui/toast.tsx";
@@ -35,17 +36,6 @@ export function useExam() {
 
 /** Over HTTP, every file in an answer has an address. */
 export const urlOf = (file: object) => ("url" in file ? atNode(String(file.url)) : "");
-
-/** Where `box` lies in a picture that shows `frame`. */
-export function placeIn(frame: Box, { left, top, right, bottom }: Box): CSSProperties {
-  const [width, height] = [(frame.right - frame.left) / 100, (frame.bottom - frame.top) / 100];
-  return {
-    left: `${(left - frame.left) / width}%`,
-    top: `${(top - frame.top) / height}%`,
-    width: `${(right - left) / width}%`,
-    height: `${(bottom - top) / height}%`,
-  };
-}
 
 /** A scan that opens in full size. */
 export function Scan({

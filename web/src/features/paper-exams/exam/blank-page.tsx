@@ -1,11 +1,11 @@
 /** One page of the blank exam, with its regions. */
 
+import { Region } from "../../../shared/regions/region.tsx";
 import { Menu } from "../../../ui/menu.tsx";
 import { text } from "../../../ui/text.ts";
 import { PaperPicture, pageName } from "../exam-page.tsx";
 import type { Edited, Layout, Question } from "./layout.ts";
 import { letterOfBox, withNewQuestion, withQuestion } from "./layout.ts";
-import { Region } from "./region.tsx";
 
 interface BlankPageProps {
   readonly page: Layout["pages"][number];

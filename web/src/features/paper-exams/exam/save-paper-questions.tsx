@@ -104,7 +104,7 @@ function Editor({ saved, isHomework }: { readonly saved: Layout; readonly isHome
                 onChange={change}
               />
             ))}
-            <p id="paper-region-keys" className="faint">
+            <p id="region-keys" className="faint">
               {text("paper.regionKeys")}
             </p>
           </div>

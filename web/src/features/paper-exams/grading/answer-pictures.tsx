@@ -5,11 +5,12 @@ import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { isShortcut, useKeys } from "../../../shared/grading/keys.ts";
+import { placeIn } from "../../../shared/regions/place-in.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import type { Note } from "../exam-page.tsx";
-import { missingText, numbered, PaperPicture, placeIn } from "../exam-page.tsx";
+import { missingText, numbered, PaperPicture } from "../exam-page.tsx";
 import { WholePaper } from "../papers/graded-paper.tsx";
 
 export type Answer = ReadOutput<"paper-exams.getPaperAnswer">;

@@ -2,6 +2,8 @@
 
 import { Link, useNavigate, useParams } from "@tanstack/react-router";
 import { useMemo, useState } from "react";
+import { inOrder } from "../../../../../src/shared/sheets/spans.ts";
+import { warningsOf } from "../../../../../src/shared/sheets/warnings.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { draftOf, forgetDraft, keepField } from "../../../client/drafts.ts";
@@ -9,24 +11,33 @@ import { useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { imageUrlOf } from "../../../shared/markdown/markdown-image.tsx";
 import { Button } from "../../../ui/button.tsx";
+import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Skeleton } from "../../../ui/elements.tsx";
-import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
-import { TextField } from "../../../ui/forms/fields.tsx";
-import { limitOf } from "../../../ui/forms/form-for.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { AddFile } from "./add-file.tsx";
 import { MarkedFile } from "./marked-file.tsx";
-import { inOrder, type Sheet, targetsOf } from "./marks.ts";
+import {
+  hasProposedAnswer,
+  type Mark,
+  type Sheet,
+  type SheetText,
+  targetsOf,
+  withProposedAnswer,
+} from "./marks.ts";
+import { Proposal } from "./propose-marks.tsx";
+import { type Fields, SheetFields } from "./sheet-fields.tsx";
+import { Warnings } from "./sheet-warnings.tsx";
+import { ModelProgress, StartSheetModel } from "./start-sheet-model.tsx";
 import { waitingText } from "./waiting-text.ts";
 import "../messages.ts";
 import "../problems.css";
 
-type Edited = Pick<Sheet, "title" | "moduleId" | "activityId" | "isReleased" | "marks">;
+type Edited = Fields & Readonly<{ marks: Mark[]; corrections: SheetText[] }>;
 
-/** A select can't have an empty key. */
-const none = "none";
+const isSameParagraph = (one: SheetText, other: SheetText) =>
+  one.file === other.file && one.at === other.at && one.isFigure === other.isFigure;
 
 export function SheetPage() {
   const { courseId } = useCourse();
@@ -39,11 +50,16 @@ export function SheetPage() {
             {text("sheet.back")}
           </Link>
           {sheet.failure !== "" && (
-            <Notice tone="danger" title={text("sheet.failed")}>
+            <Notice
+              tone="danger"
+              title={text(sheet.fileNames.problems !== null ? "sheet.unfinished" : "sheet.failed")}
+            >
               <p>{sheet.failure}</p>
             </Notice>
           )}
-          {sheet.state === "reading" ? (
+          {sheet.modelJob !== null ? (
+            <ModelProgress sheet={sheet} />
+          ) : sheet.state === "reading" ? (
             <div className="stack">
               <h2>{text("sheet.reading")}</h2>
               <Skeleton />
@@ -61,21 +77,21 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
   const { courseId } = useCourse();
   const { sheetId, version, fileNames } = sheet;
   const navigate = useNavigate();
-  const draft = `sheet:${sheetId}:${version}`;
+  const draft = `sheet-marks:${sheetId}:${version}`;
   // Every earlier state is kept, for Undo. The last one also outlives the page.
-  const [history, setHistory] = useState<readonly Edited[]>(() => {
-    const saved = {
-      title: sheet.title,
-      moduleId: sheet.moduleId,
-      activityId: sheet.activityId,
-      isReleased: sheet.isReleased,
-      marks: inOrder(sheet.marks),
-    };
-    const kept = draftOf(draft).edited as Edited | undefined;
-    return kept === undefined ? [saved] : [saved, kept];
+  const [saved] = useState<Edited>(() => {
+    const { title, moduleId, activityId, isReleased, marks } = sheet;
+    return { title, moduleId, activityId, isReleased, marks: inOrder(marks), corrections: [] };
   });
-  const edited = history.at(-1) ?? sheet;
-  const isChanged = history.length > 1;
+  const [history, setHistory] = useState<readonly Edited[]>(() => {
+    const kept = draftOf(draft).edited as Edited | undefined;
+    return kept === undefined ? [] : [kept];
+  });
+  const [exampleId, setExampleId] = useState<number | null>(null);
+  const [isChecking, setChecking] = useState(false);
+  const edited = history.at(-1) ?? saved;
+  const { marks, corrections } = edited;
+  const isChanged = history.length > 0;
   const strips = useRead("problems.getSheetStrips", { sheetId });
   const imageUrl = useMemo(() => imageUrlOf(strips.data?.images ?? []), [strips.data]);
   const listed = useRead("problems.listSheets", { courseId }).data?.sheets.find(
@@ -85,15 +101,15 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
 
   function show(next: readonly Edited[]) {
     setHistory(next);
-    if (next.length > 1) keepField(draft, "edited", next.at(-1));
+    if (next.length > 0) keepField(draft, "edited", next.at(-1));
     else forgetDraft(draft);
   }
   const change = (changes: Partial<Edited>) => show([...history, { ...edited, ...changes }]);
 
-  async function save(isConfirmed: boolean) {
-    const { title, moduleId, activityId, isReleased, marks } = edited;
-    await saving.run({ sheetId, version, title, moduleId, activityId, isReleased, marks, isConfirmed });
+  async function save(isConfirmed: boolean): Promise<number> {
+    const result = await saving.run({ sheetId, version, ...edited, isConfirmed });
     forgetDraft(draft);
+    return result.version;
   }
 
   async function confirm() {
@@ -102,20 +118,34 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
     await navigate({ to: "/courses/$courseId/guide", params: { courseId }, hash: "sheets" });
   }
 
-  const targets = targetsOf(edited.marks).filter(({ problem }) => !problem.isDropped);
+  const targets = targetsOf(marks).filter(({ problem }) => !problem.isDropped);
   const count = new Set(targets.map(({ problem }) => problem)).size;
   const solved = new Set(
     targets
-      .filter(({ markId }) =>
-        edited.marks.some(({ kind, solves }) => kind === "solution" && solves === markId),
-      )
+      .filter(({ markId }) => marks.some(({ kind, solves }) => kind === "solution" && solves === markId))
       .map(({ problem }) => problem),
   ).size;
+  const warnings = useMemo(() => (strips.data ? warningsOf(marks, strips.data) : []), [marks, strips.data]);
+  const unsolved = new Set(
+    warnings.flatMap((warning) => (warning.kind === "noSolution" ? warning.markId : [])),
+  );
+  const answerCount = marks.filter(hasProposedAnswer).length;
+  const texts = sheet.texts.map((each) => corrections.find((other) => isSameParagraph(each, other)) ?? each);
+  const correct = (paragraph: SheetText) =>
+    change({ corrections: [...corrections.filter((each) => !isSameParagraph(each, paragraph)), paragraph] });
   const editing = {
     imageUrl,
-    marks: edited.marks,
-    onChange: (marks: readonly Edited["marks"][number][]) => change({ marks: inOrder(marks) }),
+    marks,
+    onChange(next: readonly Mark[], example?: Mark) {
+      change({ marks: inOrder(next) });
+      // Typing the new mark's label keeps the proposal for it.
+      const hasOthersChanged = next.some((mark) => mark.markId !== exampleId && !marks.includes(mark));
+      if (example !== undefined || hasOthersChanged) setExampleId(example?.markId ?? null);
+    },
   };
+  // The instructor may have confirmed another sheet since this one was read.
+  const isUntouched =
+    !isChanged && listed?.problems === 0 && texts.length === 0 && marks.every(({ isProposed }) => isProposed);
   const addSolutions = (
     <AddFile
       label={text(fileNames.solutions === null ? "sheet.addSolutions" : "sheet.replaceSolutions")}
@@ -131,48 +161,20 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
           <h2>
             <bdi>{sheet.title}</bdi>
           </h2>
-          <p className="soft">{text(edited.marks.length === 0 ? "sheet.noneFound" : "sheet.intro")}</p>
+          <p className="soft">{text(marks.length === 0 ? "sheet.noneFound" : "sheet.intro")}</p>
         </div>
         {listed !== undefined && listed.withheld > 0 && <Notice>{waitingText(listed)}</Notice>}
-        <div className="sheet-fields">
-          <TextField
-            label={text("title")}
-            maxLength={limitOf("problems.saveSheet", "title")}
-            isKept={false}
-            isRequired
-            value={edited.title}
-            onChange={(title) => change({ title })}
-          />
-          <Select
-            label={text("sheet.module")}
-            options={[
-              { value: none, label: text("sheet.noModule") },
-              ...sheet.modules.map(({ moduleId, title }) => ({ value: moduleId, label: title })),
-            ]}
-            value={edited.moduleId ?? none}
-            onChange={(id) => change({ moduleId: id === none ? null : id })}
-          />
-          <Select
-            label={text("sheet.graded")}
-            options={[
-              { value: none, label: text("sheet.notGraded") },
-              ...sheet.gradedWork.map(({ activityId, title }) => ({ value: activityId, label: title })),
-            ]}
-            value={edited.activityId ?? none}
-            onChange={(id) => change({ activityId: id === none ? null : id })}
-          />
-        </div>
-        {edited.activityId !== null && !edited.isReleased && (
-          <p className="field-hint">{text("sheet.gradedHint")}</p>
-        )}
-        <Checkbox isSelected={edited.isReleased} onChange={(isReleased) => change({ isReleased })}>
-          {text("sheet.released")}
-        </Checkbox>
+        <SheetFields {...{ sheet, edited }} onChange={change} />
         {fileNames.solutions === null && solved < count && <IfOpen>{addSolutions}</IfOpen>}
+        <IfOpen>
+          <StartSheetModel sheetId={sheetId} save={async () => (isChanged ? save(false) : version)} />
+        </IfOpen>
+        {isUntouched && <Proposal {...editing} sheetId={sheetId} />}
+        {texts.length > 0 && <Notice>{text("sheet.byModel")}</Notice>}
       </div>
       <Loaded of={strips}>
         {(files) => (
-          <div className="sheet-files">
+          <div className="sheet-files" data-has-text={texts.length > 0 || undefined}>
             {(["problems", "solutions"] as const).map(
               (role) =>
                 fileNames[role] !== null && (
@@ -180,7 +182,16 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
                     <h3>
                       <bdi>{fileNames[role]}</bdi>
                     </h3>
-                    <MarkedFile {...editing} {...{ role }} file={files[role]} />
+                    <MarkedFile
+                      {...editing}
+                      {...{ role, texts, unsolved }}
+                      file={files[role]}
+                      onCorrect={correct}
+                      noteAt={({ markId, kind }) =>
+                        markId === exampleId &&
+                        kind !== "skip" && <Proposal {...editing} {...{ sheetId, exampleId }} />
+                      }
+                    />
                     {role === "solutions" && <IfOpen>{addSolutions}</IfOpen>}
                   </section>
                 ),
@@ -195,6 +206,16 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
             <p className="grow" aria-live="polite">
               {text("sheet.summary", { count, solved })}
             </p>
+            {answerCount > 0 && (
+              <Button look="quiet" icon="key" onPress={() => editing.onChange(marks.map(withProposedAnswer))}>
+                {text("sheet.useAnswers", { count: answerCount })}
+              </Button>
+            )}
+            {warnings.length > 0 && (
+              <Button look="quiet" icon="warn" onPress={() => setChecking(true)}>
+                {text("sheet.toCheck", { count: warnings.length })}
+              </Button>
+            )}
             <Button look="quiet" isDisabled={!isChanged} onPress={() => show(history.slice(0, -1))}>
               {text("undo")}
             </Button>
@@ -212,13 +233,26 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
             <Button
               look="primary"
               isPending={saving.isPending || sheet.state === "cutting"}
-              onPress={() => void confirm().catch(() => {})}
+              isDisabled={strips.data === undefined}
+              onPress={() => (warnings.length > 0 ? setChecking(true) : void confirm().catch(() => {}))}
             >
               {text("sheet.confirm")}
             </Button>
           </div>
         </div>
       </IfOpen>
+      <ConfirmDialog
+        title={text("sheet.checkTitle")}
+        isOpen={isChecking}
+        onClose={() => setChecking(false)}
+        confirmLabel={text("sheet.confirm")}
+        cancelLabel={text("sheet.goOn")}
+        onConfirm={confirm}
+      >
+        {strips.data && (
+          <Warnings {...editing} warnings={warnings} files={strips.data} onLeave={() => setChecking(false)} />
+        )}
+      </ConfirmDialog>
     </>
   );
 }

@@ -1,69 +1,108 @@
 /** One file of a sheet as its author made it, divided at its marks. */
 
-import { type CSSProperties, lazy, memo, Suspense, useId, useState } from "react";
-import { Markdown } from "../../../shared/markdown/markdown.tsx";
-import { Button, IconButton } from "../../../ui/button.tsx";
-import { Badge } from "../../../ui/elements.tsx";
-import { TextField } from "../../../ui/forms/fields.tsx";
-import { limitOf } from "../../../ui/forms/form-for.ts";
-import { Icon } from "../../../ui/icon.tsx";
-import { Menu } from "../../../ui/menu.tsx";
-import { text } from "../../../ui/text.ts";
-import { asKind, type Mark, newMark, type SheetFile, type Target, targetsOf } from "./marks.ts";
-
-const KeyReading = lazy(async () => ({ default: (await import("./key-reading.tsx")).KeyReading }));
-
-interface Editing {
-  readonly marks: readonly Mark[];
-  readonly onChange: (marks: readonly Mark[]) => void;
-}
+import { Fragment, type ReactNode } from "react";
+import { overlap, type Place, piecesOf, spansOf } from "../../../../../src/shared/sheets/spans.ts";
+import { FigureBar } from "./figure-bar.tsx";
+import { MarkBar } from "./mark-bar.tsx";
+import {
+  type Editing,
+  type Mark,
+  newMark,
+  type SheetFile,
+  type SheetText,
+  stripId,
+  targetsOf,
+} from "./marks.ts";
+import { ParagraphText } from "./paragraph-text.tsx";
+import { SheetPiece } from "./sheet-piece.tsx";
 
 interface MarkedFileProps extends Editing {
   readonly role: Mark["file"];
   readonly file: SheetFile;
-  readonly imageUrl: (id: string) => string | null;
+  /** Shown beside the pictures. */
+  readonly texts: readonly SheetText[];
+  readonly onCorrect: (text: SheetText) => void;
+  /** The ids of the problems and parts that have no solution. */
+  readonly unsolved: ReadonlySet<number>;
+  /** What to show under a mark's bar. */
+  readonly noteAt: (mark: Mark) => ReactNode;
 }
 
-export function MarkedFile({ role, file, imageUrl, marks, onChange }: MarkedFileProps) {
+export function MarkedFile({ role, file, texts, onCorrect, unsolved, noteAt, ...editing }: MarkedFileProps) {
+  const { marks, onChange, imageUrl } = editing;
   const own = marks.filter((mark) => mark.file === role);
+  const spans = spansOf(own, { problems: file.strips.length, solutions: file.strips.length });
+  const figures = own.filter(({ kind }) => kind === "figure");
   const targets = targetsOf(marks);
-  const divide = (at: number) => onChange([...marks, newMark(marks, role, at)]);
-  const strips = (from: number, to: number, isMarked: boolean) =>
-    file.strips.slice(from, to).map((strip, offset) => {
-      const at = from + offset;
-      return (
-        <div key={at} className="sheet-strip">
-          {(offset > 0 || !isMarked) && (
-            // Keyboards use "Divide" and the arrows of a mark instead of a stop on every line.
-            <button
-              type="button"
-              className="sheet-divide"
-              tabIndex={at === 0 ? 0 : -1}
-              title={text("sheet.divideHere")}
-              aria-label={text("sheet.divideHere")}
-              onClick={() => divide(at)}
-            >
-              <Icon name="plus" />
-            </button>
-          )}
-          <Strip strip={strip} pages={file.pages} imageUrl={imageUrl} />
+
+  function divide(place: Place) {
+    const mark = newMark(marks, role, place, file);
+    onChange([...marks, mark], mark);
+  }
+
+  function contents(stretch: Parameters<typeof piecesOf>[1], isMarked: boolean) {
+    const pieces = piecesOf(file.strips, stretch);
+    const beginning = texts.filter(
+      (each) => each.file === role && pieces.some(({ at, offset }) => at === each.at && offset === 0),
+    );
+    // Each paragraph of the text gets a row, beside the lines that it was read from.
+    const rows = Map.groupBy(pieces, ({ at }) => beginning.findLast((each) => each.at <= at)?.at);
+    return [...rows].map(([first, lines]) => (
+      <div key={first ?? -1} className={texts.length > 0 ? "sheet-row" : undefined}>
+        <div>
+          {lines.map((piece) => (
+            <Fragment key={piece.at}>
+              {figures.map(
+                (figure) =>
+                  figure.at === piece.at &&
+                  piece.offset === 0 && (
+                    <FigureBar key={figure.markId} {...editing} {...{ figure, file, targets }} />
+                  ),
+              )}
+              <SheetPiece
+                id={piece.offset === 0 ? stripId({ file: role, at: piece.at }) : undefined}
+                {...{ piece, imageUrl }}
+                pages={file.pages}
+                figures={figures.flatMap(({ area }) =>
+                  area && piece.area && overlap(area, piece.area) ? area : [],
+                )}
+                isFirst={isMarked && piece === pieces[0]}
+                onDivide={divide}
+              />
+            </Fragment>
+          ))}
         </div>
-      );
-    });
-  const first = own[0]?.at ?? file.strips.length;
+        <div>
+          {beginning.map(
+            (each) =>
+              each.at === first && (
+                <ParagraphText key={String(each.isFigure)} paragraph={each} onChange={onCorrect} />
+              ),
+          )}
+        </div>
+      </div>
+    ));
+  }
+
+  const [first] = spans;
+  const before = { at: 0, offset: 0, end: first?.at ?? file.strips.length, endOffset: first?.offset ?? 0 };
   return (
     <div className="sheet-file">
-      {first > 0 && (
+      {before.end + before.endOffset > 0 && (
         <div className="sheet-segment" data-kind="skip">
-          {strips(0, first, false)}
+          {contents(before, false)}
         </div>
       )}
-      {own.map((mark, at) => {
-        const end = own[at + 1]?.at ?? file.strips.length;
+      {spans.map(({ end, endOffset, ...mark }, at) => {
         const target = targets.find(
           ({ markId }) => markId === (mark.kind === "solution" ? mark.solves : mark.markId),
         );
-        const room = { from: own[at - 1]?.at ?? 0, to: Math.min(end, file.strips.length - 1) };
+        const room = { from: spans[at - 1]?.at ?? 0, to: Math.min(end, file.strips.length - 1) };
+        const step =
+          at -
+          spans.findLastIndex(
+            (each, place) => place < at && (each.kind !== "solution" || each.solves !== mark.solves),
+          );
         return (
           <div
             key={mark.markId}
@@ -71,177 +110,16 @@ export function MarkedFile({ role, file, imageUrl, marks, onChange }: MarkedFile
             data-kind={target?.problem.isDropped ? "skip" : mark.kind}
           >
             <MarkBar
-              {...{ mark, marks, onChange, targets, room }}
-              onDivide={end - mark.at > 1 ? () => divide(mark.at + 1) : null}
+              {...editing}
+              {...{ mark, file, targets, room, step }}
+              isUnsolved={unsolved.has(mark.markId)}
+              onDivide={end - mark.at > 1 ? () => divide({ at: mark.at + 1, offset: 0 }) : null}
             />
-            {strips(mark.at, end, true)}
+            {noteAt(mark)}
+            {contents({ ...mark, end, endOffset }, true)}
           </div>
         );
       })}
     </div>
-  );
-}
-
-const Strip = memo(function Strip({
-  strip,
-  pages,
-  imageUrl,
-}: Pick<MarkedFileProps, "imageUrl"> & {
-  readonly strip: SheetFile["strips"][number];
-  readonly pages: SheetFile["pages"];
-}) {
-  const { area, markdown } = strip;
-  const page = pages[(area?.page ?? 0) - 1];
-  if (area === null || page === undefined)
-    return (
-      <div dir="auto">
-        <Markdown source={markdown} imageUrl={imageUrl} />
-      </div>
-    );
-  const [width, height] = [area.right - area.left, Math.max(1, area.bottom - area.top)];
-  const place: CSSProperties = {
-    width: `${(100 * page.width) / width}%`,
-    left: `${(-100 * area.left) / width}%`,
-    top: `${(-100 * area.top) / height}%`,
-  };
-  return (
-    <div className="sheet-picture" style={{ aspectRatio: width / height }}>
-      <img src={imageUrl(page.imageId) ?? undefined} alt={strip.text} style={place} />
-    </div>
-  );
-});
-
-interface MarkBarProps extends Editing {
-  readonly mark: Mark;
-  readonly targets: readonly Target[];
-  /** The strips that it can move to. */
-  readonly room: Readonly<Record<"from" | "to", number>>;
-  readonly onDivide: (() => void) | null;
-}
-
-function MarkBar({ mark, marks, onChange, targets, room, onDivide }: MarkBarProps) {
-  const { kind, markId, at } = mark;
-  const [isOpened, setOpened] = useState(false);
-  const nameId = useId();
-  const set = (changes: Partial<Mark>) =>
-    onChange(marks.map((each) => (each === mark ? { ...mark, ...changes } : each)));
-  const kinds =
-    mark.file === "problems"
-      ? (["problem", "part", "solution", "skip"] as const)
-      : (["solution", "skip"] as const);
-  const isAsked = kind === "problem" || kind === "part";
-  const hasParts =
-    kind === "problem" && targets.some((each) => each.problem === mark && each.markId !== markId);
-  const isSolved = targets.some(
-    (each) =>
-      each.problem === mark &&
-      marks.some((other) => other.kind === "solution" && other.solves === each.markId),
-  );
-  const showsHelp = isAsked && (isOpened || mark.hint !== "" || mark.answer !== "");
-  const actions = [
-    ...(onDivide === null ? [] : [{ id: "divide", label: text("sheet.divide"), run: onDivide }]),
-    { id: "join", label: text("sheet.join"), run: () => onChange(marks.filter((each) => each !== mark)) },
-  ];
-  return (
-    <fieldset className="bare sheet-mark" aria-labelledby={nameId}>
-      <span id={nameId} hidden>{`${text(`sheet.kind.${kind}`)} ${mark.label}`}</span>
-      <div className="sheet-bar">
-        <select
-          className="input"
-          aria-label={text("sheet.kind")}
-          value={kind}
-          onChange={({ target }) => set(asKind(marks, mark, kinds[target.selectedIndex] ?? kind))}
-        >
-          {kinds.map((each) => (
-            <option key={each} value={each}>
-              {text(`sheet.kind.${each}`)}
-            </option>
-          ))}
-        </select>
-        {isAsked && (
-          <input
-            className="input sheet-label"
-            aria-label={text("sheet.label")}
-            maxLength={limitOf("problems.saveSheet", "marks.label")}
-            value={mark.label}
-            onChange={({ target }) => set({ label: target.value })}
-          />
-        )}
-        {kind === "solution" && (
-          <select
-            className="input"
-            aria-label={text("sheet.solves")}
-            value={mark.solves}
-            onChange={({ target }) => set({ solves: Number(target.value) })}
-          >
-            {!targets.some((each) => each.markId === mark.solves) && (
-              <option value={mark.solves}>{text("sheet.choose")}</option>
-            )}
-            {targets.map((each) => (
-              <option key={each.markId} value={each.markId}>
-                {each.name}
-              </option>
-            ))}
-          </select>
-        )}
-        {kind === "problem" && !isSolved && !mark.isDropped && (
-          <Badge tone="warm">{text("sheet.noSolution")}</Badge>
-        )}
-        <span className="grow" />
-        {kind === "problem" && (
-          <Button look="quiet" onPress={() => set({ isDropped: !mark.isDropped })}>
-            {text(mark.isDropped ? "sheet.keep" : "sheet.drop")}
-          </Button>
-        )}
-        {isAsked && !showsHelp && (
-          <IconButton icon="key" label={text("sheet.addHelp")} onPress={() => setOpened(true)} />
-        )}
-        <IconButton
-          icon="up"
-          label={text("sheet.earlier")}
-          isDisabled={at <= room.from}
-          onPress={() => set({ at: at - 1 })}
-        />
-        <IconButton
-          icon="down"
-          label={text("sheet.later")}
-          isDisabled={at >= room.to}
-          onPress={() => set({ at: at + 1 })}
-        />
-        <Menu label={text("sheet.more")} actions={actions} />
-      </div>
-      {showsHelp && (
-        <div className="sheet-help">
-          {!hasParts && (
-            <div className="stack-tight">
-              <TextField
-                label={text("sheet.answer")}
-                hint={text("sheet.answerHint")}
-                maxLength={limitOf("problems.saveSheet", "marks.answer")}
-                isKept={false}
-                value={mark.answer}
-                onChange={(answer) => {
-                  setOpened(true);
-                  set({ answer });
-                }}
-              />
-              <div aria-live="polite">
-                <Suspense>{mark.answer.trim() !== "" && <KeyReading answer={mark.answer} />}</Suspense>
-              </div>
-            </div>
-          )}
-          <TextField
-            label={text("sheet.hint")}
-            maxLength={limitOf("problems.saveSheet", "marks.hint")}
-            isKept={false}
-            value={mark.hint}
-            onChange={(hint) => {
-              setOpened(true);
-              set({ hint });
-            }}
-          />
-        </div>
-      )}
-    </fieldset>
   );
 }

@@ -1,12 +1,22 @@
 /** Changes to the marks of a sheet. Marks are kept in reading order. */
+import { overlap, type Place } from "../../../../../src/shared/sheets/spans.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 
 export type Sheet = ReadOutput<"problems.getSheet">;
 export type Mark = Sheet["marks"][number];
+export type SheetText = Sheet["texts"][number];
 export type SheetFile = ReadOutput<"problems.getSheetStrips">["problems"];
 
-export const inOrder = (marks: readonly Mark[]): Mark[] =>
-  marks.toSorted((one, other) => one.file.localeCompare(other.file) || one.at - other.at);
+/** What the parts of the editor share. */
+export interface Editing {
+  readonly marks: readonly Mark[];
+  /** `example` is a mark that the instructor has just placed. */
+  readonly onChange: (marks: readonly Mark[], example?: Mark) => void;
+  readonly imageUrl: (id: string) => string | null;
+}
+
+/** The id of the element that shows a strip. */
+export const stripId = ({ file, at }: Pick<Mark, "file" | "at">) => `sheet-${file}-${at}`;
 
 export interface Target {
   readonly markId: number;
@@ -37,35 +47,63 @@ function following(label: string): string {
 }
 
 /** A mark as this kind, with the label or the problem that most likely follows from the marks before it. */
-export function asKind(marks: readonly Mark[], mark: Mark, kind: Mark["kind"]): Mark {
+export function asKind(marks: readonly Mark[], mark: Mark, kind: Mark["kind"], file: SheetFile): Mark {
   const before = marks.filter(
     (each) => each.markId !== mark.markId && each.file === mark.file && each.at <= mark.at,
   );
   const last = before.findLast((each) => each.kind === "problem" || each.kind === "part");
-  const labels = {
-    problem: following(before.findLast((each) => each.kind === "problem")?.label ?? "0"),
+  const problem = before.findLast((each) => each.kind === "problem");
+  const labels: Partial<Record<Mark["kind"], string>> = {
+    problem: following(problem?.label ?? "0"),
     part: last?.kind === "part" ? following(last.label) : "a",
-    solution: "",
-    skip: "",
   };
   const targets = targetsOf(marks).map(({ markId }) => markId);
   const solved = before.findLast((each) => each.kind === "solution")?.solves ?? 0;
-  const solves = last?.markId ?? targets[targets.indexOf(solved) + 1] ?? solved;
-  return { ...mark, kind, label: labels[kind], solves: kind === "solution" ? solves : 0, isDropped: false };
-}
-
-export function newMark(marks: readonly Mark[], file: Mark["file"], at: number): Mark {
-  const markId = Math.max(0, ...marks.map((each) => each.markId)) + 1;
-  const blank: Mark = {
-    markId,
-    file,
-    at,
-    kind: "skip",
-    label: "",
-    solves: 0,
-    hint: "",
-    answer: "",
+  const owners: Partial<Record<Mark["kind"], number | undefined>> = {
+    solution: last?.markId ?? targets[targets.indexOf(solved) + 1] ?? solved,
+    figure: problem?.markId ?? targets[0],
+  };
+  const own = kind === "figure" ? file.strips[mark.at]?.area : null;
+  const area = own && (file.figures.find((figure) => overlap(figure, own)) ?? own);
+  return {
+    ...mark,
+    area: area ?? null,
+    kind,
+    label: labels[kind] ?? "",
+    solves: owners[kind] ?? 0,
     isDropped: false,
   };
-  return asKind(marks, blank, file === "problems" ? "problem" : "solution");
+}
+
+export function newMark(
+  marks: readonly Mark[],
+  role: Mark["file"],
+  { at, offset }: Place,
+  file: SheetFile,
+): Mark {
+  const blank: Mark = {
+    markId: Math.max(0, ...marks.map((each) => each.markId)) + 1,
+    ...{ file: role, at, offset, kind: "skip", label: "", solves: 0 },
+    ...{ area: null, hint: "", answer: "", proposedAnswer: "", isProposed: false, isDropped: false },
+  };
+  return asKind(marks, blank, role === "problems" ? "problem" : "solution", file);
+}
+
+/** A mark that the instructor has changed is theirs, and no proposal replaces it. */
+export const withChange = (marks: readonly Mark[], changed: Mark): Mark[] =>
+  marks.map((mark) => (mark.markId === changed.markId ? { ...changed, isProposed: false } : mark));
+
+export const hasProposedAnswer = ({ answer, proposedAnswer }: Mark) => answer === "" && proposedAnswer !== "";
+
+export const withProposedAnswer = (mark: Mark): Mark =>
+  hasProposedAnswer(mark)
+    ? { ...mark, answer: mark.proposedAnswer, proposedAnswer: "", isProposed: false }
+    : mark;
+
+/** The place a few points higher or lower in a PDF. Null at either end of the file. */
+export function nudged({ at, offset }: Place, points: number, { strips }: SheetFile): Place | null {
+  const heightOf = (index: number) => (strips[index]?.area?.bottom ?? 0) - (strips[index]?.area?.top ?? 0);
+  if (offset + points >= heightOf(at)) return at + 1 < strips.length ? { at: at + 1, offset: 0 } : null;
+  if (offset > 0 || points > 0) return { at, offset: Math.max(0, offset + points) };
+  return at > 0 ? { at: at - 1, offset: Math.max(0, heightOf(at - 1) + points) } : null;
 }

@@ -19,8 +19,14 @@ import "../problems.css";
 type Problem = ReadOutput<"problems.getProblem">;
 type Address = Readonly<Record<"courseId" | "problemId", string>>;
 
-/** A picture of a page is small on a phone. Its description has its words, and those wrap. A figure without words stays. */
-const asText = (source: string) => source.replaceAll(/^!\[(.{40,})\]\(image:[\w-]+\)$/gm, "$1");
+/** A picture of a page is small on a phone, and its text wraps. A picture that shows more than its text stays. */
+function asText(source: string, texts: Problem["texts"]): string {
+  return source.replaceAll(/^!\[.*\]\(image:([\w-]+)\)$/gm, (picture, id) => {
+    const own = texts.find(({ imageId }) => imageId === id);
+    if (own === undefined) return picture;
+    return own.needsPicture ? `${own.markdown}\n\n![](image:${id})` : own.markdown;
+  });
+}
 
 export function ProblemPage() {
   const { courseId = "", problemId = "" } = useParams({ strict: false });
@@ -43,16 +49,17 @@ export function ProblemPage() {
 }
 
 function Work({ address, problem }: { readonly address: Address; readonly problem: Problem }) {
-  const { parts, images } = problem;
+  const { parts, images, texts } = problem;
+  const isByModel = texts.some((each) => each.isByModel);
   const [chosen, setChosen] = useState<ReadonlySet<number>>(new Set());
   const [isLarge, setLarge] = useState(false);
-  const [isText, setText] = useState(false);
+  const [isText, setText] = useState(() => isByModel && matchMedia("(width < 40rem)").matches);
   const current = parts.find(({ credit }) => credit === null);
   const imageUrl = imageUrlOf(images);
   const original = (source: string) =>
     source !== "" && (
       <div className="problem-original" dir="auto" tabIndex={isLarge ? 0 : undefined}>
-        <Markdown source={isText ? asText(source) : source} imageUrl={imageUrl} />
+        <Markdown source={isText ? asText(source, texts) : source} imageUrl={imageUrl} />
       </div>
     );
   return (
@@ -63,12 +70,12 @@ function Work({ address, problem }: { readonly address: Address; readonly proble
             <bdi>{text("problem.name", { sheet: problem.sheetTitle, label: problem.label })}</bdi>
           </StepHeading>
           {problem.state === "due" && <Badge tone="warm">{text("problem.again")}</Badge>}
-          {images.length > 0 && (
+          {texts.length > 0 && (
             <Button look="quiet" onPress={() => setText(!isText)}>
               {text(isText ? "problem.asOriginal" : "problem.asText")}
             </Button>
           )}
-          {images.length > 0 && !isText && (
+          {images.length > 0 && (
             <IconButton
               icon={isLarge ? "zoomOut" : "zoomIn"}
               label={text(isLarge ? "problem.smaller" : "problem.larger")}
@@ -76,7 +83,7 @@ function Work({ address, problem }: { readonly address: Address; readonly proble
             />
           )}
         </div>
-        {isText && <p className="faint">{text("problem.textHint")}</p>}
+        {isText && <p className="faint">{text(isByModel ? "problem.textByModel" : "problem.plainText")}</p>}
         {original(problem.statement)}
         {parts.map((part) => (
           <section

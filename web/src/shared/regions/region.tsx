@@ -1,8 +1,11 @@
-/** A rectangle on a page. People move it by its label and resize it by its corners, or with the arrow keys. */
+/**
+ * A rectangle on a page. People move it by its label and resize it by its corners, or with the arrow keys.
+ * Its parent shows the page, and an element with the id `region-keys` explains the keys.
+ */
 
 import { type KeyboardEvent, type PointerEvent, useRef, useState } from "react";
-import type { Box } from "../exam-page.tsx";
-import { placeIn } from "../exam-page.tsx";
+import { type Box, placeIn } from "./place-in.ts";
+import "./regions.css";
 
 interface RegionProps {
   readonly box: Box;
@@ -10,7 +13,7 @@ interface RegionProps {
   readonly label: string;
   /** For screen readers. */
   readonly name: string;
-  readonly kind: "question" | "name" | "grid" | "choice" | "correct";
+  readonly kind: "question" | "figure" | "name" | "grid" | "choice" | "correct";
   readonly isSelected: boolean;
   readonly onSelect: () => void;
   readonly onChange: (box: Box) => void;
@@ -65,7 +68,7 @@ export function Region({
 
   const grip = (which: Grip) => ({
     onPointerDown(event: PointerEvent<HTMLElement>) {
-      const width = event.currentTarget.closest(".paper-picture")?.clientWidth ?? 1;
+      const width = event.currentTarget.closest(".page-region")?.parentElement?.clientWidth ?? 1;
       start.current = { x: event.clientX, y: event.clientY, scale: page.right / width };
       event.currentTarget.setPointerCapture(event.pointerId);
       onSelect();
@@ -92,7 +95,7 @@ export function Region({
 
   return (
     <div
-      className="paper-region"
+      className="page-region"
       data-kind={kind}
       {...(isSelected && { "data-selected": "" })}
       style={placeIn(page, dragged ?? box)}
@@ -100,7 +103,7 @@ export function Region({
       <button
         type="button"
         aria-label={name}
-        aria-describedby="paper-region-keys"
+        aria-describedby="region-keys"
         onFocus={onSelect}
         onKeyDown={onKeyDown}
         {...grip("all")}

@@ -1,0 +1,121 @@
+/** Finds the ink of a page that isn't text: figures, and handwriting. */
+import type { Fragment } from "../pages/fragments.ts";
+import { boxOf } from "../pages/glyphs.ts";
+import type { Bitmap, Box } from "./bitmap.ts";
+
+export interface Drawings {
+  /** With their labels. A frame around text is no figure. */
+  readonly figures: readonly Box[];
+  /** In square points. Beside text, only figures count. Flat rules never do. */
+  inkIn(box: Box, hasText: boolean): number;
+}
+
+/** In points, like the sizes below. The page is looked at in squares of this size. */
+const cell = 3;
+/** Ink that is closer belongs to the same drawing. */
+const gapMax = 9;
+/** Lower ink is a rule, or the bar of a fraction. */
+const heightMin = 9;
+const figureSideMin = 30;
+/** How far from its figure a label can be. */
+const labelDistanceMax = 10;
+
+interface Blot {
+  readonly box: Box;
+  /** The middles of its squares. */
+  readonly points: readonly (readonly [x: number, y: number])[];
+}
+
+export function drawingsOf(bitmap: Bitmap, fragments: readonly Fragment[]): Drawings {
+  const blots = blotsOf(bitmap, fragments).filter(({ box }) => box.bottom - box.top >= heightMin);
+  const texts = fragments.map(({ left, right, baseline, size }) => ({
+    box: { left, right, top: baseline - size, bottom: baseline + size / 3 },
+    isLong: right - left > bitmap.width / 4,
+  }));
+  const figures = blots.filter(
+    ({ box }) =>
+      Math.min(box.right - box.left, box.bottom - box.top) >= figureSideMin &&
+      !texts.some((text) => text.isLong && overlap(text.box, box, -cell)),
+  );
+  function withLabels({ box }: Blot): Box {
+    const labels = texts.filter((text) => !text.isLong && overlap(text.box, box, labelDistanceMax));
+    return around([box, ...labels.map((label) => label.box)]);
+  }
+  return {
+    figures: joined(figures.map(withLabels)),
+    inkIn({ left, top, right, bottom }, hasText) {
+      const points = (hasText ? figures : blots).flatMap((blot) =>
+        blot.box.top < bottom && blot.box.bottom > top ? blot.points : [],
+      );
+      return cell ** 2 * points.filter(([x, y]) => x >= left && x < right && y >= top && y < bottom).length;
+    },
+  };
+}
+
+/** The connected pieces of ink outside of glyphs. */
+function blotsOf(bitmap: Bitmap, fragments: readonly Fragment[]): Blot[] {
+  // A poster gets larger squares, as it gets fewer pixels.
+  const side = Math.max(cell, Math.max(bitmap.width, bitmap.height) / 600);
+  const [columns, rows] = [Math.ceil(bitmap.width / side) + 1, Math.ceil(bitmap.height / side) + 1];
+  const square = (points: number, count: number) =>
+    Math.max(0, Math.min(count - 1, Math.floor(points / side)));
+  const ink = new Uint8Array(columns * rows);
+  bitmap.eachInk({ left: 0, top: 0, right: bitmap.width, bottom: bitmap.height }, (x, y) => {
+    ink[square(y, rows) * columns + square(x, columns)] = 1;
+  });
+  for (const [left, top, right, bottom] of fragments.flatMap(({ glyphs }) => glyphs.map(boxOf)))
+    for (let row = square(top - 1, rows); row <= square(bottom + 1, rows); row++)
+      ink.fill(0, row * columns + square(left - 1, columns), row * columns + square(right + 1, columns) + 1);
+
+  const reach = Math.ceil(gapMax / side);
+  const blots: Blot[] = [];
+  for (let first = ink.indexOf(1); first >= 0; first = ink.indexOf(1, first)) {
+    ink[first] = 0;
+    const points: [number, number][] = [];
+    const box = { left: Infinity, top: Infinity, right: 0, bottom: 0 };
+    for (let waiting = [first], at = waiting.pop(); at !== undefined; at = waiting.pop()) {
+      const [column, row] = [at % columns, Math.floor(at / columns)];
+      const [x, y] = [column * side, row * side];
+      points.push([x + side / 2, y + side / 2]);
+      Object.assign(box, around([box, { left: x, top: y, right: x + side, bottom: y + side }]));
+      for (let down = Math.max(0, row - reach); down <= Math.min(rows - 1, row + reach); down++)
+        for (
+          let across = Math.max(0, column - reach);
+          across <= Math.min(columns - 1, column + reach);
+          across++
+        )
+          if (ink[down * columns + across] === 1) {
+            ink[down * columns + across] = 0;
+            waiting.push(down * columns + across);
+          }
+    }
+    blots.push({ box, points });
+  }
+  return blots;
+}
+
+/** Boxes that overlap become one. */
+function joined(boxes: readonly Box[]): Box[] {
+  let all: Box[] = [];
+  for (const box of boxes) {
+    const touched = all.filter((other) => overlap(other, box, 0));
+    all = [...all.filter((other) => !touched.includes(other)), around([box, ...touched])];
+  }
+  return all;
+}
+
+function overlap(one: Box, other: Box, distance: number): boolean {
+  return (
+    Math.max(one.left - other.right, other.left - one.right) < distance &&
+    Math.max(one.top - other.bottom, other.top - one.bottom) < distance
+  );
+}
+
+function around(boxes: readonly Box[]): Box {
+  return {
+    left: Math.min(...boxes.map(({ left }) => left)),
+    top: Math.min(...boxes.map(({ top }) => top)),
+    right: Math.max(...boxes.map(({ right }) => right)),
+    bottom: Math.max(...boxes.map(({ bottom }) => bottom)),
+  };
+}

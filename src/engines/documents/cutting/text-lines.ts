@@ -1,0 +1,80 @@
+/** The lines of text on a page, and which of their words can be trusted. */
+
+import type { Strip } from "#shared/sheets/strips.ts";
+import { isMath } from "../pages/formulas.ts";
+import type { Fragment } from "../pages/fragments.ts";
+import type { PlacedText } from "../pages/glyphs.ts";
+import { lineOf, lookOf, type PageFacts } from "../pages/line-text.ts";
+import type { Box } from "./bitmap.ts";
+
+export interface TextLine
+  extends Pick<Strip, "text" | "style">,
+    Readonly<Record<"baseline" | "size", number>> {
+  readonly prose: string;
+  /** Around its first words. */
+  readonly start: Box;
+  /** The baselines of its highest and lowest text, such as the two halves of a fraction. */
+  readonly highest: number;
+  readonly lowest: number;
+}
+
+/** Unicode keeps this character for a program's own use. Here it marks what may be misread. */
+const doubt = "\ue000";
+/** Words with a doubt, and the numbers and signs next to them. */
+const doubtful = new RegExp(
+  `(?:[^\\p{L}\\s]+ )*\\S*${doubt}\\S*(?: (?:\\S*${doubt}\\S*|[^\\p{L}\\s]+(?!\\S)))*`,
+  "gu",
+);
+const withGaps = (text: string) => text.slice(0, 400).replaceAll(doubtful, "[…]");
+
+/** From top to bottom. Numerators, limits and indexes stay with their line. */
+export function linesOf(fragments: readonly Fragment[], direction: PageFacts): TextLine[] {
+  const lines: Fragment[][] = [];
+  for (const fragment of fragments.toSorted((one, other) => one.baseline - other.baseline)) {
+    const last = lines.at(-1)?.at(-1);
+    const startsHere = (line: readonly Fragment[]) =>
+      line.some(
+        ({ left, baseline, size }) =>
+          Math.abs(left - fragment.left) < size &&
+          fragment.baseline - baseline > size &&
+          fragment.glyphs.length > 12,
+      );
+    if (
+      last !== undefined &&
+      fragment.baseline - last.baseline < 0.78 * Math.max(last.size, fragment.size) &&
+      !startsHere(lines.at(-1) ?? [])
+    )
+      lines.at(-1)?.push(fragment);
+    else lines.push([fragment]);
+  }
+  return lines.flatMap((line) => textLineOf(line, direction) ?? []);
+}
+
+function textLineOf(unsorted: readonly Fragment[], direction: PageFacts): TextLine | null {
+  const sign = direction.isRightToLeft ? -1 : 1;
+  const fragments = unsorted.toSorted((one, other) => sign * (one.left - other.left));
+  const [first] = fragments;
+  const opening = first?.glyphs.at(direction.isRightToLeft ? -1 : 0);
+  if (first === undefined || opening === undefined) return null;
+  const { left, right, baseline, size } = first;
+  const isSure = (glyph: PlacedText) =>
+    !isMath(glyph) && glyph.doubt === undefined && Math.abs(glyph.baseline - baseline) < 0.06 * size;
+  const textOf = (glyphs: readonly PlacedText[]) => lineOf(glyphs, direction).text;
+  const marked = fragments.map(({ glyphs }) =>
+    textOf(glyphs.map((glyph) => (isSure(glyph) ? glyph : { ...glyph, text: doubt }))),
+  );
+  const baselines = fragments.map((each) => each.baseline);
+  return {
+    text: fragments.map(({ glyphs }) => textOf(glyphs)).join(" "),
+    // More than a label and its sentence are the cells of a table.
+    prose: withGaps(marked.join(fragments.length > 2 ? " | " : " ")),
+    style: lookOf(opening) === "bold" ? "bold" : "plain",
+    start: { left, right, top: baseline - size, bottom: baseline },
+    ...{ baseline, size, highest: Math.min(...baselines), lowest: Math.max(...baselines) },
+  };
+}
+
+/** Of recognized text, only plain words can be trusted. */
+export function proseOfScan(text: string): string {
+  return withGaps(text.replaceAll(/(?<!\S)(?!\p{L}{2,}[.,;:?!]?(?!\S))\S+/gu, doubt));
+}

@@ -1,0 +1,83 @@
+/** What an instructor should look at before they confirm a sheet: all that students wouldn't get, or would get in pieces. */
+
+import { repeatOf } from "./repeats.ts";
+import {
+  type ByFile,
+  contentOf,
+  figureCutBy,
+  isBlank,
+  outlineOf,
+  overlap,
+  type Piece,
+  type PlacedMark,
+  spansOf,
+} from "./spans.ts";
+import type { PageArea, Strip } from "./strips.ts";
+
+export type SheetWarning = Pick<PlacedMark, "file" | "at"> &
+  (
+    | { readonly kind: "leftOut" | "runningHeads"; readonly strips: readonly Strip[] }
+    | { readonly kind: "noSolution"; readonly markId: number }
+    | { readonly kind: "cutFigure"; readonly markId: number; readonly figure: PageArea }
+  );
+
+type Files = ByFile<{ readonly strips: readonly Strip[]; readonly figures: readonly PageArea[] }>;
+
+/** In reading order. A problem that the instructor has dropped gets none. */
+export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWarning[] {
+  const counts = { problems: files.problems.strips.length, solutions: files.solutions.strips.length };
+  const spans = spansOf(marks, counts);
+  const outline = outlineOf(spans);
+  const statements = outline.flatMap(({ problem, parts }) => [problem, ...parts]);
+  const isRepeat = repeatOf(statements.flatMap((span) => contentOf(files.problems.strips, span)));
+  const targets = new Set(statements.map(({ markId }) => markId));
+  const solutions = spans.filter(({ kind, solves }) => kind === "solution" && targets.has(solves));
+  const solved = new Set(
+    solutions.flatMap((span) => (contentOf(files[span.file].strips, span).every(isBlank) ? [] : span.solves)),
+  );
+
+  const unsolved = outline.flatMap(({ problem, parts }) => {
+    if (problem.isDropped) return [];
+    const open = parts.filter(({ markId }) => !solved.has(markId));
+    // Without a solution to any single part, the problem is worked as a whole.
+    return open.length < parts.length ? open : solved.has(problem.markId) ? [] : [problem];
+  });
+
+  function inFile(file: PlacedMark["file"]): SheetWarning[] {
+    const { strips } = files[file];
+    const own = spans.filter((span) => span.file === file);
+    const taken = marks.filter((mark) => mark.file === file && mark.kind === "figure");
+    const isTaken = (area: PageArea | null) =>
+      taken.some((mark) => area && mark.area && overlap(mark.area, area));
+    const isFigure = ({ at, area, text }: Piece) =>
+      area === null ? taken.some((mark) => mark.at === at) : text === "" && isTaken(area);
+    const before = { at: 0, offset: 0, end: own[0]?.at ?? strips.length, endOffset: own[0]?.offset ?? 0 };
+    const unused = [before, ...own.filter((span) => !statements.includes(span) && !solutions.includes(span))];
+    const leftOut = unused.flatMap((span): SheetWarning[] => {
+      const lost = contentOf(strips, span).filter(
+        (piece) => !piece.isRunningHead && !isRepeat(piece) && !isFigure(piece),
+      );
+      return lost.slice(0, 1).map(({ at }) => ({ kind: "leftOut", file, at, strips: lost }));
+    });
+    const isLostHead = (strip: Strip, at: number) =>
+      strip.isRunningHead === true && !own.some((span) => span.at === at && span.kind !== "skip");
+    const heads = strips.filter(isLostHead);
+    const cuts = own.flatMap(({ markId, at, offset }) => {
+      const figure = figureCutBy({ at, offset }, files[file]);
+      return figure === undefined || isTaken(figure)
+        ? []
+        : { kind: "cutFigure" as const, file, at, markId, figure };
+    });
+    return [
+      ...leftOut,
+      ...(heads.length === 0
+        ? []
+        : [{ kind: "runningHeads" as const, file, at: strips.findIndex(isLostHead), strips: heads }]),
+      ...cuts.filter((cut, at) => cuts.findIndex(({ figure }) => figure === cut.figure) === at),
+      ...unsolved.flatMap(({ markId, at }) =>
+        file === "problems" ? { kind: "noSolution" as const, file, at, markId } : [],
+      ),
+    ].sort((one, other) => one.at - other.at);
+  }
+  return [...inFile("problems"), ...inFile("solutions")];
+}

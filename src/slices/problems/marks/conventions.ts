@@ -1,0 +1,86 @@
+/** How a sheet begins its problems, parts and solutions. It's learned from marks, so each sheet teaches the next. Pure. */
+import { outlineOf } from "#shared/sheets/spans.ts";
+import { type Mark, type SheetFiles, spansIn } from "./marks.ts";
+import { beginningOf, type Opening, openingOf } from "./openings.ts";
+
+/**
+ * An `announcement` comes right after what it solves, as "Solution:" does. A `solution` stands elsewhere, and a
+ * `partSolution` inside one.
+ */
+export type Convention = "problem" | "part" | "announcement" | "solution" | "partSolution";
+export type Conventions = Partial<Readonly<Record<Convention, Opening>>>;
+
+/** More marks of one kind wouldn't change which opening is the usual one. */
+const examplesMax = 8;
+
+/** What one mark shows. Null if other lines don't begin like it. */
+export function lessonOf(
+  mark: Mark,
+  marks: readonly Mark[],
+  files: SheetFiles,
+): { readonly convention: Convention; readonly opening: Opening } | null {
+  const { strips } = files[mark.file];
+  const strip = strips[mark.at];
+  if (strip === undefined || mark.offset > 0) return null;
+  const lesson = (convention: Convention, ways?: readonly Opening["by"][]) => {
+    const opening = openingOf(strip, strips, ways);
+    return opening && { convention, opening };
+  };
+  if (mark.kind === "problem") return lesson("problem");
+  // In "1. (a) Show that", the line begins with the problem.
+  if (mark.kind === "part")
+    return marks.some(({ kind, at }) => kind === "problem" && at === mark.at) ? null : lesson("part");
+  const target = marks.find(({ markId }) => markId === mark.solves);
+  if (mark.kind !== "solution" || target === undefined) return null;
+  const isLaterStep = marks.some(
+    ({ kind, file, at, solves }) =>
+      kind === "solution" && file === mark.file && solves === mark.solves && at < mark.at,
+  );
+  if (isLaterStep) return null;
+  const byNumber = openingOf(strip, strips, ["number"]);
+  const label = byNumber && beginningOf(strip, byNumber)?.label;
+  if (target.kind === "part" && label === target.label) return lesson("partSolution", ["number"]);
+  if (isUnderItsProblem(mark, marks, files)) return lesson("announcement", ["word", "look"]);
+  if (label && /\d/.test(label) === /\d/.test(target.label)) return lesson("solution", ["number"]);
+  return lesson("announcement", ["word"]) ?? lesson("solution", ["look"]);
+}
+
+/** Whether no other problem lies between a solution and the one that it solves. */
+export function isUnderItsProblem(solution: Mark, marks: readonly Mark[], files: SheetFiles): boolean {
+  const last = outlineOf(spansIn(marks, files)).findLast(({ problem }) => problem.at <= solution.at);
+  return (
+    solution.file === "problems" &&
+    last !== undefined &&
+    [last.problem, ...last.parts].some(({ markId }) => markId === solution.solves)
+  );
+}
+
+/** The usual opening of each kind. The instructor's own marks come first. */
+export function conventionsOf(marks: readonly Mark[], files: SheetFiles): Conventions {
+  const byKind = Map.groupBy(
+    marks.toSorted((one, other) => Number(one.isProposed) - Number(other.isProposed)),
+    ({ kind }) => kind,
+  );
+  const lessons = [...byKind.values()]
+    .flatMap((alike) => alike.slice(0, examplesMax))
+    .flatMap((mark) => {
+      const lesson = lessonOf(mark, marks, files);
+      return lesson === null ? [] : { ...lesson, isOwn: !mark.isProposed };
+    });
+  const series = Map.groupBy(
+    lessons,
+    ({ convention, opening }) => `${convention} ${opening.by} ${opening.shape}`,
+  );
+  const usual = [...series.values()]
+    .filter((alike) =>
+      alike.some(({ convention, opening, isOwn }) =>
+        // Every solution begins with a line, and many look alike by chance.
+        opening.by === "look" && !opening.example.hue
+          ? alike.length > 1 && (isOwn || convention === "problem")
+          : alike.length > 1 || isOwn,
+      ),
+    )
+    .sort((one, other) => one.length - other.length)
+    .flatMap((alike) => alike.slice(0, 1));
+  return Object.fromEntries(usual.map(({ convention, opening }) => [convention, opening]));
+}

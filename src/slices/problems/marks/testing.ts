@@ -1,0 +1,31 @@
+/** Sheets for tests, without reading a file. */
+import type { Strip } from "#shared/sheets/strips.ts";
+import type { Mark, SheetFiles } from "./marks.ts";
+
+export type Line = string | Partial<Strip>;
+
+export const filesOf = (problems: Strip[], solutions: Strip[] = []): SheetFiles => ({
+  problems: { strips: problems, pages: [], figures: [] },
+  solutions: { strips: solutions, pages: [], figures: [] },
+});
+
+/** Each line is 20 points high. */
+export function pdfFiles(problems: readonly Line[], solutions: readonly Line[] = []): SheetFiles {
+  function stripOf(line: Line, at: number): Strip {
+    const fields = typeof line === "string" ? { text: line } : line;
+    const { text = "" } = fields;
+    const area = { page: 1, left: 0, right: 500, top: 20 * at, bottom: 20 * at + 20 };
+    const look = { style: "plain", indent: 60, size: 10, hue: 0, drawing: 0 } as const;
+    return { text, prose: text, markdown: "", area, baseline: area.top + 14, ...look, ...fields };
+  }
+  return filesOf(problems.map(stripOf), solutions.map(stripOf));
+}
+
+/** "1 a b =a" is problem 1 with two parts, and the solution to part a. */
+export function outlineText(marks: readonly Mark[]): string {
+  const labelOf = (id: number) => marks.find(({ markId }) => markId === id)?.label;
+  return marks
+    .filter(({ kind }) => kind !== "skip")
+    .map(({ kind, label, solves }) => (kind === "solution" ? `=${labelOf(solves)}` : label))
+    .join(" ");
+}

@@ -1,0 +1,113 @@
+/** Finds the parts and solutions inside one problem. Pure. */
+import type { Strip } from "#shared/sheets/strips.ts";
+import type { Conventions } from "./conventions.ts";
+import type { Mark } from "./marks.ts";
+import { firstPartLabels, nextPartLabel, partLabelIn, type Start, solutionIn } from "./numbering.ts";
+import { beginningOf, beginningOfText, type Opening } from "./openings.ts";
+
+/** A mark whose file and id aren't known yet. A solution names its part by the label, or none. */
+export type Found = Pick<Mark, "at" | "kind" | "label">;
+
+/** A file, and what is known about it. */
+export interface Source {
+  readonly file: Mark["file"];
+  readonly strips: readonly Strip[];
+  readonly conventions: Conventions;
+  /** The strips at which the instructor says that a solution begins, under its problem. */
+  readonly announced: ReadonlySet<number>;
+}
+
+/** Null unless a solution is announced at this strip. */
+export function announcementAt(
+  at: number,
+  { strips, conventions, announced }: Source,
+): Pick<Start, "rest"> | null {
+  const strip = strips[at];
+  if (strip === undefined) return null;
+  const learned = conventions.announcement && beginningOf(strip, conventions.announcement);
+  return solutionIn(strip) ?? learned ?? (announced.has(at) ? { rest: strip.text } : null);
+}
+
+interface Line {
+  readonly strip: Strip;
+  /** What follows the number of the problem, or the word "Solution". */
+  readonly text: string;
+  /** The labels so far. */
+  readonly parts: readonly string[];
+  readonly isSolution: boolean;
+}
+
+/** Parts that begin in the known way win. Other problems of the sheet may still number theirs differently. */
+export function marksWithin(source: Source, start: Start, end: number): Found[] {
+  const { part, partSolution } = source.conventions;
+  const usual = ({ text }: Line) => partLabelIn(text, start.label);
+  const known = source.file === "solutions" ? (partSolution ?? part) : (part ?? partSolution);
+  if (known !== undefined) {
+    const learned = (line: Line) =>
+      labelLike(known, line) ??
+      (line.isSolution ? ((partSolution && labelLike(partSolution, line)) ?? usual(line)) : null);
+    const found = marksLabeledBy(learned, source, start, end);
+    if (found.some(({ kind }) => kind === "part")) return found;
+  }
+  return marksLabeledBy(usual, source, start, end);
+}
+
+/** Parts without a label, such as bullets, get letters. "2.3" is the third. */
+function labelLike(opening: Opening, { strip, text, parts }: Line): string | null {
+  if (opening.by === "number") return beginningOfText(text, opening)?.label.split(".").at(-1) ?? null;
+  return text === strip.text && beginningOf(strip, opening) ? (nextPartLabel(parts) ?? "a") : null;
+}
+
+function marksLabeledBy(
+  labelIn: (line: Line) => string | null,
+  source: Source,
+  { at: first, rest }: Start,
+  end: number,
+): Found[] {
+  const { strips } = source;
+  const found: Found[] = [];
+  const parts: string[] = [];
+  const solved: string[] = [];
+  /** The last announcement of a solution, while we are in that solution. */
+  let solution: Found | null = null;
+  for (let at = first; at < end; at++) {
+    const strip = strips[at];
+    if (strip === undefined) break;
+    const announced = at === first ? null : announcementAt(at, source);
+    // "First solution" and "Answer:" inside a solution begin nothing new.
+    if (announced !== null && solution === null) {
+      solution = { at, kind: "solution", label: parts.at(-1) ?? "" };
+      found.push(solution);
+    }
+    const text = at === first ? rest : (announced?.rest ?? strip.text);
+    const label =
+      strip.style === "code" ? null : labelIn({ strip, text, parts, isSolution: solution !== null });
+    if (label === null) continue;
+    const isFirstSolution = found.filter(({ kind }) => kind === "solution").length === 1;
+    if (
+      solution !== null &&
+      parts.length > 1 &&
+      label === parts[solved.length] &&
+      (solved.length > 0 || isFirstSolution)
+    ) {
+      if (solved.push(label) === 1) solution.label = "";
+      found.push({ at, kind: "solution", label });
+    } else if (
+      parts.length === 0
+        ? solution === null && firstPartLabels.has(label)
+        : label === nextPartLabel(parts) && solved.length === 0
+    ) {
+      parts.push(label);
+      found.push({ at, kind: "part", label });
+      solution = null;
+    }
+  }
+  const [only, second] = found.filter(({ kind }) => kind === "solution");
+  if (only !== undefined && second === undefined && only === found.at(-1)) only.label = "";
+  // A heading before the next problem belongs to a section.
+  let last = end;
+  while (last - 1 > (found.at(-1)?.at ?? first) && strips[last - 1]?.style === "heading") last--;
+  const kept =
+    parts.length > 1 ? found : found.flatMap((mark) => (mark.kind === "part" ? [] : { ...mark, label: "" }));
+  return last === end ? kept : [...kept, { at: last, kind: "skip", label: "" }];
+}

@@ -1,0 +1,106 @@
+/** Decides which text a student can get in place of a picture. It's never more than the picture shows. Pure. */
+import { asMarkdown } from "#engines/documents/passages/blocks.ts";
+import { lettersOf } from "#shared/sheets/repeats.ts";
+import { contentOf, isBlank, overlap, type Piece, type Span } from "#shared/sheets/spans.ts";
+import type { FileRole, Mark, SheetFiles, SheetText } from "../marks/marks.ts";
+import type { PictureText } from "../stored-values.ts";
+
+type Text = Omit<PictureText, "imageId">;
+
+export interface Texts {
+  /** Null if a paragraph goes on beyond these pieces, or if only a model could read them. */
+  ofPieces(file: FileRole, pieces: readonly Piece[]): Text | null;
+  ofFigure(figure: Mark): Text | null;
+}
+
+interface Sheet {
+  readonly spans: readonly Span<Mark>[];
+  readonly figures: readonly Mark[];
+  readonly files: SheetFiles;
+}
+
+/** A shorter line can be in a problem by chance. */
+const tellingLettersMin = 6;
+
+export function createTexts(written: readonly SheetText[], { spans, figures, files }: Sheet): Texts {
+  const solutionLines = spans
+    .filter(({ kind }) => kind === "solution")
+    .flatMap((span) =>
+      contentOf(files[span.file].strips, span).map(({ at, text }) => ({
+        file: span.file,
+        at,
+        letters: lettersOf(text),
+      })),
+    )
+    .filter(({ letters }) => letters.length >= tellingLettersMin);
+
+  /** A model can miscount lines, and write the solution that follows into a problem's paragraph. */
+  function tellsMore({ file, at, end, markdown }: SheetText): boolean {
+    const own = lettersOf(
+      files[file].strips
+        .slice(at, end)
+        .map(({ text }) => text)
+        .join(" "),
+    );
+    const letters = lettersOf(markdown.replaceAll(/\\[a-z]+/gi, ""));
+    return solutionLines.some(
+      (line) =>
+        line.file === file &&
+        Math.abs(line.at - end) < 3 &&
+        letters.includes(line.letters) &&
+        !own.includes(line.letters),
+    );
+  }
+
+  function describes({ file, at, end, isFigure }: SheetText, { file: own, area }: Mark): boolean {
+    const strips = files[file].strips.slice(at, end);
+    const inside = strips.filter((strip) => area && strip.area && overlap(strip.area, area));
+    return isFigure && file === own && 2 * inside.length > strips.length;
+  }
+
+  function ofPieces(file: FileRole, pieces: readonly Piece[]): Text | null {
+    const shown = pieces.filter((piece) => !isBlank(piece));
+    if (shown.some(({ area }) => area === null)) return null;
+    const covers = ({ at, end }: SheetText, piece: Piece) => piece.at >= at && piece.at < end;
+    const touching = written.filter(
+      (text) => text.file === file && shown.some((piece) => covers(text, piece)),
+    );
+    if (touching.length === 0) return plainTextOf(shown);
+    const isInside = ({ at, end }: SheetText) =>
+      files[file].strips
+        .slice(at, end)
+        .every(
+          (strip, index) =>
+            isBlank(strip) ||
+            strip.isRunningHead ||
+            pieces.some((piece) => piece.at === at + index && piece.isWhole),
+        );
+    const own = touching.filter((text) => !figures.some((figure) => describes(text, figure)));
+    if (own.some((text) => (!text.isFigure && !isInside(text)) || tellsMore(text))) return null;
+    const isComplete = shown.every((piece) =>
+      touching.some((text) => covers(text, piece) && text.markdown !== ""),
+    );
+    return {
+      markdown: own.flatMap((text) => (isInside(text) && text.markdown) || []).join("\n\n"),
+      isByModel: true,
+      needsPicture: !isComplete || own.some(({ isFigure }) => isFigure),
+    };
+  }
+
+  function ofFigure(figure: Mark): Text | null {
+    const markdown = written.flatMap((text) => (describes(text, figure) ? text.markdown : [])).join("\n\n");
+    return markdown === "" ? null : { markdown, isByModel: true, needsPicture: true };
+  }
+
+  return { ofPieces, ofFigure };
+}
+
+/** Without a model, only lines that have no formula, table or drawing are sure to be right. */
+function plainTextOf(pieces: readonly Piece[]): Text | null {
+  const isPlain = ({ text, prose, drawing, isWhole }: Piece) => isWhole && prose === text && drawing === 0;
+  if (pieces.length === 0 || !pieces.every(isPlain)) return null;
+  // A short line ends its paragraph or its item.
+  const full = 0.8 * Math.max(...pieces.map(({ text }) => text.length));
+  const lines = pieces.map(({ text }) => `${asMarkdown(text)}${text.length < full ? "\n\n" : " "}`);
+  return { markdown: lines.join("").trim(), isByModel: false, needsPicture: false };
+}

@@ -1,0 +1,64 @@
+/** Offers to mark all lines that begin like the one that the instructor has just marked, or like the course's last sheet. */
+
+import { useEffect, useState } from "react";
+import { runCommand } from "../../../client/data.ts";
+import { Button } from "../../../ui/button.tsx";
+import { ErrorNotice } from "../../../ui/notice.tsx";
+import { useSettled } from "../../../ui/settled.ts";
+import { text } from "../../../ui/text.ts";
+import { type Editing, type Mark, targetsOf } from "./marks.ts";
+
+interface ProposalProps extends Pick<Editing, "marks" | "onChange"> {
+  readonly sheetId: string;
+  /** Without one, the whole sheet is marked again by the course's other sheets. */
+  readonly exampleId?: number;
+}
+
+type Outcome = { readonly for: readonly Mark[]; readonly marks?: readonly Mark[]; readonly error?: Error };
+
+const placeOf = ({ file, at, offset, kind }: Mark) => `${file} ${at} ${offset} ${kind}`;
+const placesOf = (marks: readonly Mark[]) =>
+  new Set(marks.filter(({ kind }) => kind !== "skip").map(placeOf));
+
+export function Proposal({ sheetId, exampleId, marks, onChange }: ProposalProps) {
+  const settled = useSettled(marks);
+  const [outcome, setOutcome] = useState<Outcome | null>(null);
+  useEffect(() => {
+    let isCurrent = true;
+    const known = exampleId === undefined ? { marks: [] } : { marks: [...settled], exampleId };
+    void runCommand("problems.proposeMarks", { sheetId, ...known }, undefined, { showsOutput: true })
+      .catch((error: Error) => ({ error }))
+      .then((result) => isCurrent && setOutcome({ for: settled, ...result }));
+    return () => {
+      isCurrent = false;
+    };
+  }, [sheetId, exampleId, settled]);
+
+  const proposed = (outcome?.for === marks && outcome.marks) || marks;
+  const added = placesOf(proposed).difference(placesOf(marks)).size;
+  const removed = placesOf(marks).difference(placesOf(proposed)).size;
+  const targets = targetsOf(proposed);
+  const problems = new Set(targets.map(({ problem }) => problem)).size;
+  const solutions = new Set(proposed.flatMap(({ kind, solves }) => (kind === "solution" ? solves : []))).size;
+  const isAsked = exampleId !== undefined;
+  return (
+    <div role="status">
+      {isAsked && <ErrorNotice error={outcome?.error ?? null} />}
+      {isAsked && added === 0 && outcome?.for === marks && outcome.marks && (
+        <p className="faint">{text("sheet.noneAlike")}</p>
+      )}
+      {added > 0 && (
+        <div className="sheet-proposal row">
+          <p className="grow">
+            <strong>{text(isAsked ? "sheet.alike" : "sheet.likeEarlier", { count: added })}</strong>{" "}
+            {removed > 0 && `${text("sheet.replaces", { count: removed })} `}
+            {text("sheet.wouldHave", { problems, parts: targets.length - problems, solutions })}
+          </p>
+          <Button look="primary" onPress={() => onChange(proposed)}>
+            {text("sheet.markAll")}
+          </Button>
+        </div>
+      )}
+    </div>
+  );
+}
