@@ -6,7 +6,7 @@ import type { PageArea } from "#shared/sheets/strips.ts";
 import type { Picture } from "./cut.ts";
 
 /** A poster is drawn smaller. */
-const sideMax = 3_200;
+const sideMaxDefault = 3_200;
 /** Shaded boxes and the noise of a scan are lighter. */
 const inkBelow = 190;
 /** Of 255. Ink with less color is gray. */
@@ -45,7 +45,7 @@ export interface Bitmap {
 }
 
 /** `wanted` is the number of pixels for each point. */
-export async function drawPage(document: PDFiumDocument, number: number, wanted: number): Promise<Bitmap> {
+export async function drawPage(document: PDFiumDocument, number: number, wanted: number, sideMax = sideMaxDefault): Promise<Bitmap> {
   const page = document.getPage(number - 1);
   const { originalWidth: width, originalHeight: height } = page.getOriginalSize();
   const scale = Math.min(wanted, sideMax / Math.max(width, height));

@@ -7,6 +7,8 @@ import { withLineNumbers } from "./line-numbers.ts";
 
 /** Sharp on a phone, also when it's enlarged. */
 const pixelsPerPoint = 2.5;
+/** In pixels. Providers make larger pictures smaller, and the numbers of the lines with them. */
+const sideMaxForModel = 1_700;
 /** In points, above and below the ink. */
 const margin = 4;
 
@@ -15,7 +17,7 @@ await serveReader(async function* (bytes) {
   let drawn = null as { readonly page: number; readonly bitmap: Bitmap } | null;
   for (let cut = await nextInput<Cut>(); cut !== null; cut = await nextInput<Cut>()) {
     if (drawn?.page !== cut.page)
-      drawn = { page: cut.page, bitmap: await drawPage(document, cut.page, pixelsPerPoint) };
+      drawn = { page: cut.page, bitmap: await drawPage(document, cut.page, pixelsPerPoint, cut.lineTops && sideMaxForModel) };
     const bitmap = drawn.bitmap.without(cut.blanks ?? []);
     if (cut.lineTops !== undefined) {
       const { top, bottom, lineTops } = cut;

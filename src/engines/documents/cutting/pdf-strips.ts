@@ -9,7 +9,7 @@ import { onPage } from "../pages/page-reader.ts";
 import { isRightToLeft } from "../pages/right-to-left.ts";
 import { drawingOf } from "../visible/pdf-drawing.ts";
 import { sortedGlyphs } from "../visible/pdf-page.ts";
-import { type Bitmap, drawPage, pngOf } from "./bitmap.ts";
+import { type Bitmap, type Box, drawPage, pngOf } from "./bitmap.ts";
 import { type Picture, stripLimits } from "./cut.ts";
 import { type Drawings, drawingsOf } from "./drawings.ts";
 import { linesOf, type TextLine } from "./text-lines.ts";
@@ -21,6 +21,8 @@ const margin = 4;
 const edge = 0.13;
 /** On a scan, rows of handwriting are at least this many points apart. */
 const scanGapMin = 3;
+/** A share of the page's height. Lower ink, such as an exponent, stays with its neighbor. */
+const stripHeightMin = 0.013;
 /** A page with fewer characters, and with ink on this share of it that is no text, is a scan. */
 const scanCharactersMax = 60;
 const scanInkMin = 0.01;
@@ -109,16 +111,17 @@ function stripsOfColumn(
     const isFirst = at === 0 && inked.top > highest - 2 * size;
     return { line, top: isFirst ? first : clearestRow(ink, above, highest - size / 2) };
   });
+  const heightMin = stripHeightMin * bitmap.height;
   const isInLine = (row: number) =>
-    ofLines.some(({ line, top }) => row > top - scanGapMin && row < line.lowest + line.size / 3);
-  const others = [first, ...topsOfInk(ink).filter((top) => top > first + 2 * margin)];
-  const starts = [...ofLines, ...others.flatMap((top) => (isInLine(top) ? [] : { line: null, top }))].sort(
-    (one, other) => one.top - other.top,
-  );
+    ofLines.some(({ line, top }) => row > top - heightMin && row < line.lowest + line.size / 3);
+  const others: number[] = [];
+  for (const top of [first, ...topsOfInk(ink)])
+    if (!isInLine(top) && top >= (others.at(-1) ?? -Infinity) + heightMin) others.push(top);
+  const starts = [...ofLines, ...others.map((top) => ({ line: null, top }))].sort((one, other) => one.top - other.top);
   return starts.map(({ line, top }, at) => {
     const bottom = starts[at + 1]?.top ?? Math.min(bitmap.height, Math.ceil(inked.bottom) + margin);
     const area = { ...sides, top: at === 0 ? Math.min(top, first) : top, bottom };
-    const start = line?.start ?? bitmap.inked(area) ?? area;
+    const start = line?.start ?? withoutSpecks(area, bitmap);
     return {
       text: line?.text ?? "",
       style: line?.style ?? "plain",
@@ -130,6 +133,15 @@ function stripsOfColumn(
       drawing: drawings.inkIn(area, line !== null && !isScan),
     };
   });
+}
+
+/** The part of a box that has all but a hundredth of its ink on either side. */
+function withoutSpecks(box: Box, bitmap: Bitmap): Box {
+  const xs: number[] = [];
+  bitmap.eachInk(box, (x) => xs.push(x));
+  const sorted = Float32Array.from(xs).sort();
+  const specks = Math.floor(sorted.length / 100);
+  return { ...box, left: sorted[specks] ?? box.left, right: sorted.at(-specks - 1) ?? box.right };
 }
 
 /** The middle of the longest run of rows with the least ink. In a frame, no row is blank. */
@@ -150,11 +162,11 @@ function topsOfInk(ink: readonly number[]): number[] {
   const sorted = ink.toSorted((one, other) => one - other);
   const [border = 0, usual = 0] = [sorted[ink.length >> 4], sorted.at(-(ink.length >> 4) - 1)];
   const noise = border + (usual - border) / 10;
-  return ink.flatMap((amount, row) =>
-    amount > noise && ink.slice(Math.max(0, row - scanGapMin), row).every((above) => above <= noise)
-      ? clearestRow(ink, Math.max(0, row - 3 * scanGapMin), row)
-      : [],
-  );
+  const rows = ink.flatMap((amount, row) => (amount > noise ? row : []));
+  return rows.flatMap((row, at) => {
+    const above = rows[at - 1] ?? row;
+    return row - above > scanGapMin ? clearestRow(ink, above + 1, row) : [];
+  });
 }
 
 /** A page number is a line of digits at an edge. A running head is at the same height on another page. */

@@ -24,8 +24,8 @@ export interface Beginning {
 const numbered =
   /^(?<lead>[^\p{L}\p{N}]{0,3})(?<words>(?:\p{L}{1,20}[.°º]? ?[#№-]? ?){0,3}?)\(?(?<label>\d{1,3}(?:\.\d{1,3}){0,2}(?!\d|,\d)|(?<!\p{L})(?:[IVX]{2,5}|[ivx]{2,5}|\p{L})(?= ?[^\p{L}\p{N}\s'’,=(]|$))(?<close>(?: ?[.):\]/°º–—-]){0,3})(?<rest>.*)/su;
 const firstWord = /^(?<word>[^\p{L}\p{N}\s]|\p{L}{1,30})(?<close> ?[.:)–—-]|$)?(?<rest>.*)/su;
-/** In points. Numbers with two digits stick out by about this much. */
-const indentTolerance = 9;
+/** A share of the width. Numbers with two digits stick out, and handwriting drifts. */
+const indentTolerance = 0.026;
 
 function shapeOf(text: string, by: Opening["by"]): (Beginning & { readonly shape: string }) | null {
   const line = text.slice(0, 200).trim();
@@ -49,7 +49,7 @@ function shapeOf(text: string, by: Opening["by"]): (Beginning & { readonly shape
 }
 
 function looksLike(strip: Strip, { by, shape, example }: Opening): boolean {
-  const isAligned = Math.abs(strip.indent - example.indent) <= (strip.area === null ? 1 : indentTolerance);
+  const isAligned = Math.abs(strip.indent - example.indent) <= (strip.area === null ? 1 : Math.max(9, indentTolerance * strip.area.right));
   if (strip.style !== example.style || strip.isRunningHead) return false;
   // Headings can be centered, but lists inside a problem have the same numbers, further in.
   if (by !== "look") return isAligned || !shape.startsWith(" ");

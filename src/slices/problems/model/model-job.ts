@@ -62,7 +62,7 @@ async function read(run: Run): Promise<Result> {
   const pages = unreadPages(files, sheet.texts ?? []);
   let hasGaps = false;
   for (const [at, page] of pages.entries()) {
-    run.progress(at / (pages.length + 1), `${at} of ${pages.length} pages`);
+    run.progress(at / (pages.length + 1), `Page ${at + 1} of ${pages.length}`);
     const texts = await readPage(run, { chat, sheet, page });
     const all = [...(sheet.texts ?? []), ...texts];
     if (all.length > textsMax || charactersIn(all) > sheetTextCharactersMax)

@@ -1,6 +1,7 @@
 /** The bar at which a problem, a part or a solution begins. */
 
 import { lazy, Suspense, useId, useState } from "react";
+import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { Badge } from "../../../ui/elements.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
@@ -59,7 +60,7 @@ export function MarkBar({
       : (["solution", "skip"] as const);
   const isAsked = kind === "problem" || kind === "part";
   const hasParts = targets.some((each) => each.problem.markId === markId && each.markId !== markId);
-  const showsHelp = isAsked && (isOpened || mark.hint !== "" || mark.answer !== "");
+  const showsHelp = isAsked && (isOpened || mark.answer !== "");
   const nudges = (["higher", "lower"] as const).flatMap((id) => {
     const to = file.pages.length === 0 ? null : nudged(mark, id === "higher" ? -nudge : nudge, file);
     return to === null ? [] : { id, label: text(`sheet.${id}`), run: () => set(to) };
@@ -115,7 +116,7 @@ export function MarkBar({
           </Button>
         )}
         {isAsked && !showsHelp && (
-          <IconButton icon="key" label={text("sheet.addHelp")} onPress={() => setOpened(true)} />
+          <IconButton icon="key" label={text(mark.hint === "" ? "sheet.addHelp" : "sheet.changeHelp")} onPress={() => setOpened(true)} />
         )}
         <IconButton
           icon="up"
@@ -131,6 +132,12 @@ export function MarkBar({
         />
         <Menu label={text("sheet.more")} actions={actions} />
       </div>
+      {isAsked && !showsHelp && mark.hint !== "" && (
+        <div className="sheet-bar sheet-proposed">
+          <span className="soft">{text("sheet.hint")}</span>
+          <div className="grow" dir="auto"><Markdown source={mark.hint} /></div>
+        </div>
+      )}
       {isAsked && !hasParts && hasProposedAnswer(mark) && (
         <div className="sheet-bar sheet-proposed">
           <span>

@@ -19,14 +19,15 @@ interface SheetPieceProps extends Pick<Editing, "imageUrl"> {
   readonly onDivide: (place: Place) => void;
 }
 
-/** In points. Nearer to the top of a piece, people mean the whole line. */
-const lineHeightMax = 16;
+/** A share of the width. Nearer to the top of a piece, people mean the whole line. */
+const lineShare = 0.05;
 
 export function SheetPiece({ id, piece, pages, figures, isFirst, imageUrl, onDivide }: SheetPieceProps) {
   const { at, offset, area, markdown, isRunningHead } = piece;
   const [hovered, setHovered] = useState(0);
   const page = pages[(area?.page ?? 0) - 1];
   const height = area === null ? 0 : Math.max(1, area.bottom - area.top);
+  const lineHeightMax = lineShare * ((area?.right ?? 0) - (area?.left ?? 0));
 
   /** How many points below its top the pointer is. A key press has no position. */
   function depthOf({ currentTarget, clientY, type, detail }: MouseEvent): number {
@@ -45,7 +46,7 @@ export function SheetPiece({ id, piece, pages, figures, isFirst, imageUrl, onDiv
       data-left-out={(isRunningHead && !isFirst) || undefined}
       style={{ "--cut": `${(100 * hovered) / (height || 1)}%` } as CSSProperties}
     >
-      {(!isFirst || height > 2 * lineHeightMax) && (
+      {(!isFirst || height > lineHeightMax) && (
         // Keyboards use "Divide" and the arrows of a mark instead of a stop on every line.
         <button
           type="button"
