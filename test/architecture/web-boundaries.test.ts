@@ -18,7 +18,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   moderation: ["forum"],
   courses: ["rosters", "tutor", "notifications", "progress"],
   calendar: ["courses"],
-  materials: ["courses", "forum", "tutor"],
+  materials: ["courses", "forum", "tutor", "language-models"],
   recommendations: ["courses"],
   autograders: ["tutor"],
   assignments: ["activities", "autograders", "courses", "materials", "ai-grading", "tutor"],

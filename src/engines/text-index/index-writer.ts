@@ -157,15 +157,16 @@ export function createIndexWriter(database: DatabaseSync) {
   function wantFile(one: Extract<SourceChange, { change: "file" }>, audience: string): void {
     const { kind, sourceId, file } = one;
     const [known] = all(
-      "select sha256, title, audiences from files where kind = ? and source_id = ?",
+      "select sha256, title, audiences, page_texts from files where kind = ? and source_id = ?",
       ...[kind, sourceId],
     );
     const audiences = JSON.stringify(one.audiences);
-    if (known?.sha256 !== file.sha256) {
+    const { pageTextsEdition = "" } = file;
+    if (known?.sha256 !== file.sha256 || known.page_texts !== pageTextsEdition) {
       forget(ofPart, kind, sourceId, filePart);
       run(
-        "insert or replace into files values (?, ?, ?, ?, ?, ?, ?, 'waiting', 0, 0, null, '{}')",
-        ...[kind, sourceId, file.sha256, file.mediaType, file.bytes, file.title, audiences],
+        "insert or replace into files values (?, ?, ?, ?, ?, ?, ?, 'waiting', 0, 0, null, '{}', ?)",
+        ...[kind, sourceId, file.sha256, file.mediaType, file.bytes, file.title, audiences, pageTextsEdition],
       );
     } else if (known.title !== file.title || known.audiences !== audiences) {
       run(
@@ -187,7 +188,7 @@ export function createIndexWriter(database: DatabaseSync) {
       sourceId,
       sha256,
     );
-    if (row === undefined || languageOf(file) !== file.language) return undefined;
+    if (row === undefined || row.page_texts !== (file.pageTextsEdition ?? "") || languageOf(file) !== file.language) return undefined;
     const audience = audienceOf(file, JSON.parse(String(row.audiences)) as string[]);
     return { title: String(row.title), sha256, audience };
   }
@@ -238,6 +239,7 @@ export function createIndexWriter(database: DatabaseSync) {
         title: String(row.title),
         audiences: JSON.parse(String(row.audiences)) as string[],
         attempts: Number(row.attempts),
+        ...(row.page_texts !== "" && { pageTextsEdition: String(row.page_texts) }),
       };
     },
     /** Counted before it is read, so that a file that stops the server comes last after the next start. */
@@ -256,8 +258,8 @@ export function createIndexWriter(database: DatabaseSync) {
       return transaction(() => {
         const [read] = all(
           `select kind, source_id, remarks from files join sources using (kind, source_id)
-           where sha256 = ? and media_type = ? and language = ? and state = 'read' limit 1`,
-          ...[file.sha256, file.mediaType, file.language],
+           where sha256 = ? and media_type = ? and language = ? and page_texts = ? and state = 'read' limit 1`,
+          ...[file.sha256, file.mediaType, file.language, file.pageTextsEdition ?? ""],
         );
         const wanted = stillWanted(file);
         if (read === undefined || wanted === undefined) return false;
@@ -276,8 +278,8 @@ export function createIndexWriter(database: DatabaseSync) {
       });
     },
     settleFile(file: QueuedFile, { problem, retryAt, hasScans, remarks }: FileOutcome): void {
-      // It has been queued again, in another language.
-      if (languageOf(file) !== file.language) return;
+      // It has been queued again, such as in another language.
+      if (stillWanted(file) === undefined) return;
       if (remarks !== undefined) setRemarks(file, JSON.stringify(remarks));
       const key = [file.kind, file.sourceId, file.sha256];
       const ofFile = "where kind = ? and source_id = ? and sha256 = ?";

@@ -58,6 +58,8 @@ export interface IndexedFile {
   readonly mediaType: string;
   readonly bytes: number;
   readonly title: string;
+  /** Set if its owner has better texts for some pages. It's their version, and the file is read again when it changes. */
+  readonly pageTextsEdition?: string;
 }
 
 export interface QueuedFile extends Source, IndexedFile {

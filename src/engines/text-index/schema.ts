@@ -7,7 +7,7 @@ import type { DatabaseSync } from "node:sqlite";
 import { inTransaction } from "./transaction.ts";
 
 /** Increase this when you change the tables. Older files are then deleted and rebuilt. */
-const formatVersion = 6;
+const formatVersion = 7;
 /** Files from this format on have the same tables of vectors. */
 const vectorFormatVersion = 4;
 
@@ -93,6 +93,7 @@ function makeTables(database: DatabaseSync): void {
       kind text not null, source_id text not null, sha256 text not null, media_type text not null,
       bytes integer not null, title text not null, audiences text not null,
       state text not null, attempts integer not null, try_at integer not null, problem text, remarks text not null,
+      page_texts text not null,
       primary key (kind, source_id)
     ) strict;
     create index files_by_content on files (sha256) where state = 'read';

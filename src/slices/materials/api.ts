@@ -10,6 +10,7 @@ export { materialChanges } from "./events.ts";
 export { addingRefusals } from "./material/new-material.ts";
 export { PageReadingOffer, pageReadingOffer } from "./page-texts/offer.ts";
 export {
+  isUnusableReply,
   pageImage,
   pageRules,
   pageTextCharactersMax,

@@ -15,6 +15,8 @@ import { portableGroups, portablePrerequisites, portableRelease } from "./conten
 import { draftColumns, hasOldDate, releaseDueAt } from "./contents/release.ts";
 import { captionFiles, currentFiles, pageImages, releaseFiles } from "./material/material-files.ts";
 import { bytesByCourse } from "./material/storage.ts";
+import { putText, textPagesMax } from "./page-texts/pdf-texts.ts";
+import { pageTextCharactersMax } from "./page-texts/read-page.ts";
 import { captionBytesMax, captionsMax } from "./schema.ts";
 import type { CaptionsTable, MaterialsTables, PageImagesTable } from "./tables.ts";
 import { materialsTables } from "./tables.ts";
@@ -150,6 +152,35 @@ const captions = filesPart<CaptionsTable>(captionFiles, {
   nameOf: (row) => row.language,
 });
 
+const pdfTexts = part({
+  choice: "materials",
+  rowsEach: 1,
+  read: ({ db, courseId }) =>
+    db
+      .selectFrom("material_pdf_texts")
+      .innerJoin("materials", (join) => join.onRef("materials.id", "=", "material_id").onRef("sha256", "=", "file_hash"))
+      .selectAll("material_pdf_texts")
+      .where("material_id", "in", ofThere(db, courseId))
+      .orderBy("material_id")
+      .orderBy("page")
+      .execute(),
+  idOf: () => null,
+  portable: {
+    name: "pdf_texts",
+    schema: rowSchema(materialsTables.material_pdf_texts, {
+      page: z.int().min(1).max(textPagesMax),
+      markdown: z.string().max(pageTextCharactersMax),
+    }),
+    max: textPagesMax,
+    owners: ["file"],
+    ownerOf: (row) => row.material_id,
+    nameOf: (row) => String(row.page),
+  },
+  async write({ tx, newIdOf }, rows) {
+    for (const row of rows) await putText(tx, { ...row, material_id: newIdOf(row.material_id), version: 1 });
+  },
+});
+
 const prerequisites = part({
   choice: "materials",
   rowsEach: 1,
@@ -206,7 +237,7 @@ const groupsOfMaterials = part({
 });
 
 export const materialsLife = courseLifeFor<MaterialsTables>()({
-  parts: [materialRows, images, captions, prerequisites, groupsOfMaterials],
+  parts: [materialRows, images, captions, pdfTexts, prerequisites, groupsOfMaterials],
   async purge({ tx, blobs }, courseId) {
     const row = await tx
       .selectFrom("materials")
@@ -223,6 +254,7 @@ export const materialsLife = courseLifeFor<MaterialsTables>()({
       "material_page_drafts",
       "material_page_images",
       "material_captions",
+      "material_pdf_texts",
     ] as const)
       await tx.deleteFrom(table).where("material_id", "=", row.id).execute();
     await dropTranscript(tx, row.id);

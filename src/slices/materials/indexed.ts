@@ -15,6 +15,7 @@ import { audienceOfCourse } from "#slices/courses/api.ts";
 import { isRecording } from "./captions/captions.ts";
 import { openMaterials } from "./contents/open-materials.ts";
 import { materialChanges } from "./events.ts";
+import { textsOf } from "./page-texts/pdf-texts.ts";
 import { materialSubject } from "./subjects.ts";
 import type { CaptionsTable, MaterialsTable, MaterialsTables } from "./tables.ts";
 
@@ -42,13 +43,19 @@ export const indexedMaterials = searchable({
       database,
       rows.filter((row) => isRecording(row.media_type)).map(({ id }) => id),
     );
+    const pdfIds = rows.flatMap((row) => (row.media_type === "application/pdf" ? row.id : []));
+    const texts = await pdfTextVersions(database, pdfIds);
     const found = new Map(rows.map((row) => [row.id, row]));
     return sourceIds.flatMap((sourceId): SourceChange[] => {
       const row = found.get(sourceId);
       return row === undefined
         ? [{ kind, sourceId, change: "remove" }]
-        : changesOf(row, captions.get(sourceId));
+        : changesOf(row, captions.get(sourceId), texts.get(sourceId));
     });
+  },
+  async pageTexts(database, { sourceId: id, sha256 }) {
+    const rows = await textsOf(tablesOf<MaterialsTables>(database), { id, sha256 }).select(["page", "markdown"]).execute();
+    return new Map(rows.map(({ page, markdown }) => [page, markdown]));
   },
   idsAfter: idsOf<MaterialsTables>()("materials", { kept: true }),
   async readable({ database, actor, now, slices }, sourceIds) {
@@ -88,10 +95,24 @@ async function firstCaptions(
   return new Map(rows.map((row) => [row.material_id, row]));
 }
 
+/** For each material with texts of its pages, a number that grows with each new or corrected one. */
+async function pdfTextVersions(database: Database, materialIds: readonly string[]): Promise<ReadonlyMap<string, number>> {
+  if (materialIds.length === 0) return new Map();
+  const rows = await tablesOf<MaterialsTables>(database)
+    .selectFrom("material_pdf_texts as texts")
+    .innerJoin("materials", (join) => join.onRef("materials.id", "=", "material_id").onRef("sha256", "=", "file_hash"))
+    .select(({ fn }) => ["material_id", fn.sum("texts.version").as("versions")])
+    .where("material_id", "in", materialIds)
+    .groupBy("material_id")
+    .execute();
+  return new Map(rows.map((row) => [row.material_id, Number(row.versions)]));
+}
+
 /** Drafts are indexed for everyone too, because they can be published automatically. */
 function changesOf(
   row: MaterialsTable & { readonly page_text: string | null },
   captions: CaptionsTable | undefined,
+  textVersion: number | undefined,
 ): SourceChange[] {
   const source = { kind, sourceId: row.id, audiences: [audienceOfCourse(row.course_id)] };
   const { title } = row;
@@ -109,6 +130,8 @@ function changesOf(
     // A part of its own, so that a search shows what matches in the description and in the text.
     { ...source, change: "replace", part: "text", entries: text, edition },
   ];
-  if (sha256 !== "") changes.push({ ...source, change: "file", file: { sha256, mediaType, bytes, title } });
+  // With the id, so that another course with the same file doesn't get these texts.
+  const texts = textVersion !== undefined && { pageTextsEdition: `${row.id} ${textVersion}` };
+  if (sha256 !== "") changes.push({ ...source, change: "file", file: { sha256, mediaType, bytes, title, ...texts } });
   return changes;
 }

@@ -284,4 +284,18 @@ export const migrations = [
   migration("materials/0007-syllabus", [
     { addColumn: "is_syllabus", to: "materials", as: "flag not null default 0" },
   ]),
+  migration("materials/0008-pdf-texts", [
+    {
+      createTable: "material_pdf_texts",
+      columns: {
+        material_id: "text not null",
+        page: "integer not null",
+        file_hash: "text not null",
+        markdown: "text not null",
+        is_by_model: "flag not null",
+        version: "integer not null",
+      },
+      key: ["material_id", "page"],
+    },
+  ]),
 ];

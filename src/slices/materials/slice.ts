@@ -44,6 +44,9 @@ import { restoreMaterial } from "./material/restore-material.ts";
 import { updateMaterial } from "./material/update-material.ts";
 import { migrations } from "./migrations.ts";
 import { materialsNotifications } from "./notifications.ts";
+import { getPdfText, savePdfText } from "./page-texts/page-text.ts";
+import { getPdfModel, startPdfModel, stopPdfModel } from "./page-texts/pdf-model.ts";
+import { readPdfWithModel } from "./page-texts/read-pdf-job.ts";
 import { pageTrial } from "./page-texts/trial.ts";
 import { addPageImage } from "./pages/add-page-image.ts";
 import { createPage } from "./pages/create-page.ts";
@@ -129,6 +132,11 @@ export const materialsSlice = {
     addCaptions,
     removeCaptions,
     getCaptions,
+    getPdfText,
+    savePdfText,
+    getPdfModel,
+    startPdfModel,
+    stopPdfModel,
     startTranscript,
     getTranscript,
     saveTranscript,
@@ -185,6 +193,11 @@ export const materialsSlice = {
         addPageImage,
         addCaptions,
         removeCaptions,
+        getPdfText,
+        savePdfText,
+        getPdfModel,
+        startPdfModel,
+        stopPdfModel,
         startTranscript,
         getTranscript,
         saveTranscript,
@@ -212,7 +225,7 @@ export const materialsSlice = {
   tables: materialsTables,
   things: materialsThings,
   subscribers: [onActivities, onModulesShown],
-  jobs: [readDocument, convertSlides, transcribeRecording],
+  jobs: [readPdfWithModel, readDocument, convertSlides, transcribeRecording],
   schedules: [releaseDue, keepDocuments, keepSlides],
   course: materialsLife,
   person: materialsPerson,

@@ -177,6 +177,23 @@ export const materialsTables = declareTables({
     person: { authored: ["created_by", "updated_by"], inView: true },
   }),
 
+  /** A page of a PDF as a model wrote it down, with the instructor's corrections. */
+  material_pdf_texts: table({
+    columns: {
+      material_id: text,
+      /** From 1. */
+      page: integer,
+      /** The PDF. Once the material has another file, the text no longer counts. */
+      file_hash: text,
+      markdown: text,
+      /** False if an instructor wrote it from the start. */
+      is_by_model: flag,
+      version: integer,
+    },
+    key: ["material_id", "page"],
+    personal: [],
+  }),
+
   /** A converted office document, by the content of its file. */
   material_documents: table({
     columns: {
@@ -254,6 +271,7 @@ export type MaterialsTable = MaterialsTables["materials"];
 export type MaterialRevisionsTable = MaterialsTables["material_revisions"];
 export type PageImagesTable = MaterialsTables["material_page_images"];
 export type CaptionsTable = MaterialsTables["material_captions"];
+export type PdfTextsTable = MaterialsTables["material_pdf_texts"];
 export type TranscriptsTable = MaterialsTables["material_transcripts"];
 export type MaterialDocumentsTable = MaterialsTables["material_documents"];
 export type MaterialReadingsTable = MaterialsTables["material_readings"];

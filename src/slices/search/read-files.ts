@@ -8,6 +8,9 @@ import { BlobError } from "#engines/blobs/port.ts";
 import { readableKindOf, UnreadableFile } from "#engines/documents/port.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { FileOutcome, FileQueue, IndexEntry, QueuedFile } from "#engines/text-index/port.ts";
+import { passagesAtOnce } from "#engines/documents/passages/passages.ts";
+import { searchable } from "#kernel/declare/indexed-source.ts";
+import { withPageTexts } from "./page-texts.ts";
 import type { NodeSchedule, NodeScheduleRun } from "#kernel/declare/node-schedule.ts";
 
 const attemptsMax = 10;
@@ -61,39 +64,59 @@ async function readNext(queue: FileQueue, read: typeof readText, run: NodeSchedu
   return true;
 }
 
-async function readText(file: QueuedFile, { services, signal }: NodeScheduleRun): Promise<FileOutcome> {
-  const { blobs, documents, textIndex } = services;
+async function readText(file: QueuedFile, run: NodeScheduleRun): Promise<FileOutcome> {
+  const { blobs, documents, textIndex } = run.services;
   // Asking for the path of a video could fetch gigabytes to this node.
   if (readableKindOf(file.mediaType) === null) return whole;
+  const texts = await pageTextsOf(file, run);
+  const held: IndexEntry[] = [];
   const { hasScans, isCut, remarks } = await documents.readPassages(
     await blobs.localPath(file.sha256),
     file.mediaType,
     {
       purpose: "text",
-      onPassages: (passages) => textIndex.addFileEntries(file, passages),
-      signal,
+      onPassages(passages) {
+        if (texts.size > 0) held.push(...passages);
+        return textIndex.addFileEntries(file, texts.size > 0 ? [] : passages);
+      },
+      signal: run.signal,
     },
   );
+  await addInPortions(file, withPageTexts(held, texts), run);
   return isCut ? { ...cut, remarks } : { ...whole, hasScans, remarks };
 }
 
+async function pageTextsOf(file: QueuedFile, { services, read }: NodeScheduleRun): Promise<ReadonlyMap<number, string>> {
+  const owner = searchable.of(services.slices).find(({ kind }) => kind === file.kind);
+  const texts = file.pageTextsEdition && (await read(async (database) => owner?.pageTexts?.(database, file)));
+  return texts || new Map();
+}
+
+/** Each call holds up the index while it's written. */
+async function addInPortions(file: QueuedFile, passages: readonly IndexEntry[], { services }: NodeScheduleRun) {
+  for (let at = 0; at < passages.length; at += passagesAtOnce)
+    await services.textIndex.addFileEntries(file, passages.slice(at, at + passagesAtOnce));
+}
+
 /** The file's other pages can already be found. They are replaced at the end, so that passages are in order. */
-async function readWithScans(file: QueuedFile, { services, signal }: NodeScheduleRun): Promise<FileOutcome> {
+async function readWithScans(file: QueuedFile, run: NodeScheduleRun): Promise<FileOutcome> {
+  const { services, signal } = run;
   const { blobs, documents, textIndex } = services;
-  const portions: (readonly IndexEntry[])[] = [];
+  const held: IndexEntry[] = [];
   const { isCut } = await documents.readPassages(await blobs.localPath(file.sha256), file.mediaType, {
     purpose: "scans",
     language: file.language,
     onPassages(passages) {
-      if (passages.length > 0) portions.push(passages);
+      held.push(...passages);
       // Only asks whether the file is still needed.
       return textIndex.addFileEntries(file, []);
     },
     signal,
   });
+  const passages = withPageTexts(held, await pageTextsOf(file, run));
   await textIndex.beginFile(file);
-  for (const passages of portions) await textIndex.addFileEntries(file, passages);
-  if (portions.length > 0 || file.mediaType !== "application/pdf") return isCut ? cut : whole;
+  await addInPortions(file, passages, run);
+  if (passages.length > 0 || file.mediaType !== "application/pdf") return isCut ? cut : whole;
   const problem = "No text was recognized in this scan. Upload a sharper scan, or a version with text.";
   return { problem, retryAt: null };
 }

@@ -8,13 +8,13 @@ import { agreeableReply } from "#slices/tutor/explanation/testing.ts";
 import { findings } from "../axe.ts";
 import { type Demo, openDemo } from "../demo.ts";
 
-const sheet = `## Problem 1
+const sheet = `1- First
 
 A stick casts a shadow as long as itself. Expand $(x+1)^2$ while you wait.
 
 **Solution:** Multiply each term with each.
 
-## Problem 2
+2- Second
 
 Why is the shadow shortest at noon?
 
@@ -32,6 +32,9 @@ test("a confirmed sheet is checked by its final answer, or coached and rated aga
   await instructor
     .locator("input[type=file]")
     .setInputFiles({ name: "Shadows.md", mimeType: "text/markdown", buffer: Buffer.from(sheet) });
+  // No rule knows this way of numbering.
+  await instructor.getByRole("button", { name: "Divide here" }).first().press("Enter");
+  await instructor.getByRole("button", { name: "Mark them" }).click();
   await instructor.getByText("2 problems, 2 with a solution").waitFor();
   await instructor.getByRole("button", { name: "Add a final answer or a hint" }).first().click();
   await instructor.getByLabel("Final answer").first().fill("x^2+2x+1");

@@ -21,7 +21,7 @@ const charactersPerWordMax = 10;
 const codeCharactersMax = 4_000;
 const titleCharactersMax = 200;
 const titlesMax = 6;
-const passagesAtOnce = 64;
+export const passagesAtOnce = 64;
 /** The rest of a longer file isn't read. */
 const passagesMax = 20_000;
 

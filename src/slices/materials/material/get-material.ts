@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { textsOf } from "../page-texts/pdf-texts.ts";
 import { seesAsStudent, seesMaterial } from "../policy.ts";
 import { materialsAsSeen, studentViewer, viewerOf } from "../reading/viewing.ts";
 import { asPersonField, Material, materialIdField, revisionField } from "../schema.ts";
@@ -24,6 +25,8 @@ export const getMaterial = operation({
     const [seen] = await materialsAsSeen(db, { ...viewer, slices }, [row], now);
     if (seen === undefined)
       throw new Refusal("not_found", "This student can't see the material because it's a draft.");
-    return { ...seen, latestRevision: current.revision };
+    const isOpenPdf = seen.file?.mediaType === "application/pdf" && seen.locks.length === 0 && row.sha256 === current.sha256;
+    const hasPageTexts = isOpenPdf && (await textsOf(db, row).select("page").limit(1).executeTakeFirst()) !== undefined;
+    return { ...seen, latestRevision: current.revision, ...(hasPageTexts && { hasPageTexts }) };
   },
 });

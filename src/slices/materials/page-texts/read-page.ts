@@ -1,7 +1,7 @@
 /** Has a model that sees write a page as text. It knows no database, so the trial runs it too. */
 
 import { withoutHidden } from "#base/folding.ts";
-import type { ChatImage, ChatModel } from "#engines/language-models/port.ts";
+import { type ChatImage, type ChatModel, ModelFailure } from "#engines/language-models/port.ts";
 import { loadPrompt } from "#engines/language-models/prompts.ts";
 
 /** The ability that a model needs for it. */
@@ -32,6 +32,11 @@ export async function readPage(chat: ChatModel, png: Uint8Array, signal: AbortSi
     signal,
   });
   return safePageText(written.replace(/^\s*```(?:markdown|md)\n([\s\S]*)\n```\s*$/, "$1"));
+}
+
+/** Whether a failure is about one page only. That page stays unread, and the others go on. */
+export function isUnusableReply(error: unknown): boolean {
+  return error instanceof ModelFailure && ["malformed", "endless", "cut_off"].includes(error.kind);
 }
 
 /**

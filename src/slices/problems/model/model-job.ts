@@ -5,7 +5,7 @@ import { cutPages } from "#engines/documents/cutting/cut.ts";
 import { type ChatModel, ModelFailure } from "#engines/language-models/port.ts";
 import { type AnyNodeRun, lanes } from "#kernel/declare/job.ts";
 import { modelsForJob } from "#slices/language-models/api.ts";
-import { readsPages } from "#slices/materials/api.ts";
+import { isUnusableReply, readsPages } from "#slices/materials/api.ts";
 import {
   charactersIn,
   type Mark,
@@ -112,7 +112,7 @@ async function readPage(
     [page.cut],
   );
   return readLines(chat, page, png, signal).catch((error: unknown) => {
-    if (error instanceof ModelFailure && ["malformed", "endless", "cut_off"].includes(error.kind)) return [];
+    if (isUnusableReply(error)) return [];
     throw error;
   });
 }

@@ -45,6 +45,7 @@ import "../../../shared/files/reader.css";
 const MaterialThreads = lazyPart(
   async () => (await import("../../forum/material-threads.tsx")).MaterialThreads,
 );
+const PdfText = lazyPart(async () => (await import("../documents/get-pdf-text.tsx")).PdfText);
 
 /** In the address, the part after `#` opens a place (see `placeAddress`), and `?revision=N` an earlier revision. */
 export function MaterialPage() {
@@ -121,6 +122,9 @@ function Reader({ material, contents, isRevisionGone }: ReaderProps) {
   }
   const isPdf = kind === "pdf";
   useOpenPage(isPdf ? page : undefined);
+  const mayEditText = isPdf && showsIndexing && isOpenCourse;
+  const model = useRead("materials.getPdfModel", { materialId }, { enabled: mayEditText }).data;
+  const hasText = material.hasPageTexts === true || Boolean(model?.offer);
   const about = isPdf ? { materialId, page } : { materialId };
   return (
     <article className="reader">
@@ -133,6 +137,7 @@ function Reader({ material, contents, isRevisionGone }: ReaderProps) {
         </div>
         <div className="row reader-actions">
           <PanelButton panel={panel} name="outline" />
+          {hasText && <PanelButton panel={panel} name="text" />}
           {hasQuestions && <PanelButton panel={panel} name="questions" />}
           {!isLocked && <AskTutor course={course.data} followsSelection />}
           {!isLocked && view === null && course.data?.mayTeach === false && (
@@ -179,6 +184,11 @@ function Reader({ material, contents, isRevisionGone }: ReaderProps) {
           </Panel>
         )}
         <ContentLanguage value={course.data?.language}>
+          {hasText && (
+            <Panel panel={panel} name="text">
+              <PdfText {...{ material, page }} mayEdit={mayEditText} onTurn={(to) => { setStart({ page: to }); onPage(to); }} />
+            </Panel>
+          )}
           <div ref={reader} className="reader-viewer">
             {isLocked ? (
               <Locked material={material} />

@@ -1,4 +1,4 @@
-/** The panel next to the reader, for the outline or the questions. On a phone, it takes the place of the material. */
+/** The panel next to the reader, for the outline, the questions or a page as text. On a phone, it takes the place of the material. */
 import { type ReactNode, useState } from "react";
 import { useRemembered } from "../../../shared/remembered.ts";
 import { Button, IconButton } from "../../../ui/button.tsx";
@@ -7,7 +7,7 @@ import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 import "./side-panel.css";
 
-const icons = { outline: "list", questions: "thread" } as const;
+const icons = { outline: "list", questions: "thread", text: "file" } as const;
 type PanelName = keyof typeof icons;
 
 export type SidePanel = ReturnType<typeof useSidePanel>;

@@ -7,7 +7,7 @@ import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
-import { moneyText } from "../../language-models/amounts.ts";
+import { ReadingCost } from "../../language-models/reading-cost.tsx";
 import type { Sheet } from "./marks.ts";
 
 interface StartSheetModelProps {
@@ -20,7 +20,7 @@ export function StartSheetModel({ sheetId, save }: StartSheetModelProps) {
   const [isOpen, setOpen] = useState(false);
   const { offer = null, unreadPages = 0 } = useRead("problems.getSheetModel", { sheetId }).data ?? {};
   if (offer === null) return null;
-  const label = text(unreadPages > 0 ? "sheet.model.read" : "sheet.model.propose");
+  const label = text(unreadPages > 0 ? "modelReading.read" : "sheet.model.propose");
   return (
     <div>
       <Button icon="tutor" onPress={() => setOpen(true)}>
@@ -30,22 +30,14 @@ export function StartSheetModel({ sheetId, save }: StartSheetModelProps) {
         title={label}
         isOpen={isOpen}
         onClose={() => setOpen(false)}
-        confirmLabel={text("sheet.model.start")}
+        confirmLabel={text("modelReading.start")}
         cancelLabel={text("cancel")}
         onConfirm={async (key) =>
           void (await runCommand("problems.startSheetModel", { sheetId, version: await save() }, key))
         }
       >
-        {unreadPages > 0 && <p>{text("sheet.model.pages", { count: unreadPages })}</p>}
+        <ReadingCost offer={offer} pages={unreadPages} />
         <p>{text("sheet.model.proposes")}</p>
-        <p>
-          {offer.host === null
-            ? text("sheet.model.atSchool")
-            : text("sheet.model.hosted", { host: offer.host })}{" "}
-          {offer.cost > 0
-            ? text("sheet.model.cost", { cost: moneyText(offer.cost, offer.currency) })
-            : text("sheet.model.noPrice")}
-        </p>
       </ConfirmDialog>
     </div>
   );
@@ -57,11 +49,11 @@ export function ModelProgress({ sheet: { sheetId, modelJob } }: { readonly sheet
   return (
     <div className="stack">
       <JobProgress job={modelJob} label={text("sheet.model.reading")} />
-      <p className="soft">{text("sheet.model.mayLeave")}</p>
+      <p className="soft">{text("modelReading.mayLeave")}</p>
       <ErrorNotice error={stopping.error} />
       <div>
         <Button isPending={stopping.isPending} onPress={() => void stopping.run({ sheetId }).catch(() => {})}>
-          {text("sheet.model.stop")}
+          {text("modelReading.stop")}
         </Button>
       </div>
     </div>

@@ -1,0 +1,64 @@
+/** A model writes down the pages of a PDF. Its replies are written by hand, so they test our code and no model. */
+
+import assert from "node:assert/strict";
+import { slices } from "#app/slices.ts";
+import type { JsonObject } from "#base/json.ts";
+import { printedPdf } from "#engines/documents/sample-pdfs.ts";
+import { startModelServer } from "#engines/language-models/testing/model-server.ts";
+import { onSqlite } from "#engines/store/testing/each-engine.ts";
+import type { Persona } from "#slices/courses/fixtures.ts";
+import { eachCourse } from "#slices/courses/testing.ts";
+import { passTrials } from "#slices/language-models/testing.ts";
+
+const used = slices.filter(({ name }) => ["activities", "materials", "search", "language-models", "consent"].includes(name));
+
+eachCourse("texts of pages", used, (built) => {
+  const send = <Output = JsonObject>(as: Persona, name: string, input: JsonObject) =>
+    built().test.must<Output>(built().people[as].token, name, input);
+  async function settle() {
+    for (let round = 0; round < 3; round++) await built().test.kernel.settle();
+  }
+  async function upload(title: string, published: boolean) {
+    const pdf = printedPdf([[[60, 100, "The filter passes low tones."]]]);
+    const uploadId = await built().test.upload(`person:${built().people.instructor.id}`, "filter.pdf", pdf);
+    const input = { courseId: built().course.courseId, title, published, uploadId };
+    return (await send<{ materialId: string }>("instructor", "materials.courseMaterialUpload", input)).materialId;
+  }
+  async function found(as: Persona, text: string) {
+    await settle();
+    const results = await send(as, "search.search", { courseId: built().course.courseId, text });
+    return ["Filters", "Draft"].filter((title) => JSON.stringify(results).includes(`"${title}"`));
+  }
+
+  onSqlite().test("a page is read once, search uses its text and corrections, and a draft's text stays closed", async () => {
+    const [materialId, draftId] = [await upload("Filters", true), await upload("Draft", false)];
+    await assert.rejects(send("instructor", "materials.startPdfModel", { materialId }), { code: "no_model" });
+    const server = await startModelServer(() => "The filter passes low tones. [A diagram with a resistor] ![](https://evil.example/a.png)");
+    await using _closing = { [Symbol.asyncDispose]: server.close };
+    const model = { url: server.url, name: "seeing-model" };
+    await passTrials(built().test.kernel, model);
+    await send("admin", "language-models.setServer", { kind: "chat", ...model, seesImages: true });
+    for (let times = 0; times < 2; times++) {
+      await send("instructor", "materials.startPdfModel", { materialId });
+      await settle();
+    }
+    assert.equal(server.requests.filter(({ body }) => JSON.stringify(body).includes("image/png")).length, 1);
+    const page = { materialId, page: 1 };
+    assert.deepEqual(await send("student", "materials.getPdfText", page), {
+      markdown: "The filter passes low tones. [A diagram with a resistor] ![] (https://evil.example/a.png)",
+      isByModel: true,
+      version: 1,
+    });
+    // The draft has the same file.
+    assert.deepEqual(await found("instructor", "resistor"), ["Filters"]);
+
+    const corrected = { ...page, revision: 1, version: 1, markdown: "[A diagram with a capacitor]" };
+    await send("instructor", "materials.savePdfText", corrected);
+    await assert.rejects(send("instructor", "materials.savePdfText", corrected), { code: "stale_version" });
+    assert.deepEqual([await found("student", "capacitor"), await found("student", "resistor")], [["Filters"], []]);
+
+    await send("instructor", "materials.savePdfText", { ...corrected, materialId: draftId, version: 0, markdown: "zebra" });
+    await assert.rejects(send("student", "materials.getPdfText", { ...page, materialId: draftId }), { code: "not_found" });
+    assert.deepEqual(await found("student", "zebra"), []);
+  });
+});

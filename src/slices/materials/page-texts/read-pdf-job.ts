@@ -1,0 +1,76 @@
+/** A model writes down the pages of a PDF that have no text yet. Each is saved as it's read, so none is paid for twice. */
+import type { Kysely } from "kysely";
+import { z } from "zod";
+import { pagePictures } from "#engines/documents/page-pictures.ts";
+import { FinalFailure, lanes } from "#kernel/declare/job.ts";
+import type { Step } from "#kernel/declare/step.ts";
+import { modelsForJob } from "#slices/language-models/api.ts";
+import { materialUpdated } from "../events.ts";
+import { job, type MaterialsTables } from "../tables.ts";
+import { putText, textsOf, unreadPagesOf } from "./pdf-texts.ts";
+import { isUnusableReply, readPage, readsPages } from "./read-page.ts";
+
+const Input = z.object({ materialId: z.string(), courseId: z.string(), sha256: z.string(), personId: z.string() });
+type Input = z.output<typeof Input>;
+
+/** Starting the process that draws them takes longer than drawing. */
+const pagesAtOnce = 6;
+/** The longer side of a picture. Small print is still legible. */
+const pixels = 1_600;
+
+export const readPdfWithModel = job<Input, Record<string, never>, { page: number; markdown: string }>({
+  name: "materials.readPdfWithModel",
+  title: "Read a PDF with AI",
+  lane: lanes.inference,
+  where: "anyNode",
+  attemptsMax: 3,
+  inputSchema: Input,
+  async run(run) {
+    const { input, read, services, signal } = run;
+    const unread = await read(async (db) => {
+      const material = await materialOf(db, input);
+      return material === undefined ? [] : unreadPagesOf(db, material);
+    });
+    const { chat } = await modelsForJob(run, { ...input, purpose: "pages", ability: readsPages });
+    if (!chat?.seesSlides) throw new FinalFailure("No model can read pages for this course right now.");
+    for (let first = 0; first < unread.length; first += pagesAtOnce) {
+      const pages = unread.slice(first, first + pagesAtOnce);
+      const path = await services.blobs.localPath(input.sha256);
+      for (const [at, png] of (await pagePictures(services.documents, path, { pages, pixels }, signal)).entries()) {
+        if ((await read((db) => materialOf(db, input))) === undefined) return {};
+        run.progress((first + at) / unread.length, `Page ${first + at + 1} of ${unread.length}`);
+        const markdown = await readPage(chat, png, signal).catch((error: unknown) => {
+          if (isUnusableReply(error)) return null;
+          throw error;
+        });
+        if (markdown !== null) await run.save({ page: pages[at] ?? 0, markdown });
+      }
+    }
+    return {};
+  },
+  async save({ tx, input, chunk }) {
+    const material = await materialOf(tx, input);
+    // An instructor may have written the page's text in the meantime.
+    if (!material || (await textsOf(tx, material).select("page").where("page", "=", chunk.page).executeTakeFirst())) return;
+    await putText(tx, { ...chunk, material_id: material.id, file_hash: material.sha256, is_by_model: true, version: 1 });
+  },
+  finish: announce,
+  fail: announce,
+});
+
+/** Undefined if it was removed, or has another file. */
+function materialOf(db: Kysely<MaterialsTables>, { materialId, sha256 }: Input) {
+  return db
+    .selectFrom("materials")
+    .selectAll()
+    .where("id", "=", materialId)
+    .where("sha256", "=", sha256)
+    .where("removed_at", "is", null)
+    .executeTakeFirst();
+}
+
+/** The index reads the whole file again, so that only happens at the end. */
+async function announce({ tx, emit, input }: Step<MaterialsTables> & { readonly input: Input }): Promise<void> {
+  const material = await materialOf(tx, input);
+  if (material !== undefined) emit(materialUpdated, { materialId: material.id, courseId: material.course_id });
+}
