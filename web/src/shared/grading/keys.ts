@@ -11,7 +11,7 @@ export function useKeys(onKeyDown: (event: KeyboardEvent) => void): void {
 
 const overlays = "[role=dialog], [role=alertdialog], [role=menu], [role=listbox]";
 const textFields =
-  "textarea, select, [contenteditable], input:not([type=radio], [type=checkbox], [inputmode=decimal])";
+  "textarea, select, [contenteditable], [data-takes-keys], input:not([type=radio], [type=checkbox], [inputmode=decimal])";
 
 const isIn = ({ target }: KeyboardEvent, selector: string) =>
   target instanceof Element && target.closest(selector) !== null;

@@ -15,7 +15,7 @@ import {
   type Paper,
   type Target,
 } from "./annotation.ts";
-import { applyChanges, useUnsentChanges } from "./unsent-changes.ts";
+import { applyChanges, type Change, useJustSent, useUnsentChanges } from "./unsent-changes.ts";
 import "./messages.ts";
 
 const CodeReview = lazyPart(
@@ -63,8 +63,9 @@ export function AnnotatedPapers(props: AnnotatedPapersProps) {
     mainFile = null,
     children,
   } = props;
-  const changes = useUnsentChanges().changes.filter((change) => idOfTarget(change) === idOfTarget(target));
-  const annotations = applyChanges(saved, changes);
+  const isHere = (change: Change) => idOfTarget(change) === idOfTarget(target);
+  const changes = useUnsentChanges().changes.filter(isHere);
+  const annotations = applyChanges(saved, [...useJustSent().filter(isHere), ...changes]);
   const isLatest = ({ attempt }: Paper) => attempt === papers[0]?.attempt;
   const options = papers
     .filter(({ sha256 }, at) => papers.findIndex((each) => each.sha256 === sha256) === at)

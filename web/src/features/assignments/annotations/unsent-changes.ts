@@ -23,18 +23,26 @@ const draft = "annotations";
 /** Waits for a pause in typing. */
 const typingMs = 500;
 const retryMs = 2_000;
+/** How long a list of notes that was asked for before a change could still arrive. */
+const staleListMs = 10_000;
 
 const list = new LocalList<Change>({
   read: () => (draftOf(draft).changes ?? []) as Change[],
   write: (changes) => keepField(draft, "changes", changes.length > 0 ? changes : undefined),
 });
+/** Pages go on showing these. Otherwise a note would vanish or go back to older words for a moment, while someone types in it. */
+const justSent = new LocalList<Change>();
 const outbox = new Outbox<Change>({
   list,
   lock: "lyceum-annotations",
   async send(change) {
-    await send(change).catch((error: unknown) => {
+    try {
+      await send(change);
+      justSent.add(change);
+      setTimeout(() => justSent.remove(change), staleListMs);
+    } catch (error) {
       if (!change.isRemoval || !isRefusal(error)) throw error;
-    });
+    }
     list.remove(change);
     return true;
   },
@@ -56,6 +64,9 @@ export function useUnsentChanges(): { readonly changes: readonly Change[]; reado
     isWaiting: useSyncExternalStore(list.subscribe, () => isWaiting),
   };
 }
+
+/** The changes that the school has, but that a loaded list of notes may still lack. Oldest first. */
+export const useJustSent = () => useSyncExternalStore(justSent.subscribe, justSent.items);
 
 /** Replaces an earlier edit of the same annotation, even one that is being sent. */
 export function enqueue(edit: Edit): void {
@@ -104,7 +115,7 @@ async function send(change: Change): Promise<void> {
   }
 }
 
-/** Otherwise the note would vanish until the live update arrives. */
+/** Otherwise the note would be missing if no live update arrives. */
 function showSent(read: readonly [string, Target], change: Change): void {
   queryClient.setQueryData<{ annotations: Annotation[] }>(
     read,

@@ -113,13 +113,25 @@ export function lineNumbersToPick(
       view.dispatch({ selection: { anchor: doc.line(first).from, head: doc.line(last).to } });
       return { first, last };
     };
+    const picking = new AbortController();
+    const { signal } = picking;
+    const host = view.root instanceof ShadowRoot ? view.root.host : view.dom;
+    let last = event;
     const finish = (up: MouseEvent) => {
-      removeEventListener("mousemove", select);
+      picking.abort();
+      host.removeAttribute("data-takes-keys");
       onPick?.(select(up), up.shiftKey);
     };
+    const move = (moved: MouseEvent) => {
+      last = moved;
+      select(moved);
+    };
     view.focus();
-    addEventListener("mousemove", select);
-    addEventListener("mouseup", finish, { once: true });
+    addEventListener("mousemove", move, { signal });
+    addEventListener("mouseup", finish, { signal });
+    // Quick typists start before the button is up. That letter begins the note, and is no grading key.
+    host.setAttribute("data-takes-keys", "");
+    view.dom.addEventListener("keydown", ({ key }) => key.length === 1 && finish(last), { signal });
     return true;
   }
   return [
