@@ -11,6 +11,8 @@ export interface GraderPoints {
   readonly deducted: number;
   /** Whether it's the whole grade, whatever the tests say. */
   readonly replacesTests: boolean;
+  /** What they gave in place of this attempt's test score, if anything. `hundredths` is then on top of that. */
+  readonly testHundredths?: number | undefined;
 }
 
 export interface AttemptParts<Grader extends GraderPoints> {
@@ -33,7 +35,8 @@ export interface AttemptPoints<Grader extends GraderPoints> extends AttemptParts
 
 /**
  * The attempts that have points, given all of a student's in their order. A grader's points stay on top of the tests of later
- * attempts. Earlier ones need a grader too, or an empty attempt on time would get the points for work that came late.
+ * attempts, unless the grader has overruled the tests. Earlier ones need a grader too, or an empty attempt on time would get the
+ * points for work that came late.
  */
 export function pointsOfAttempts<Grader extends GraderPoints>(
   attempts: readonly AttemptParts<Grader>[],
@@ -44,8 +47,10 @@ export function pointsOfAttempts<Grader extends GraderPoints>(
     const within = (hundredths: number) => Math.min(Math.max(0, hundredths), hundredthsMax + extraHundredths);
     const grader = own ?? lastByHand?.grader ?? null;
     const isBehind = attempt < (lastByHand?.attempt ?? 0);
-    if (own === null && (score === null || isBehind || grader?.replacesTests)) return [];
-    const testHundredths = score === null || grader?.replacesTests ? null : within(score);
+    const overrulesTests = grader?.replacesTests || grader?.testHundredths !== undefined;
+    if (own === null && (score === null || isBehind || overrulesTests)) return [];
+    const forTests = grader?.testHundredths ?? score;
+    const testHundredths = forTests === null || grader?.replacesTests ? null : within(forTests);
     const sum = (testHundredths ?? 0) + (grader?.hundredths ?? 0);
     const startHundredths = grader?.replacesTests ? sum : within(sum);
     const hundredths = Math.max(0, startHundredths - (grader?.deducted ?? 0));

@@ -14,7 +14,10 @@ export const assignmentFeedback = workFeedback({
     return [
       ...grade.attempts.map(({ attempt, points }) => `Attempt ${attempt}: ${points} points`),
       `Attempt ${grade.countedAttempt} counts${grade.isChosen ? ", as staff chose" : ""}. The rest is about attempt ${grade.attempt}.`,
-      labeledLine("Points from tests", grade.testPoints),
+      labeledLine(
+        grade.testsByHand ? "Points that the grader gave in place of the test score" : "Points from tests",
+        grade.testPoints,
+      ),
       grade.isAdjusted
         ? "The grader gave this student other points than their group. The reasons are the group's."
         : "",

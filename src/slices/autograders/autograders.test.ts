@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { extract } from "tar-stream";
 import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
@@ -31,10 +32,16 @@ let unenforced: RunnerStatus["unenforced"] = [];
 let deaths = 0;
 /** What the runner was given, in order. */
 const orders: { files: string; inputs: readonly string[] }[] = [];
+/** The last autograder that it was given to build, as a tar archive. */
+let builtSource: Uint8Array = new Uint8Array();
 
 const runner: Runner = {
   ...scriptedRunner,
   status: async (signal) => ({ ...(await scriptedRunner.status(signal)), unenforced }),
+  build(autograder, signal) {
+    builtSource = autograder.source;
+    return scriptedRunner.build(autograder, signal);
+  },
   async runProgram(order, signal) {
     if (deaths-- > 0) throw new Unavailable("The runner is gone.");
     orders.push({ files: Buffer.from(order.files).toString(), inputs: order.inputs });
@@ -232,6 +239,22 @@ test("an autograder's visibility is followed, and results that can't be read are
   }
 });
 
+test("an autograder's files keep their modes, and a script can be run", async () => {
+  const { assignmentId } = await buildAssignment(built);
+  const zip = await zipOf({ "setup.sh": "true", run_autograder: "#!/bin/sh", "answers.txt": "42" }, 0o100640);
+  const uploadId = await sendFile(built, built.people.instructor, "grader.zip", zip);
+  await send("instructor", "uploadAutograder", { assignmentId, uploadId });
+  await settle();
+  const [entries, modes] = [extract(), new Map<string, number | undefined>()];
+  entries.end(Buffer.from(builtSource));
+  for await (const entry of entries) modes.set(entry.resume().header.name, entry.header.mode);
+  assert.deepEqual(Object.fromEntries(modes), {
+    "setup.sh": 0o640,
+    run_autograder: 0o750,
+    "answers.txt": 0o640,
+  });
+});
+
 test("an archive with a link or a path that leads outside is refused", async () => {
   for (const archive of Object.values(await hostileArchives()))
     await assert.rejects(unzip(archive, 1_000), UnusableFiles);
@@ -330,6 +353,9 @@ test("applying scores ends no one's attempts, and says who has more time than th
   await settle();
   await applyAll(assignment);
   assert.equal((await opened(work)).grade?.points, 7);
+  assert.partialDeepStrictEqual(await scores(), [{ isProvisional: true }]);
+  await inAssignments("instructor", "releaseGrades", { assignmentId });
+  assert.partialDeepStrictEqual(await scores(), [{ isProvisional: false }]);
 });
 
 test("a group's work that no longer counts for anyone doesn't keep the scores from being applied", async () => {
@@ -589,6 +615,28 @@ test("while names are hidden, errors name no file or folder of the student's", a
     await submit(JSON.stringify({ tests: [{ score: 1, output }] })),
   );
   assert.equal(tests[0]?.output.text, 'File "submission.py", line 2\nsubmission.cpp:3: error');
+});
+
+test("while names are hidden, a function test's errors don't name the files of a ZIP by their relative paths", async () => {
+  const { assignmentId } = await tested();
+  const tests = [{ name: "Sum", input: "add(1, 2)", expected: "3" }];
+  await send("instructor", "setTests", {
+    assignmentId,
+    version: 1,
+    program: { language: "c", isForFunction: true, tests },
+  });
+  await inAssignments("instructor", "updateAssignment", { assignmentId, version: 1, isAnonymous: true });
+  const errors = "./Ada HW1/ada_list.h:3: error\nada_sum.c:9: Assertion failed";
+  const zip = await zipOf({ "Ada HW1/ada_sum.c": `<<<${errors}>>>`, README: "" });
+  const uploadId = await sendFile(built, built.people.student, "work.zip", zip);
+  const { version } = await inAssignments("student", "addDraftFile", { assignmentId, uploadId });
+  const run = await runOf(
+    "instructor",
+    await inAssignments("student", "submitDraft", { assignmentId, version }),
+  );
+  assert.equal(run.tests[0]?.output.text, "submission.h:3: error\nsubmission.c:9: Assertion failed");
+  assert.equal(run.tests[0]?.difference?.isForFunction, true);
+  assert.doesNotMatch(JSON.stringify(run), /ada/i);
 });
 
 test("data files reach the runner, and the solution's outputs can be recorded before there are tests", async () => {

@@ -17,7 +17,7 @@ import {
   testedAttempts,
   testScores,
 } from "#slices/assignments/api.ts";
-import { fromHundredths, toHundredths } from "#slices/grading/api.ts";
+import { addsToTests, currentRubric, fromHundredths, toHundredths } from "#slices/grading/api.ts";
 import { runsOfSubmission, selectRuns, settingsOf } from "./rows.ts";
 import { hasTestedCode, TestFailure } from "./stored-values.ts";
 import type { AutogradersTables } from "./tables.ts";
@@ -89,6 +89,10 @@ export const listScores = operation({
       description:
         "A rubric adds to the tests, so a submission has no grade until a grader has filled it in.",
     }),
+    gradesWithoutTests: z.int().meta({
+      description:
+        "How many grades lack the points that the rubric leaves to tests, and can't get them by applying scores: there are no tests, or two graders.",
+    }),
     scores: z.array(
       z
         .object({
@@ -102,10 +106,14 @@ export const listScores = operation({
           grade: z.number().nullable().meta({ description: "Before deductions and late deductions." }),
           isGradedByHand: z
             .boolean()
-            .meta({ description: "With a rubric or without a score, so the tests don't change it." }),
+            .meta({ description: "A grader has replaced the score, so the tests don't change it." }),
           newGrade: z.number().nullable().meta({ description: "Null if nothing would change." }),
           points: z.number().nullable().meta({ description: "`grade` after its deductions." }),
           newPoints: z.number().nullable().meta({ description: "`newGrade` after its deductions." }),
+          isProvisional: z.boolean().meta({
+            description:
+              "Whether no one has graded it by hand or released its grade. Either would end the student's attempts.",
+          }),
           hasMoreTime: z.boolean().meta({
             description:
               "Whether they have a later deadline than the class, which hasn't passed. False while names are hidden.",
@@ -117,10 +125,19 @@ export const listScores = operation({
   policy: isStaffOfAssignment,
   async handle({ db, slices, now, found: { row } }) {
     const settings = await settingsOf(db, row.id);
-    if (settings === undefined) return { hasTwoGraders: false, needsRubric: false, scores: [] };
-    const { scores, ...grading } = await loadScores({ database: db, slices, now }, row);
+    const looking = { database: db, slices, now };
+    if (settings === undefined) {
+      const needsRubric = addsToTests(await currentRubric(db, row.id));
+      const works = needsRubric ? (await loadTestedWork(looking, row)).tested : [];
+      const gradesWithoutTests = works.filter(({ lacksTestPoints }) => lacksTestPoints).length;
+      return { hasTwoGraders: false, needsRubric, gradesWithoutTests, scores: [] };
+    }
+    const { scores, ...grading } = await loadScores(looking, row);
     return {
       ...grading,
+      gradesWithoutTests: scores.filter(
+        ({ lacksTestPoints, run }) => grading.hasTwoGraders && lacksTestPoints && run?.score_hundredths,
+      ).length,
       scores: scores
         .map(
           ({
@@ -129,13 +146,14 @@ export const listScores = operation({
             studentId,
             isDone,
             isGradedByHand,
+            isProvisional,
             hasMoreTime,
             run,
             start,
             next,
             ...after
           }) => ({
-            ...{ submissionId, name, studentId, isDone, isGradedByHand, hasMoreTime },
+            ...{ submissionId, name, studentId, isDone, isGradedByHand, isProvisional, hasMoreTime },
             isOutdated: run?.state === "done" && run.edition !== settings.edition,
             failure: run?.failure ?? null,
             score: pointsOf(run?.score_hundredths),

@@ -111,7 +111,17 @@ export const TestResult = z
     failure: TestFailure.nullable(),
     output: TestOutput,
     difference: z
-      .object({ input: z.string(), expected: z.string(), actual: z.string(), firstLine: z.int() })
+      .object({
+        input: z.string(),
+        expected: z.string(),
+        actual: z.string(),
+        firstLine: z.int(),
+        isForFunction: z
+          .boolean()
+          .exactOptional()
+          .meta({ description: "Whether these are a call and its values." }),
+        tolerance: z.number().exactOptional().meta({ description: "By how much numbers could differ." }),
+      })
       .meta({ id: "TestDifference" })
       .nullable()
       .meta({

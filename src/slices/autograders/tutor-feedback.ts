@@ -15,9 +15,12 @@ export const testFeedback = workFeedback({
     return failed.flatMap(({ name, points, pointsMax, output, difference }) => [
       `Failed test: ${name}`,
       labeledLine("Points", pointsMax && pointsText({ points, pointsMax })),
-      labeledLine("Input", difference?.input),
+      labeledLine(difference?.isForFunction ? "Call" : "Input", difference?.input),
       labeledLine("Expected", difference?.expected),
-      labeledLine("Output", difference?.actual ?? withoutColors(output.text)),
+      labeledLine(
+        difference?.isForFunction ? "Returned" : "Output",
+        difference?.actual ?? withoutColors(output.text),
+      ),
     ]);
   },
 });

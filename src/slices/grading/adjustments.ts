@@ -32,7 +32,8 @@ export async function loadAdjustments(database: Database, activity: ActivityRow,
   const byAttempt = Map.groupBy(scores, attemptOf);
   return (score: Score): Adjustment => {
     const parts = byAttempt.get(attemptOf(score)) ?? [];
-    const testsOf = ({ student_id, hundredths_max }: Score) => {
+    const testsOf = ({ student_id, hundredths_max, tests_by_hand }: Score) => {
+      if (tests_by_hand !== null) return tests_by_hand.hundredths;
       const tests = parts.find((each) => each.source === "tests" && each.student_id === student_id);
       return Math.min(Math.max(0, tests?.hundredths ?? 0), hundredths_max + (tests?.extra_hundredths ?? 0));
     };

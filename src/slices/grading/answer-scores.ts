@@ -41,6 +41,7 @@ export async function saveAnswerScore(
   await deleteFrom(step.tx, "scores", place.work_id, place.part_id);
   const onlyForSubmissions = {
     replaces_tests: false,
+    tests_by_hand: null,
     extra_hundredths: null,
     is_adjusted: false,
     waives_lateness: false,

@@ -164,4 +164,5 @@ export const migrations = [
     { addColumn: "is_adjusted", to: "scores", as: "flag not null default 0" },
   ]),
   migration("grading/0008-extra-credit", [{ addColumn: "extra_hundredths", to: "scores", as: "integer" }]),
+  migration("grading/0009-tests-by-hand", [{ addColumn: "tests_by_hand", to: "scores", as: "json" }]),
 ];

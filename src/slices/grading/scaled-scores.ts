@@ -32,6 +32,16 @@ export function scaledParts(
   return { start: scaled("start", start), applied, levels: levels ?? null, exact_shares };
 }
 
+/** What a grader gave for the tests, once the tests are worth `hundredthsMax`. It keeps its share of that. */
+export function scaledTestsByHand(
+  { tests_by_hand: given }: Score,
+  hundredthsMax: number,
+): Score["tests_by_hand"] {
+  if (given === null) return null;
+  const { hundredths } = scaleExactly(given.hundredths, [given.hundredthsMax, hundredthsMax]);
+  return { hundredths, hundredthsMax };
+}
+
 /** A submission's score for the new maximum. If that comes from a `rubric` on top of tests, the tests are still worth what they were. */
 export function scaledScore(score: Score, maxima: Maxima, rubric: RubricRow | null): Score {
   if (score.source === "tests" && addsToTests(rubric))
@@ -39,9 +49,13 @@ export function scaledScore(score: Score, maxima: Maxima, rubric: RubricRow | nu
   const { start, applied, ...columns } = scaledParts(score, maxima);
   const extra_hundredths =
     score.extra_hundredths && scaleExactly(score.extra_hundredths, maxima, undefined).hundredths;
+  const testsWorth = score.tests_by_hand?.hundredthsMax ?? 0;
   return {
     ...score,
     ...columns,
+    tests_by_hand: addsToTests(rubric)
+      ? score.tests_by_hand
+      : scaledTestsByHand(score, scaleExactly(testsWorth, maxima).hundredths),
     ...scorePoints(start, applied),
     extra_hundredths,
     hundredths_max: maxima[1],

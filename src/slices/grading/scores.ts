@@ -71,7 +71,7 @@ export function scorePoints(startHundredths: number, applied: readonly Applied[]
 /** An attempt with its points, before any late deduction. */
 export interface ScoredAttempt extends DeductedPoints {
   readonly attempt: number;
-  /** What its tests add. Null if it has no score, or the grader's points replace it. */
+  /** What its tests add, or what the grader gave for them. Null if it has no score, or the grader's points replace it. */
   readonly testHundredths: number | null;
   /** What a grader gave it. Null if it only has tests. It can be kept from an earlier attempt. */
   readonly byGrader: Score | null;
@@ -100,5 +100,6 @@ export function scoredAttempts(scores: readonly Score[], hundredthsMax: number):
 
 function graderPoints(score: Score) {
   const deducted = sumOf(score.deductions?.applied ?? []);
-  return { score, hundredths: startOf(score), deducted, replacesTests: score.replaces_tests };
+  const tests = { replacesTests: score.replaces_tests, testHundredths: score.tests_by_hand?.hundredths };
+  return { score, hundredths: startOf(score), deducted, ...tests };
 }

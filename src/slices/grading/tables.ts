@@ -31,6 +31,8 @@ export const gradingTables = declareTables({
       extra_hundredths: integer.orNull,
       /** Whether a grader's points are the attempt's whole grade, and not on top of its tests. */
       replaces_tests: flag,
+      /** What a grader gave in place of the tests' score, out of the points that the rubric leaves to tests. It isn't in `hundredths`. */
+      tests_by_hand: json(z.object({ hundredths: z.number(), hundredthsMax: z.number() })).orNull,
       /** Whether the grader gave this member of a group other points than the group's. 0.4 didn't record it. */
       is_adjusted: flag.withDefault(false),
       /** Whether the grader has waived the attempt's late deduction. */
@@ -54,7 +56,16 @@ export const gradingTables = declareTables({
       scores_by_course: ["course_id"],
       scores_by_student: ["student_id"],
     },
-    personal: ["student_id", "hundredths", "levels", "chosen_levels", "deductions", "feedback", "graded_by"],
+    personal: [
+      "student_id",
+      "hundredths",
+      "tests_by_hand",
+      "levels",
+      "chosen_levels",
+      "deductions",
+      "feedback",
+      "graded_by",
+    ],
     person: {
       theirs: ["student_id"],
       authored: ["graded_by"],

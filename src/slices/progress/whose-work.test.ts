@@ -210,6 +210,7 @@ async function build({ test: kernel, people, course }: BuiltCourse): Promise<Sce
               hundredths: points * 100,
               hundredths_max: 10_000,
               replaces_tests: true,
+              tests_by_hand: null,
               extra_hundredths: null,
               is_adjusted: false,
               waives_lateness: false,

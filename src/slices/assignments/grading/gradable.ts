@@ -72,6 +72,11 @@ export async function gradableAssignment(
           "grade_by_hand",
           "Members of this group have different points. Open the original to change the grade.",
         );
+      if (earlier.some((each) => each.byGrader?.tests_by_hand))
+        throw new Refusal(
+          "grade_by_hand",
+          "A grader has replaced the tests' score. Open the original to change the grade.",
+        );
       for (const each of earlier) requireNoDetails(givenIn(each));
       // The grade is for the text that was read, even if an earlier attempt counts.
       const latest = { ...toGrade, attempt: work.attempt };

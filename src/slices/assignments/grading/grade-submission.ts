@@ -53,6 +53,11 @@ export const gradeSubmission = operation({
       if (await hasFinalGrade(tx, toGrade)) throw alreadyAgreed();
       if (input.accepts !== undefined)
         throw invalidField("accepts", "Only the final grade of both graders can accept a regrade request.");
+      if (grade.testsByHand !== null)
+        throw invalidField(
+          "testPointsByHand",
+          "Only the final grade of both graders can replace the tests' score.",
+        );
       // A grader has one grade for a submission. Only a newer attempt may replace one that isn't agreed yet.
       const later = given.find(({ graderId, attempt }) => graderId === by && attempt > toGrade.attempt);
       if (later !== undefined && !(await hasFinalGrade(tx, { ...toGrade, attempt: later.attempt })))

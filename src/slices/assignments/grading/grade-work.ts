@@ -69,6 +69,10 @@ export const GradeInput = z.strictObject({
   deductionIds: deductionIdsField,
   accepts: acceptsField,
   attempt: attemptToGradeField,
+  testPointsByHand: pointsField.optional().meta({
+    description:
+      "With a rubric that leaves points to tests: what to count in place of their score, also after a rerun. Leave it out to count the score.",
+  }),
 });
 export type GradeInput = z.output<typeof GradeInput>;
 

@@ -7,11 +7,14 @@ import type { Choice, DeductedPoints, Score } from "#slices/grading/api.ts";
 import {
   addsToTests,
   applyDeductions,
+  bestOf,
   currentRubric,
   deduct,
   dropScores,
+  fromHundredths,
   type NameView,
   pointsOfChoices,
+  type RubricRow,
   refuseWhileApplying,
   rubricsInForce,
   saveScore,
@@ -41,6 +44,8 @@ export interface GivenGrade extends DeductedPoints {
   readonly feedback: string;
   /** Whether it's from a rubric that leaves some of the points to tests. Otherwise it's the attempt's total. */
   readonly addsToTests: boolean;
+  /** With such a rubric: what the grader gives in place of the tests' score, or null. */
+  readonly testsByHand: Score["tests_by_hand"];
 }
 
 /** The context of a command in which someone grades. */
@@ -60,6 +65,7 @@ export async function givenGrade(
   input: {
     readonly points?: number | undefined;
     readonly levels?: readonly Choice[] | undefined;
+    readonly testPointsByHand?: number | undefined;
     readonly deductionIds: readonly string[];
     readonly feedback: string;
     readonly replacesLevels: boolean;
@@ -71,12 +77,23 @@ export async function givenGrade(
   const applied = await applyDeductions(tx, { activity: assignment, partId: "" }, input.deductionIds);
   if (levels === undefined ? points === undefined && applied.length === 0 : points !== undefined)
     throw invalidField("points", "Send either points, or a level for each criterion of the rubric.");
+  const testsByHand = checkedTestsByHand(
+    input.testPointsByHand,
+    levels === undefined ? null : rubrics.current,
+  );
   if (levels === undefined) {
     if (!input.replacesLevels) await requireNoLevels(tx, work.id, attempt);
     const max = assignment.points_max_hundredths;
     const { ceiling } = await loadTestScore({ database: tx, slices }, assignment, work.id, attempt);
     const start = points === undefined ? max : requireWithin(toHundredths(points), ceiling);
-    return { ...deduct(start, applied), levels: null, rubricVersion: null, feedback, addsToTests: false };
+    return {
+      ...deduct(start, applied),
+      levels: null,
+      rubricVersion: null,
+      feedback,
+      addsToTests: false,
+      testsByHand,
+    };
   }
   const { current } = rubrics;
   if (current === null || current.criteria.length === 0)
@@ -87,7 +104,23 @@ export async function givenGrade(
     rubricVersion: current.version,
     feedback,
     addsToTests: addsToTests(current),
+    testsByHand,
   };
+}
+
+/** Refuses more points than `rubric` leaves to the tests. It's null for a grade without levels. */
+function checkedTestsByHand(points: number | undefined, rubric: RubricRow | null): Score["tests_by_hand"] {
+  if (points === undefined) return null;
+  if (rubric === null || !addsToTests(rubric))
+    throw invalidField(
+      "testPointsByHand",
+      "Send these only with the levels of a rubric that leaves points to tests.",
+    );
+  const hundredths = toHundredths(points);
+  const hundredthsMax = rubric.points_max_hundredths - bestOf(rubric.criteria);
+  if (hundredths > hundredthsMax)
+    throw invalidField("testPointsByHand", `Enter 0 to ${fromHundredths(hundredthsMax)} points.`);
+  return { hundredths, hundredthsMax };
 }
 
 /** Points alone would delete the levels and comments that someone gave and the student may have seen. */
@@ -161,7 +194,7 @@ function graderPart(
   { testScore, hundredthsMax }: { readonly testScore: number | undefined; readonly hundredthsMax: number },
 ) {
   const applied = grade.deductions?.applied ?? [];
-  const tests = Math.min(Math.max(0, testScore ?? 0), hundredthsMax);
+  const tests = grade.testsByHand?.hundredths ?? Math.min(Math.max(0, testScore ?? 0), hundredthsMax);
   const own = adjusted.get(studentId);
   const common = startOf(grade) + (grade.addsToTests ? tests : 0);
   const total =
@@ -175,6 +208,7 @@ function graderPart(
   return {
     ...scorePoints(replaces_tests ? total : total - tests, applied),
     replaces_tests,
+    tests_by_hand: grade.testsByHand,
     extra_hundredths: null,
     is_adjusted: total !== common,
     waives_lateness: waivesLateness,

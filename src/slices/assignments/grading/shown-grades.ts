@@ -42,6 +42,7 @@ export async function gradeReader(
     const stepsOf = (number: number) => grade.attempts.find((each) => each.attempt === number);
     const late = shownDeduction(hidesNames ? undefined : stepsOf(shown.attempt));
     const { byGrader, isGradedByHand } = shown;
+    const byHand = byGrader?.tests_by_hand ?? null;
     const { graded_by: graderId, graded_at: gradedAt } = (isGradedByHand && byGrader) || row;
     return {
       points: fromHundredths((hidesNames ? null : grade.hundredths) ?? shown.hundredths),
@@ -53,6 +54,10 @@ export async function gradeReader(
       releasedAt: row.released_at,
       rawPoints: fromHundredths(shown.hundredths),
       testPoints: pointsOf(shown.testHundredths),
+      testsByHand: byHand && {
+        points: fromHundredths(byHand.hundredths),
+        pointsMax: fromHundredths(byHand.hundredthsMax),
+      },
       ...late,
       lateDueAt: late.latePercent === 0 ? null : (standing?.lateAfter ?? null),
       lateDays: hidesNames ? 0 : (standing?.lateDays?.spent ?? 0),

@@ -59,10 +59,10 @@ export async function loadTestScore(
 
 /** An attempt's points once today's score has replaced the one in them. What a grader added stays on top. */
 export function withTodaysScore(
-  { hundredths, testHundredths: applied }: Pick<ScoredAttempt, "hundredths" | "testHundredths">,
+  { hundredths, testHundredths: applied, byGrader }: ScoredAttempt,
   today: Awaited<ReturnType<typeof loadTestScore>>,
 ): number {
-  if (applied === null || today.hundredths === null) return hundredths;
+  if (applied === null || today.hundredths === null || byGrader?.tests_by_hand) return hundredths;
   return Math.min(Math.max(0, hundredths + today.hundredths - applied), today.ceiling);
 }
 
@@ -98,6 +98,7 @@ export async function loadNewTestParts(
         },
         ...{
           replaces_tests: false,
+          tests_by_hand: null,
           is_adjusted: false,
           waives_lateness: false,
           rubric_version: null,

@@ -95,11 +95,20 @@ export async function loadTestedWork(
   );
   const { workflow } = await gradingRow(db, assignment);
   const needsRubric = addsToTests(await currentRubric(db, assignment.id));
+  const released = await db
+    .selectFrom("grades")
+    .select("submission_id")
+    .where("assignment_id", "=", assignment.id)
+    .where("released_at", "is not", null)
+    .$if(ids !== undefined, (some) => some.where("submission_id", "in", ["", ...(ids ?? [])]))
+    .execute();
+  const releasedIds = new Set(released.map((grade) => grade.submission_id));
   const usualEnd = assignment.closes_at ?? assignment.due_at;
   const pointsIn = ({ scored }: CountedGrade) =>
     scored.map(({ attempt, hundredths }) => [attempt, hundredths]);
   const tested = works.map((work) => {
     const { grade, withTests, attempt } = toCount(work);
+    const byGrader = grade.shown?.byGrader ?? null;
     const end = grade.standing?.closesAt ?? grade.standing?.dueAt ?? null;
     const waitsForGrader = workflow !== "single" || (needsRubric && grade.scores.length === 0);
     const isSame = waitsForGrader || isSameJson(pointsIn(grade), pointsIn(withTests));
@@ -114,7 +123,11 @@ export async function loadTestedWork(
       /** The same two after deductions. */
       hundredths: grade.shown?.hundredths ?? null,
       nextHundredths: isSame ? null : (withTests.shown?.hundredths ?? null),
-      isGradedByHand: grade.shown?.byGrader?.replaces_tests === true,
+      isGradedByHand: byGrader !== null && (byGrader.replaces_tests || byGrader.tests_by_hand !== null),
+      /** Whether its grade has nothing for the points that the rubric leaves to tests. */
+      lacksTestPoints:
+        needsRubric && byGrader?.replaces_tests === false && grade.shown?.testHundredths === null,
+      isProvisional: !releasedIds.has(work.id) && grade.scores.every(({ source }) => source === "tests"),
       // An extension has a name, so it would tell whose pseudonym this is.
       hasMoreTime: !names.hidesNames && end !== null && end !== usualEnd && !hasPassed(end, looking.now),
       startOf: (asked: number) => {

@@ -111,6 +111,7 @@ export const gradesSection = section({
         late_percent: grade.latePercent,
         feedback: grade.feedback,
         rubric_levels: grade.levels,
+        test_points_by_hand: grade.testsByHand?.points ?? null,
         deductions: grade.deductions,
         attempts: grade.attempts,
       };

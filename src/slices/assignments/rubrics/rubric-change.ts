@@ -1,11 +1,13 @@
 /** Replaces a rubric: immediately if nothing was graded with the old one, otherwise as a proposal to confirm. */
 
 import type { Kysely } from "kysely";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { recordAllFacts, setActivity } from "#slices/activities/api.ts";
 import { nextVersion, versionField } from "#slices/courses/api.ts";
 import {
   bestOf,
   type Criterion,
+  fromHundredths,
   proposeRubric,
   type RubricRow,
   refuseWhileApplying,
@@ -40,7 +42,14 @@ export async function putRubric(tx: Db, options: RubricInput): Promise<RubricRow
   refuseWhileApplying(rubrics);
   const { testHundredths = 0 } = options;
   const best = criteria.length === 0 ? assignment.points_max_hundredths : bestOf(criteria) + testHundredths;
-  requireSound(criteria, (options.takesPoints ? best : assignment.points_max_hundredths) - testHundredths);
+  const max = options.takesPoints ? best : assignment.points_max_hundredths;
+  requireSound(criteria, best < max ? bestOf(criteria) : max - testHundredths);
+  if (best < max)
+    throw new Refusal(
+      "rubric_sum",
+      `The rubric covers ${fromHundredths(best)} of the assignment's ${fromHundredths(max)} points. Change a level, set the assignment's points to the rubric's total, or leave the rest to code tests.`,
+      { kind: "failed_precondition" },
+    );
   const grades = await gradesByRubric(tx, assignment.id);
   // A new maximum changes what grades without the rubric are worth, too.
   const anyGrade = tx

@@ -63,6 +63,11 @@ export const Grade = z
       .number()
       .nullable()
       .meta({ description: "A grade that was entered in the gradebook, and counts instead." }),
+    testsByHand: z
+      .object({ points: z.number(), pointsMax: z.number() })
+      .meta({ id: "TestsByHand" })
+      .nullable()
+      .meta({ description: "What the grader gave in place of the tests' score. Null if the score counts." }),
   })
   .meta({ id: "Grade" });
 export type Grade = z.output<typeof Grade>;

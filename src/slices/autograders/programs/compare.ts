@@ -1,22 +1,6 @@
 /** Whether a program's output, or a function's value, is the expected one. */
 
-const number = String.raw`-?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?`;
-const wholeNumber = new RegExp(`^${number}$`);
-const aroundNumbers = new RegExp(`(${number})`);
-
-/** Long whole numbers are compared as texts, because a double can't hold them. */
-function isClose(expected: string, actual: string, tolerance: number): boolean {
-  if (expected === actual) return true;
-  if (![expected, actual].every((each) => wholeNumber.test(each))) return false;
-  if (tolerance === 0 && [expected, actual].every((each) => /^-?\d{16,}$/.test(each))) return false;
-  const distance = Math.abs(Number(expected) - Number(actual));
-  const rounding = /[.eE]/.test(expected + actual) ? 1e-14 * Math.abs(Number(expected)) : 0;
-  return Number.isFinite(distance) && distance <= tolerance + rounding;
-}
-
-const areAllClose = (expected: readonly string[], actual: readonly string[], tolerance: number) =>
-  expected.length === actual.length &&
-  expected.every((each, at) => isClose(each, actual[at] ?? "", tolerance));
+import { areAllClose, isSameLine, number, wholeNumber } from "#shared/close-numbers.ts";
 
 /** Spaces at the ends of lines and empty lines at the end don't count. */
 export const linesOf = (text: string) =>
@@ -25,17 +9,14 @@ export const linesOf = (text: string) =>
     .split("\n")
     .map((line) => line.trimEnd());
 
-/** The index of the first line that differs, or -1. Without a tolerance, numbers must also be written alike. */
+/** The index of the first line that differs, or -1. */
 export function firstDifference(
   expected: readonly string[],
   actual: readonly string[],
   tolerance: number,
 ): number {
   const isSame = (line: string, other: string | undefined) =>
-    line === other ||
-    (tolerance > 0 &&
-      other !== undefined &&
-      areAllClose(line.split(aroundNumbers), other.split(aroundNumbers), tolerance));
+    other !== undefined && isSameLine(line, other, tolerance);
   const at = expected.findIndex((line, index) => !isSame(line, actual[index]));
   return at === -1 && actual.length > expected.length ? expected.length : at;
 }

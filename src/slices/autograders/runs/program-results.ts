@@ -85,6 +85,8 @@ function resultOf(
       expected: excerpt(expected),
       actual: excerpt(actual),
       firstLine: skipped + 1,
+      ...(isForFunction && { isForFunction }),
+      ...(tolerance > 0 && { tolerance }),
     },
   };
 }

@@ -12,7 +12,7 @@ const submissionsAtOnce = 50;
 /** An unprotected autograder lets a student invent tests. Those that the fewest submissions have are left out. */
 const testsMax = 500;
 
-type Outcome = Pick<TestResult, "points" | "isPassed">;
+type Outcome = Pick<TestResult, "points" | "isPassed" | "failure">;
 type Found = Parameters<typeof visibleStudents>[1] & { readonly row: Parameters<typeof loadTestedWork>[1] };
 
 interface ClassTest {
@@ -35,14 +35,14 @@ export async function loadClassResults(looking: Looking, found: Found) {
     if (tested.length === 0) continue;
     const runs = await db
       .selectFrom("test_runs")
-      .select(["submission_id", "edition", "score_hundredths", "results"])
+      .select(["submission_id", "edition", "score_hundredths", "failure", "results"])
       .where(({ or, and }) =>
         or(tested.map(({ submissionId: submission_id, attempt }) => and({ submission_id, attempt }))),
       )
       .orderBy("submission_id")
       .execute();
     for (const { submission_id, results } of runs) addResults(tests, submission_id, results?.tests ?? []);
-    for (const { submissionId, name, studentId } of tested) {
+    for (const { submissionId, name, studentId, attempt } of tested) {
       const run = runs.find((each) => each.submission_id === submissionId);
       const hasResults = (run?.results?.tests.length ?? 0) > 0;
       const isOutdated = hasResults && run?.edition !== settings.edition;
@@ -50,6 +50,9 @@ export async function loadClassResults(looking: Looking, found: Found) {
         submissionId,
         name,
         studentId,
+        // The number of attempts could tell whose pseudonym it is.
+        attempt: studentId === null ? null : attempt,
+        failure: run?.failure ?? null,
         hasResults,
         isOutdated,
         hundredths: run?.score_hundredths ?? null,
@@ -73,7 +76,7 @@ function addResults(
   results: readonly TestResult[],
 ): void {
   const seen = new Map<string, number>();
-  for (const { name, points, pointsMax, isPassed } of results) {
+  for (const { name, points, pointsMax, isPassed, failure } of results) {
     if (isPassed === null && points === null) continue;
     const number = (seen.get(name) ?? 0) + 1;
     seen.set(name, number);
@@ -84,6 +87,6 @@ function addResults(
       outcomes: new Map(),
     };
     tests.set(key, test);
-    test.outcomes.set(submissionId, { points, isPassed });
+    test.outcomes.set(submissionId, { points, isPassed, failure });
   }
 }

@@ -6,8 +6,24 @@ import { TextFile } from "#kernel/files/text-file.ts";
 import { assignmentIdField, isStaffOfAssignment, safeName } from "#slices/assignments/api.ts";
 import { fromHundredths } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
+import type { TestFailure } from "../stored-values.ts";
 import { operation } from "../tables.ts";
 import { loadClassResults } from "./class-results.ts";
+
+const failureTexts: Readonly<Record<TestFailure, string>> = {
+  time: "timed out",
+  memory: "out of memory",
+  output: "too much output",
+  disk: "out of disk space",
+  crash: "crashed",
+  files: "unusable files",
+  main_file: "no file chosen",
+  build: "autograder not built",
+  no_results: "no results",
+  bad_results: "unreadable results",
+  incomplete: "autograder failed",
+  runner: "runner failed",
+};
 
 /** A line for each submission, with two columns for each test. While names are hidden, it only has pseudonyms. */
 export const exportResults = operation({
@@ -27,19 +43,24 @@ export const exportResults = operation({
       `${name}: Result`,
       pointsMax === null ? `${name}: Points` : `${name}: Points out of ${pointsMax}`,
     ]);
-    const lines = submissions.map(({ submissionId, name, studentId, hundredths }) => {
+    const lines = submissions.map(({ submissionId, name, studentId, hundredths, attempt, ...run }) => {
       const person = people.get(studentId ?? "");
       const cells = tests.flatMap(({ outcomes }) => {
-        const { isPassed = null, points = null } = outcomes.get(submissionId) ?? {};
-        return [isPassed === null ? null : isPassed ? "passed" : "failed", points];
+        const { isPassed = null, points = null, failure = null } = outcomes.get(submissionId) ?? {};
+        const result = isPassed === null ? null : isPassed ? "passed" : "failed";
+        return [failure === null ? result : failureTexts[failure], points];
       });
       const score = hundredths === null ? null : fromHundredths(hundredths);
-      return [person?.studentNumber ?? "", name, person?.email ?? "", score, ...cells];
+      const problem = run.failure && failureTexts[run.failure];
+      return [person?.studentNumber ?? "", name, person?.email ?? "", attempt, score, problem, ...cells];
     });
     return {
       fileName: safeName(`${found.row.title} test results.csv`),
       mediaType: "text/csv; charset=utf-8",
-      text: csvText([["Student ID", "Name", "Email", "Score", ...titles], ...lines], { bom: true }),
+      text: csvText(
+        [["Student ID", "Name", "Email", "Attempt", "Score", "Why no score", ...titles], ...lines],
+        { bom: true },
+      ),
     };
   },
 });

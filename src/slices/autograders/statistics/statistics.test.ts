@@ -3,14 +3,27 @@ import { after, before, test } from "node:test";
 import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
+import type { Runner } from "#engines/sandbox/port.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { buildSubmission } from "#slices/assignments/fixtures.ts";
 import { type BuiltCourse, buildCourse, type Persona } from "#slices/courses/fixtures.ts";
 import { scriptedRunner } from "../fixtures.ts";
 
+/** A program that prints "loop" is stopped by the time limit. */
+const runner: Runner = {
+  ...scriptedRunner,
+  async runProgram(order, signal) {
+    const { executions } = await scriptedRunner.runProgram(order, signal);
+    return {
+      compilation: null,
+      executions: executions.map((each) => (each.stdout === "loop" ? { ...each, ending: "time" } : each)),
+    };
+  },
+};
+
 let built: BuiltCourse;
 before(async () => {
-  built = await buildCourse(await openTestKernel({ slices, runner: scriptedRunner }));
+  built = await buildCourse(await openTestKernel({ slices, runner }));
 });
 after(() => built.test.close());
 
@@ -18,7 +31,7 @@ const send = <Name extends OperationName>(name: Name, input: InputOf<Name>, as: 
   built.test.must<OutputOf<Name>>(built.people[as].token, name, input as JsonObject);
 
 /** The student's first attempt passes both tests, so it counts. The classmate fails the second test. */
-async function testedClass(isAnonymous: boolean) {
+async function testedClass(isAnonymous: boolean, classmatePrints = "1") {
   const settings = {
     courseId: built.course.courseId,
     title: "Echo",
@@ -36,7 +49,7 @@ async function testedClass(isAnonymous: boolean) {
   for (const [as, prints] of [
     ["student", "INPUT"],
     ["student", "2"],
-    ["classmate", "1"],
+    ["classmate", classmatePrints],
   ] as const) {
     await buildSubmission(built, assignment, { as, fileName: "main.py", text: `<<<${prints}>>>` });
     await built.test.kernel.settle();
@@ -60,8 +73,8 @@ test("the most failed test comes first, by the attempt that counts, and an assis
     };
   };
   const head =
-    "Student ID,Name,Email,Score,One: Result,One: Points out of 2,'=Two: Result,'=Two: Points out of 3";
-  const own = `,${student.name},${student.email},5,passed,2,passed,3`;
+    "Student ID,Name,Email,Attempt,Score,Why no score,One: Result,One: Points out of 2,'=Two: Result,'=Two: Points out of 3";
+  const own = `,${student.name},${student.email},1,5,,passed,2,passed,3`;
   const all = await seenBy("instructor");
   assert.deepEqual(all.tests, [
     ["=Two", 1, [classmate.id]],
@@ -69,7 +82,7 @@ test("the most failed test comes first, by the attempt that counts, and an assis
   ]);
   assert.deepEqual(
     new Set(all.lines),
-    new Set([head, own, `,${classmate.name},${classmate.email},2,passed,2,failed,0`]),
+    new Set([head, own, `,${classmate.name},${classmate.email},1,2,,passed,2,failed,0`]),
   );
 
   const { courseId } = built.course;
@@ -88,6 +101,11 @@ test("the most failed test comes first, by the attempt that counts, and an assis
   });
 });
 
+test("the export tells a timeout from a wrong output", async () => {
+  const { text } = await send("autograders.exportTestResults", await testedClass(false, "loop"));
+  assert.match(text, /,1,0,,timed out,0,timed out,0/);
+});
+
 test("while names are hidden, the statistics and the export only have pseudonyms", async () => {
   const asked = await testedClass(true);
   const { submissions } = await send("autograders.getTestStatistics", asked);
@@ -101,8 +119,8 @@ test("while names are hidden, the statistics and the export only have pseudonyms
       .trim()
       .split("\r\n")
       .slice(1)
-      .map((line) => line.split(",", 3).join()),
-    submissions.map(({ name }) => `,${name},`),
+      .map((line) => line.split(",", 4).join()),
+    submissions.map(({ name }) => `,${name},,`),
   );
   for (const { name } of submissions) assert.match(name, /^Student \w{4}-\w{4}$/);
 });

@@ -8,6 +8,7 @@ import type { ActivityRow } from "#slices/activities/api.ts";
 import { loadAdjustments } from "../adjustments.ts";
 import { startOf, sumOf } from "../deductions/deducted.ts";
 import { bestOf, type Choice, type Criterion, moveGrade } from "../rubric.ts";
+import { scaledTestsByHand } from "../scaled-scores.ts";
 import { scorePoints } from "../scores.ts";
 import type { RubricRow, Score } from "../tables.ts";
 import type { CriterionInput } from "./schema.ts";
@@ -72,7 +73,10 @@ export async function loadScoreMover(
     const choices = scaledByCriterion(score, current, criteria);
     const move = moveGrade(criteria, { choices, ...score });
     if (move.hundredths === null) return null;
-    const moved = { ...score, levels: choices, hundredths_max: max, rubric_version: version };
+    const tests_by_hand = isWholeGrade
+      ? score.tests_by_hand
+      : scaledTestsByHand(score, max - bestOf(criteria));
+    const moved = { ...score, tests_by_hand, levels: choices, hundredths_max: max, rubric_version: version };
     const applied = score.deductions?.applied ?? [];
     const deducted = sumOf(applied);
     const { difference, total } = adjustmentOf(score);

@@ -5,13 +5,24 @@ import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
 export function BeforeRelease({ assignmentId }: { readonly assignmentId: string }) {
-  const scores = useRead("autograders.listTestScores", { assignmentId }).data?.scores ?? [];
+  const {
+    scores = [],
+    gradesWithoutTests = 0,
+    hasTwoGraders,
+  } = useRead("autograders.listTestScores", { assignmentId }).data ?? {};
   const graded = scores.filter(({ grade, isGradedByHand }) => grade !== null && !isGradedByHand);
   const unapplied = graded.filter(({ newGrade }) => newGrade !== null).length;
   const unscored = graded.filter(({ score, isDone }) => score === null || !isDone).length;
   const outdated = graded.filter(({ isOutdated }) => isOutdated).length;
   return (
     <>
+      {gradesWithoutTests > 0 && (
+        <Notice tone="warm">
+          {text(hasTwoGraders ? "scores.agreedWithout" : "scores.withoutTests", {
+            count: gradesWithoutTests,
+          })}
+        </Notice>
+      )}
       {unapplied > 0 && <Notice tone="warm">{text("scores.unapplied", { count: unapplied })}</Notice>}
       {outdated > 0 && <Notice tone="warm">{text("scores.outdated", { count: outdated })}</Notice>}
       {unscored > 0 && <Notice tone="warm">{text("scores.unscored", { count: unscored })}</Notice>}

@@ -1,5 +1,5 @@
 /** Two ways to get tests without typing them: from a folder, and from what the solution prints. */
-import { useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import { FileTrigger } from "react-aria-components/FileTrigger";
 import type { StreamInput } from "../../client/contract.ts";
 import { runCommand } from "../../client/data.ts";
@@ -44,6 +44,9 @@ export function FillTests({ tests, room, program, solutionName, onImported, onRe
   const [error, setError] = useState<unknown>(null);
   const [isRecording, setRecording] = useState(false);
   const open = tests.filter(({ expected }) => expected === "");
+  // A recording that no one waits for would keep the runner from students' programs.
+  const recording = useRef<AbortController>(null);
+  useEffect(() => () => recording.current?.abort(), []);
 
   function run(work: () => Promise<Report>) {
     setError(null);
@@ -89,15 +92,15 @@ export function FillTests({ tests, room, program, solutionName, onImported, onRe
 
   async function record(solution?: File): Promise<Report> {
     setRecording(true);
+    recording.current = new AbortController();
+    const { signal } = recording.current;
     const { assignmentId } = program;
     if (solution !== undefined)
       await uploadFile(solution, (uploadId, key) =>
         runCommand("autograders.trySolution", { assignmentId, uploadId }, key),
       );
     const input = { ...program, inputs: open.map((test) => test.input) };
-    const chunks = await Array.fromAsync(
-      stream("autograders.recordTestOutputs", input, new AbortController().signal),
-    );
+    const chunks = await Array.fromAsync(stream("autograders.recordTestOutputs", input, signal));
     const outputs = open.map((test, at) => ({ ...test, ...chunks[at]?.output }));
     const failed = outputs.filter(({ failure }) => failure);
     onRecorded(new Map(outputs.map(({ id, expected }) => [id, expected ?? ""])));

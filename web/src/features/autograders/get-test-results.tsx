@@ -9,20 +9,15 @@ import { IfOpen, useIsOpen } from "../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
 import { text } from "../../ui/text.ts";
 import { AskAbout } from "../tutor/chat/ask-button.tsx";
+import { labelsOf } from "./difference.ts";
 import { ChooseMainFile } from "./main-file.tsx";
 import { RunView } from "./test-run.tsx";
 
 /** It names the assignment, so that the tutor follows that assignment's rules for hints. */
 function failureText(title: string, { name, difference, output }: TestResult): string {
-  const parts: (readonly [string, string])[] =
-    difference === null
-      ? []
-      : [
-          [text("tests.input"), difference.input],
-          [text("tests.expected"), difference.expected],
-          [text("tests.actual"), difference.actual],
-        ];
-  const details = parts.map(([label, value]) => `${label}: ${value.slice(0, 300)}`);
+  const details = (["input", "expected", "actual"] as const).flatMap((part) =>
+    difference === null ? [] : `${text(labelsOf(difference)[part])}: ${difference[part].slice(0, 300)}`,
+  );
   return [text("tests.askTutor", { title, name }), ...details, Anser.ansiToText(output.text).slice(-600)]
     .join("\n")
     .trim();

@@ -66,6 +66,9 @@ function Actions({
   const failed = scores.filter(({ isDone, failure }) => isDone && failure !== null).length;
   const outdated = scores.filter(({ isOutdated }) => isOutdated).length;
   const askedIds = new Set(asked?.map(({ submissionId }) => submissionId));
+  const isStillOpen =
+    (untilAt ?? dueAt ?? Number.POSITIVE_INFINITY) > Date.now() &&
+    scores.some(({ submissionId, isProvisional }) => askedIds.has(submissionId) && isProvisional);
   const highest = Math.max(
     0,
     ...scores.flatMap(({ submissionId, newPoints }) => (askedIds.has(submissionId) ? (newPoints ?? []) : [])),
@@ -119,9 +122,7 @@ function Actions({
           {text("scores.applyHint")}
         </p>
         {highest < pointsMax && !needsRubric && <p>{text("scores.restByHand")}</p>}
-        {(untilAt ?? dueAt ?? Number.POSITIVE_INFINITY) > Date.now() && (
-          <Notice tone="warm">{text("scores.stillOpen")}</Notice>
-        )}
+        {isStillOpen && <Notice tone="warm">{text("scores.stillOpen")}</Notice>}
       </ConfirmDialog>
     </>
   );

@@ -1,5 +1,4 @@
 /** The results of one run: each test, and how the output differs from the expected one. */
-import { diffArrays } from "diff";
 import type { ReactNode } from "react";
 import type { TestResult, TestRun } from "../../client/contract.ts";
 import { pointsText } from "../../shared/grading/points-text.ts";
@@ -8,6 +7,7 @@ import { Badge } from "../../ui/elements.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
+import { comparedLines, labelsOf, type TestDifference } from "./difference.ts";
 import { LeftOut } from "./main-file.tsx";
 import { Output } from "./test-output.tsx";
 import "./autograders.css";
@@ -170,19 +170,17 @@ function OneTest({ test, isStaff, isOpen, children }: OneTestProps) {
 }
 
 /** Both outputs in full, next to each other, with the lines that only one of them has highlighted. */
-function Difference({ input, expected, actual, firstLine }: NonNullable<TestResult["difference"]>) {
-  const linesOf = (output: string) => (output === "" ? [] : output.split("\n"));
-  const changes = diffArrays(linesOf(expected), linesOf(actual));
-  const side = (title: string, Changed: "ins" | "del", other: "added" | "removed") => {
-    const lines = changes
-      .filter((change) => !change[other])
-      .flatMap(({ value, added, removed }) => value.map((line) => ({ line, isChanged: added || removed })))
-      .map((each, at) => ({ ...each, number: firstLine + at }));
+function Difference(difference: TestDifference) {
+  const { input } = difference;
+  const labels = labelsOf(difference);
+  const compared = comparedLines(difference);
+  const side = (name: "expected" | "actual", Changed: "ins" | "del") => {
+    const lines = compared[name];
     return (
       <div>
-        <p className="faint">{title}</p>
+        <p className="faint">{text(labels[name])}</p>
         <pre className="test-output" dir="ltr">
-          {lines.length === 0 && <i>{text("tests.nothing")}</i>}
+          {lines.length === 0 && <i>{text(labels.nothing)}</i>}
           {lines.map(({ line, isChanged, number }) => (
             <span key={number} className="test-line" data-number={number}>
               {isChanged ? <Changed>{line || " "}</Changed> : line || " "}
@@ -196,13 +194,13 @@ function Difference({ input, expected, actual, firstLine }: NonNullable<TestResu
     <>
       {input !== "" && (
         <div>
-          <p className="faint">{text("tests.input")}</p>
+          <p className="faint">{text(labels.input)}</p>
           <Output text={input} isMarkdown={false} />
         </div>
       )}
       <div className="test-pair">
-        {side(text("tests.expected"), "ins", "added")}
-        {side(text("tests.actual"), "del", "removed")}
+        {side("expected", "ins")}
+        {side("actual", "del")}
       </div>
     </>
   );

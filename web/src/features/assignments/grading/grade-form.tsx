@@ -43,6 +43,7 @@ import { toast } from "../../../ui/toast.tsx";
 import { GivenGrade } from "./given-grade.tsx";
 import { GradeConflict } from "./grade-conflict.tsx";
 import { adjustmentsOf, MemberPoints, memberPointsOf, typedPointsOf } from "./member-points.tsx";
+import { TestPoints, useTestsByHand } from "./test-points.tsx";
 import "../../../shared/grading/grading-messages.ts";
 
 export interface GradeFormProps {
@@ -83,7 +84,6 @@ export function GradeForm({
   const max = Math.round(100 * (pointsMax + extraCredit)) / 100;
   const fromTests = newGrade ?? (work.grade?.attempt === work.attempt ? null : testScore);
   const start = fromTests === null ? saved : { ...saved, points: String(fromTests) };
-  const addedByTests = rubric !== null && rubric.testPoints > 0 ? Math.min(testScore ?? 0, max) : null;
   const { draft: shown, isDirty, change, settle } = useGradeDraft(draftIdOf(work), start);
   const byRubric = rubric && sumOf(rubric.criteria, shown.levels);
   const give = useCommand("assignments.gradeSubmission");
@@ -104,6 +104,8 @@ export function GradeForm({
     initial: work.grade?.attempt === work.attempt && work.grade.isLateWaived,
     parse: (kept) => (typeof kept === "boolean" ? kept : null),
   });
+  const byHand = useTestsByHand(name, found);
+  const addedByTests = byHand.max > 0 ? (byHand.points ?? Math.min(testScore ?? 0, max)) : 0;
   const { memberPoints } = found;
   const [typedPoints, setTypedPoints] = useKeptState({
     name,
@@ -135,7 +137,7 @@ export function GradeForm({
 
   async function submit(goOn: boolean) {
     const adjustments = adjustmentsOf(typedPoints, max);
-    if (adjustments === null) return;
+    if (adjustments === null || byHand.points === null) return;
     if (rubric === null ? points === null : missing.length > 0) {
       setWrong(true);
       return;
@@ -152,11 +154,13 @@ export function GradeForm({
       ...(adjustments.length === 0 ? {} : { adjustments }),
       version: isDirty ? shown.version : work.version,
       ...(rubric === null ? { points: points ?? 0 } : { levels: levelsInput(rubric.criteria, shown.levels) }),
+      ...(byHand.points === undefined ? {} : { testPointsByHand: byHand.points }),
       deductionIds,
       ...reply.accepts,
     };
     try {
       await save.run(input);
+      byHand.setTyped(null);
       settle();
       reply.settle();
       setTold(true);
@@ -232,12 +236,16 @@ export function GradeForm({
       ) : (
         <GraderRubric rubric={rubric} chosen={shown.levels} onChange={(levels) => type({ levels })} />
       )}
-      {addedByTests !== null &&
-        (testScore === null ? (
-          <Notice tone="warm">{text("grading.rubricWithoutTests")}</Notice>
-        ) : (
-          <p className="soft">{text("grading.rubricWithTests", { points: pointsText(addedByTests) })}</p>
-        ))}
+      {byHand.max > 0 && (
+        <TestPoints
+          score={testScore && Math.min(testScore, max)}
+          byHand={byHand}
+          onChange={(typed) => {
+            byHand.setTyped(typed);
+            type({});
+          }}
+        />
+      )}
       <Deductions
         part={part}
         chosenIds={deductionIds}
@@ -307,7 +315,7 @@ export function GradeForm({
       )}
       <GradeActions
         startPoints={
-          rubric === null ? points : byRubric === null ? null : Math.min(max, byRubric + (addedByTests ?? 0))
+          rubric === null ? points : byRubric === null ? null : Math.min(max, byRubric + addedByTests)
         }
         deducted={deducted}
         pointsMax={pointsMax}

@@ -87,12 +87,7 @@ export function MyGrade({ override, submission, lateDays, timeZone, isReadOnly }
               ? text("attempts.feedback", { attempt: grade.attempt })
               : text("grade.feedback")}
           </h3>
-          {grade.feedback.trim() === "" ? (
-            <p className="soft">{text("grade.noFeedback")}</p>
-          ) : (
-            <Markdown source={grade.feedback} />
-          )}
-          <NotesLink submissionId={submissionId} />
+          <Feedback submissionId={submissionId} grade={grade} />
           {grade.feedbackFiles.length > 0 && <FileLinks files={grade.feedbackFiles} />}
           <p className="faint">
             {text("grade.by", { name: grade.gradedBy.name, when: dateTimeIn(grade.gradedAt, timeZone) })}
@@ -102,9 +97,7 @@ export function MyGrade({ override, submission, lateDays, timeZone, isReadOnly }
           <GradeOrigin answerId={submissionId} />
         </div>
         {grade.attempts.length > 1 && <Attempts grade={grade} />}
-        {grade.testPoints !== null && grade.testPoints !== grade.startPoints && (
-          <p className="soft">{text("grade.parts", { tests: pointsText(grade.testPoints) })}</p>
-        )}
+        <TestPoints grade={grade} />
         {grade.levels.length > 0 && (
           <div className="stack-tight">
             <h3>{text("grade.rubric")}</h3>
@@ -150,15 +143,38 @@ function Attempts({ grade }: { readonly grade: Grade }) {
   );
 }
 
-function NotesLink({ submissionId }: { readonly submissionId: string }) {
-  const { courseId = "", assignmentId = "" } = useParams({ strict: false });
-  const count = useRead("assignments.listAnnotations", { submissionId }).data?.annotations.length ?? 0;
-  if (count === 0) return null;
+function TestPoints({ grade: { testPoints, testsByHand, startPoints } }: { readonly grade: Grade }) {
+  if (testPoints === null || (testsByHand === null && testPoints === startPoints)) return null;
+  const points = pointsText(testPoints);
   return (
-    <div>
-      <PlaceLink look="primary" href={`${places.assignment(courseId, assignmentId)}/notes`}>
-        {text("grade.notes", { count })}
-      </PlaceLink>
-    </div>
+    <p className="soft">
+      {testsByHand === null
+        ? text("grade.parts", { tests: points })
+        : text("grade.testsByHand", { points, max: pointsText(testsByHand.pointsMax) })}
+    </p>
+  );
+}
+
+/** The grader's text, and the way to their notes. Notes and files are written feedback too. */
+function Feedback({ submissionId, grade }: { readonly submissionId: string; readonly grade: Grade }) {
+  const { courseId = "", assignmentId = "" } = useParams({ strict: false });
+  const notes = useRead("assignments.listAnnotations", { submissionId });
+  const count = notes.data?.annotations.length ?? 0;
+  const hasOther = notes.isPending || count + grade.feedbackFiles.length > 0;
+  return (
+    <>
+      {grade.feedback.trim() !== "" ? (
+        <Markdown source={grade.feedback} />
+      ) : (
+        !hasOther && <p className="soft">{text("grade.noFeedback")}</p>
+      )}
+      {count > 0 && (
+        <div>
+          <PlaceLink look="primary" href={`${places.assignment(courseId, assignmentId)}/notes`}>
+            {text("grade.notes", { count })}
+          </PlaceLink>
+        </div>
+      )}
+    </>
   );
 }

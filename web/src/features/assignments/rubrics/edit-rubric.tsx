@@ -104,14 +104,11 @@ function Editor({ assignmentId, found, pointsMax, onStale }: EditorProps) {
   });
   const [takesPoints, setTakes] = useState(false);
   const best = bestOf(criteria);
-  const isTested = useRead("autograders.getTestTerms", { assignmentId }).data?.isTested === true;
+  const lacksTests = useRead("autograders.getTestTerms", { assignmentId }).data?.isTested === false;
   const [leavesRest, setLeavesRest] = useState((shown?.testPoints ?? 0) > 0);
   // A proposal can raise the maximum to make room for tests.
   const withTests = shown?.testPoints ? shown.pointsMax : pointsMax;
-  const rest =
-    criteria.length > 0 && (isTested || leavesRest)
-      ? Math.max(0, Math.round(100 * (withTests - best)) / 100)
-      : 0;
+  const rest = criteria.length > 0 ? Math.max(0, Math.round(100 * (withTests - best)) / 100) : 0;
   const testPoints = leavesRest ? rest : 0;
   useEditing(found.proposal?.state !== "applying");
   const isStale = save.error instanceof CallError && save.error.code === "stale_version";
@@ -154,6 +151,7 @@ function Editor({ assignmentId, found, pointsMax, onStale }: EditorProps) {
           {text("rubric.leavesToTests", { points: pointsText(rest) })}
         </Checkbox>
       )}
+      {testPoints > 0 && lacksTests && <Notice>{text("rubric.testsToCome")}</Notice>}
       {criteria.length > 0 && best !== pointsMax && testPoints === 0 && (
         <Checkbox isSelected={takesPoints} onChange={setTakes}>
           {text("rubric.takesPoints", { best: pointsText(best) })}

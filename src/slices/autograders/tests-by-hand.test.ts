@@ -1,0 +1,247 @@
+/** A rubric of 3 points that leaves 7 to the tests, and the points that a grader gives in place of their score. */
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
+import type { JsonObject } from "#base/json.ts";
+import { dayMs } from "#base/time-units.ts";
+import { openTestKernel } from "#kernel/testing.ts";
+import { activitiesSlice } from "#slices/activities/slice.ts";
+import { buildAssignment, buildSubmission } from "#slices/assignments/fixtures.ts";
+import { assignmentsSlice } from "#slices/assignments/slice.ts";
+import { coursesTaughtBy } from "#slices/courses/api.ts";
+import { type BuiltCourse, buildCourse, type Persona } from "#slices/courses/fixtures.ts";
+import { coursesSlice } from "#slices/courses/slice.ts";
+import { gradingSlice } from "#slices/grading/slice.ts";
+import { identitySlice } from "#slices/identity/slice.ts";
+import { scriptedRunner } from "./fixtures.ts";
+import { autogradersSlice } from "./slice.ts";
+
+let built: BuiltCourse;
+before(async () => {
+  const slices = [
+    identitySlice({ coursesTaughtBy }),
+    coursesSlice,
+    activitiesSlice,
+    gradingSlice,
+    assignmentsSlice,
+    autogradersSlice,
+  ];
+  built = await buildCourse(await openTestKernel({ slices, runner: scriptedRunner }));
+});
+after(() => built.test.close());
+
+const send = <Name extends OperationName>(name: Name, input: InputOf<Name>, as: Persona = "instructor") =>
+  built.test.must<OutputOf<Name>>(built.people[as].token, name, input as JsonObject);
+
+async function settle(): Promise<void> {
+  for (let round = 0; round < 3; round++) {
+    await built.test.kernel.settle();
+    await built.test.clock.advance(2_000);
+  }
+}
+
+const criterionOf = (title: string, best: number) => ({
+  title,
+  levels: [best, 0].map((points) => ({ title: `${points}`, points })),
+});
+
+type Given = Partial<InputOf<"assignments.gradeSubmission">>;
+
+/** The rubric comes first, and the student has submitted a program that prints "typo". */
+async function rubricFirst(settings: Partial<InputOf<"assignments.updateAssignment">> = {}) {
+  const assignment = await buildAssignment(built);
+  const { assignmentId } = assignment;
+  await send("assignments.updateAssignment", { assignmentId, version: 1, ...settings });
+  const criteria = [criterionOf("Style", 3)];
+  let rubric = await send("assignments.setRubric", { assignmentId, version: 0, criteria, testPoints: 7 });
+  async function submit(prints: string) {
+    const receipt = await buildSubmission(built, assignment, {
+      fileName: "main.py",
+      text: `<<<${prints}>>>`,
+    });
+    await settle();
+    return receipt;
+  }
+  const { submissionId } = await submit("typo");
+  const open = () => send("assignments.getSubmission", { submissionId });
+  const scores = () => send("autograders.listTestScores", { assignmentId });
+  let testsVersion = 0;
+  return {
+    ...{ assignmentId, submissionId, submit, open, scores },
+    grade: async () => (await open()).work.grade,
+    /** With the best level of each criterion. */
+    async give(
+      given: Given = {},
+      as: Persona = "instructor",
+      name: `assignments.${"gradeSubmission" | "agreeGrade"}` = "assignments.gradeSubmission",
+    ) {
+      const levels = rubric.criteria.map(({ criterionId, levels: [best] }) => ({
+        criterionId,
+        levelId: best?.levelId ?? "",
+      }));
+      const { version } = (await open()).work;
+      return (await send(name, { submissionId, version, levels, ...given }, as)).grade;
+    },
+    /** Sets one test, runs it, and applies the scores. */
+    async expect(expected: string) {
+      const program = { language: "python" as const, tests: [{ name: "All", expected, points: 7 }] };
+      await send("autograders.setTests", { assignmentId, version: testsVersion++, program });
+      await send("autograders.rerunTests", { assignmentId });
+      await settle();
+      for (const { newGrade } of (await scores()).scores)
+        if (newGrade !== null)
+          await send("autograders.applyTestScores", { assignmentId, changes: [{ submissionId, newGrade }] });
+    },
+    criteria: rubric.criteria,
+    async changeRubric(criteria: InputOf<"assignments.setRubric">["criteria"], testPoints: number) {
+      rubric = await send("assignments.setRubric", {
+        assignmentId,
+        version: rubric.version,
+        criteria,
+        testPoints,
+        takesPoints: true,
+      });
+      await send("assignments.applyRubric", { assignmentId, version: rubric.version });
+      await settle();
+    },
+  };
+}
+
+test("a rubric can come before its tests, and grades without their points are counted until then", async () => {
+  const { assignmentId } = await buildAssignment(built);
+  const short = { assignmentId, version: 0, criteria: [criterionOf("Style", 3)] };
+  await assert.rejects(send("assignments.setRubric", short), /3 of the assignment's 10 .* to code tests/);
+  const work = await rubricFirst();
+  assert.equal((await work.give())?.points, 3);
+  assert.equal((await work.scores()).gradesWithoutTests, 1);
+  await work.give({ testPointsByHand: 0 });
+  assert.equal((await work.scores()).gradesWithoutTests, 0);
+  await work.give();
+  await work.expect("typo");
+  assert.partialDeepStrictEqual(await work.grade(), { points: 10, testPoints: 7 });
+});
+
+test("a grader's points for the tests stay when the tests are fixed, until the grader takes them back", async () => {
+  const work = await rubricFirst();
+  await work.expect("right");
+  const { deductionId } = await send("assignments.addDeduction", {
+    activityId: work.assignmentId,
+    title: "Typo",
+    points: 1,
+  });
+  assert.equal((await work.give({ testPointsByHand: 6, deductionIds: [deductionId] }))?.points, 8);
+  await work.expect("typo");
+  assert.partialDeepStrictEqual((await work.scores()).scores, [
+    { score: 7, points: 8, newGrade: null, isGradedByHand: true },
+  ]);
+  assert.equal((await work.give({ testPointsByHand: 6 }))?.points, 9);
+  assert.equal((await work.give({ testPointsByHand: 0 }))?.points, 3);
+  assert.partialDeepStrictEqual(await work.give(), { points: 10, testsByHand: null });
+});
+
+test("they can't exceed what the rubric leaves to the tests, or come without its levels", async () => {
+  const work = await rubricFirst();
+  await assert.rejects(work.give({ testPointsByHand: 7.01 }), /Enter 0 to 7 points/);
+  await assert.rejects(work.give({ testPointsByHand: -1 }));
+  const { submissionId, version } = (await work.open()).work;
+  await assert.rejects(
+    send("assignments.gradeSubmission", { submissionId, version, points: 3, testPointsByHand: 1 }),
+    /only with the levels/,
+  );
+  assert.equal(await work.grade(), null);
+  assert.equal((await work.give({ testPointsByHand: 7 }))?.points, 10);
+});
+
+test("they keep their share of the tests' points when the rubric or the assignment's points change", async () => {
+  const work = await rubricFirst();
+  const { assignmentId, criteria } = work;
+  await work.expect("right");
+  await work.give({ testPointsByHand: 6 });
+  const doubled = criteria.map((each) => ({
+    ...each,
+    levels: each.levels.map((level) => ({ ...level, points: 2 * level.points })),
+  }));
+  await work.changeRubric(doubled, 7);
+  assert.partialDeepStrictEqual(await work.grade(), { points: 12, pointsMax: 13, testPoints: 6 });
+  await work.changeRubric(doubled, 14);
+  assert.partialDeepStrictEqual(await work.grade(), { points: 18, pointsMax: 20, testPoints: 12 });
+  await work.changeRubric([...doubled, criterionOf("Names", 2)], 12);
+  assert.partialDeepStrictEqual(await work.open(), {
+    needsRegrading: true,
+    work: { grade: { points: 18, testsByHand: { points: 12, pointsMax: 14 } } },
+  });
+  await work.changeRubric([], 0);
+  const { version } = (await work.open()).assignment;
+  await send("assignments.updateAssignment", { assignmentId, version, pointsMax: 10 });
+  assert.partialDeepStrictEqual(await work.grade(), { points: 9, pointsMax: 10, testPoints: 6 });
+});
+
+test("the student gets them less the late deduction, and a later attempt waits for a grader", async () => {
+  const work = await rubricFirst({ latePolicy: "fixed", latePercent: 50 });
+  const { assignmentId } = work;
+  await work.expect("right");
+  await built.test.clock.advance(dayMs);
+  await work.submit("late typo");
+  await work.submit("right");
+  await work.give({ attempt: 2, testPointsByHand: 5 });
+  assert.equal((await work.open()).work.attempt, 3);
+  await send("assignments.releaseGrades", { assignmentId });
+  const { submission } = await send("assignments.getMySubmission", { assignmentId }, "student");
+  assert.partialDeepStrictEqual(submission?.grade, {
+    points: 4,
+    rawPoints: 8,
+    countedAttempt: 2,
+    testsByHand: { points: 5, pointsMax: 7 },
+  });
+});
+
+test("they can accept a regrade request, and the history has the change", async () => {
+  const work = await rubricFirst();
+  const { assignmentId, submissionId } = work;
+  await work.expect("right");
+  await work.give();
+  await send("assignments.releaseGrades", { assignmentId });
+  const { regradeRequestId } = await send(
+    "assignments.openRegradeRequest",
+    { submissionId, reason: "It's one typo." },
+    "student",
+  );
+  await work.give({ testPointsByHand: 6, accepts: { regradeRequestId, answer: "So it is." } });
+  const { items } = await send("assignments.getGradeHistory", { submissionId });
+  assert.ok(items.some(({ pointsBefore, points }) => pointsBefore === 3 && points === 9));
+});
+
+test("a group gets them, and a member keeps their own difference through a rerun and a new rubric", async () => {
+  const { courseId } = built.course;
+  const { student, classmate } = built.people;
+  const { groupSetId } = await send("courses.createGroupSet", { courseId, name: "Team", groupCount: 1 });
+  const [{ groupId = "" } = {}] = (await send("courses.listGroups", { groupSetId })).items;
+  for (const { id } of [student, classmate])
+    await send("courses.setGroupOfPerson", { groupSetId, personId: id, groupId });
+  const work = await rubricFirst({ groupSetId });
+  await work.expect("right");
+  await work.give({ testPointsByHand: 6, adjustments: [{ studentId: classmate.id, points: 7 }] });
+  const members = async () =>
+    (await work.open()).memberPoints.map(({ points, isOwn }) => `${points} ${isOwn}`).sort();
+  await work.expect("typo");
+  assert.deepEqual(await members(), ["7 true", "9 false"]);
+  await work.changeRubric(work.criteria, 14);
+  // The difference of 2 is scaled from 10 to 17 points.
+  assert.deepEqual(await members(), ["11.6 true", "15 false"]);
+});
+
+test("of two graders, only the final grade can have them", async () => {
+  const work = await rubricFirst();
+  const { assignmentId } = work;
+  const { version } = (await work.open()).grading;
+  await send("assignments.updateGrading", { assignmentId, version, workflow: "double_blind" });
+  await assert.rejects(work.give({ testPointsByHand: 6 }), /Only the final grade/);
+  await work.give();
+  await work.give({}, "assistant");
+  const agree = (given: Given) => work.give(given, "instructor", "assignments.agreeGrade");
+  await agree({});
+  await work.expect("typo");
+  assert.equal((await work.scores()).gradesWithoutTests, 1, "it was agreed before there were tests");
+  assert.equal((await agree({ testPointsByHand: 6 }))?.points, 9);
+  assert.equal((await work.scores()).gradesWithoutTests, 0);
+});
