@@ -13,7 +13,7 @@ import { root } from "../architecture/imports.ts";
 export const reachedSlices: Readonly<Record<string, readonly string[]>> = {
   "web/test/access-tokens.test.ts": ["assistants", "practice", "tutor"],
   "web/test/assignments/assign-to.test.ts": ["activities"],
-  "web/test/assignments/{code-review,edit-assignment,notes}.test.ts": ["activities"],
+  "web/test/assignments/{code-review,code-tests,edit-assignment,notes}.test.ts": ["activities"],
   "web/test/assignments/grading-keys.test.ts": ["activities", "progress"],
   "web/test/assignments/new-work.test.ts": [
     "activities",

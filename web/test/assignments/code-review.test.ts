@@ -110,13 +110,34 @@ test("a grader compares attempts, writes a note and deducts by keyboard, and the
   );
   await demo.call("ines", "assignments.releaseGrades", { assignmentId });
 
-  const lena = await demo.openAs("lena", `${path}/notes`, { width: 390, height: 844 });
+  const lena = await demo.openAs("lena", path, { width: 390, height: 844 });
+  const toNotes = lena.getByRole("link", { name: say("grade.notes", { count: 2 }) });
+  await toNotes.waitFor();
+  assert.equal(await lena.getByText(say("grade.noFeedback")).count(), 0);
+  await toNotes.click();
   await lena.locator(".line-note", { hasText: say("code.lines", { first: 2, last: 3 }) }).waitFor();
   await soon(() => assertUnder(lena, "an empty list fails here", "len(values)"));
   await soon(() => assertUnder(lena, "A good name", "def mean"));
   await lena.getByText(say("code.compare", { attempt: 1 })).click();
   await lena.locator(".cm-deletedLine", { hasText: "total / 2" }).waitFor();
   assert.equal(await lena.getByRole("button", { name: say("notes.add") }).count(), 0);
+});
+
+test("no letter of a note is lost or taken for a deduction, while the mouse is down or the note is being saved", async () => {
+  const { assignmentId, path } = await submittedTwice();
+  await demo.call("ines", "assignments.addDeduction", { activityId: assignmentId, title: "Slow", points: 2 });
+  const ines = await demo.openAs("ines", `${path}/grade`);
+  await ines.locator(".cm-lineNumbers").getByText("2", { exact: true }).hover();
+  const saved = ines.waitForResponse("**/save-annotation");
+  await ines.mouse.down();
+  await ines.keyboard.type("a");
+  await ines.mouse.up();
+  const field = await ines.locator(".line-note textarea").elementHandle();
+  await saved;
+  await ines.keyboard.type(" bad name");
+  // A field that was replaced in between would have lost the focus, and any key of that moment.
+  assert.equal(await field?.inputValue(), "a bad name");
+  assert.equal(await ines.getByRole("checkbox", { name: "Slow" }).isChecked(), false);
 });
 
 test("while names are hidden, no file names the student, and there is no earlier attempt", async () => {
