@@ -305,6 +305,7 @@ const scenarios: readonly Row[] = [
           isLateWaived: false,
           isAdjusted: false,
           enteredPoints: null,
+          testsByHand: null,
           countedAttempt: 1,
           isChosen: false,
         },
