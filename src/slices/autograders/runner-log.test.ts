@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { test } from "node:test";
+import { openRunner } from "#app/open-runner.ts";
+import { readConfig } from "#app/settings/config.ts";
 import { present } from "#base/assert.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { startRunnerServer } from "#engines/sandbox/remote/server.ts";
-import { scriptedRunner } from "#slices/autograders/fixtures.ts";
-import { openRunner } from "./open-runner.ts";
-import { readConfig } from "./settings/config.ts";
+import { scriptedRunner } from "./fixtures.ts";
 
 test("the operator's log says why a build or the runner has failed", async (t) => {
   const token = "t".repeat(32);
