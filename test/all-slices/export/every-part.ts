@@ -1,4 +1,5 @@
 /** Adds what the school for the authorization matrix lacks, so that every part of a copy has something to read. */
+import { samplePdf } from "#engines/documents/sample-pdfs.ts";
 import { readFileSync } from "node:fs";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
@@ -82,6 +83,11 @@ export async function fillEveryPart(
   });
   const captions = await upload("shadow.vtt", demoFile("sky/08-a-shadow-through-the-day.en.vtt"));
   await call("materials.addCaptions", { materialId, language: "en", label: "English", uploadId: captions });
+  const { materialId: pdfId = "" } = await add("materials.courseMaterialUpload", {
+    ...{ moduleId, title: "A sundial", published: true },
+    uploadId: await upload("sundial.pdf", samplePdf(1)),
+  });
+  await call("materials.savePdfText", { materialId: pdfId, page: 1, revision: 1, version: 0, markdown: "[A sundial]" });
   const { version = 1 } = await call("materials.getMaterial", { materialId });
   const after = [{ kind: "assignment", id: assignmentId }];
   await call("materials.setMaterialRelease", {
