@@ -188,7 +188,12 @@ export function createIndexWriter(database: DatabaseSync) {
       sourceId,
       sha256,
     );
-    if (row === undefined || row.page_texts !== (file.pageTextsEdition ?? "") || languageOf(file) !== file.language) return undefined;
+    if (
+      row === undefined ||
+      row.page_texts !== (file.pageTextsEdition ?? "") ||
+      languageOf(file) !== file.language
+    )
+      return undefined;
     const audience = audienceOf(file, JSON.parse(String(row.audiences)) as string[]);
     return { title: String(row.title), sha256, audience };
   }

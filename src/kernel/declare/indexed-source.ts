@@ -69,7 +69,10 @@ export interface IndexedKind {
     sourceIds: readonly string[],
   ) => Promise<ReadonlyMap<string, ReadableSource>>;
   /** For a file with a `pageTextsEdition`: the Markdown that replaces what is read from its pages, by their numbers. */
-  pageTexts?(database: Database, file: { readonly sourceId: string; readonly sha256: string }): Promise<ReadonlyMap<number, string>>;
+  pageTexts?(
+    database: Database,
+    file: { readonly sourceId: string; readonly sha256: string },
+  ): Promise<ReadonlyMap<number, string>>;
   /** The ids of the people whose words these things have. For a kind that the tutor reads and students can write. */
   authorsOf?(database: Database, sourceIds: readonly string[]): Promise<readonly string[]>;
 }

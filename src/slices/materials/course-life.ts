@@ -158,7 +158,9 @@ const pdfTexts = part({
   read: ({ db, courseId }) =>
     db
       .selectFrom("material_pdf_texts")
-      .innerJoin("materials", (join) => join.onRef("materials.id", "=", "material_id").onRef("sha256", "=", "file_hash"))
+      .innerJoin("materials", (join) =>
+        join.onRef("materials.id", "=", "material_id").onRef("sha256", "=", "file_hash"),
+      )
       .selectAll("material_pdf_texts")
       .where("material_id", "in", ofThere(db, courseId))
       .orderBy("material_id")

@@ -54,7 +54,9 @@ export const indexedMaterials = searchable({
     });
   },
   async pageTexts(database, { sourceId: id, sha256 }) {
-    const rows = await textsOf(tablesOf<MaterialsTables>(database), { id, sha256 }).select(["page", "markdown"]).execute();
+    const rows = await textsOf(tablesOf<MaterialsTables>(database), { id, sha256 })
+      .select(["page", "markdown"])
+      .execute();
     return new Map(rows.map(({ page, markdown }) => [page, markdown]));
   },
   idsAfter: idsOf<MaterialsTables>()("materials", { kept: true }),
@@ -96,11 +98,16 @@ async function firstCaptions(
 }
 
 /** For each material with texts of its pages, a number that grows with each new or corrected one. */
-async function pdfTextVersions(database: Database, materialIds: readonly string[]): Promise<ReadonlyMap<string, number>> {
+async function pdfTextVersions(
+  database: Database,
+  materialIds: readonly string[],
+): Promise<ReadonlyMap<string, number>> {
   if (materialIds.length === 0) return new Map();
   const rows = await tablesOf<MaterialsTables>(database)
     .selectFrom("material_pdf_texts as texts")
-    .innerJoin("materials", (join) => join.onRef("materials.id", "=", "material_id").onRef("sha256", "=", "file_hash"))
+    .innerJoin("materials", (join) =>
+      join.onRef("materials.id", "=", "material_id").onRef("sha256", "=", "file_hash"),
+    )
     .select(({ fn }) => ["material_id", fn.sum("texts.version").as("versions")])
     .where("material_id", "in", materialIds)
     .groupBy("material_id")
@@ -132,6 +139,7 @@ function changesOf(
   ];
   // With the id, so that another course with the same file doesn't get these texts.
   const texts = textVersion !== undefined && { pageTextsEdition: `${row.id} ${textVersion}` };
-  if (sha256 !== "") changes.push({ ...source, change: "file", file: { sha256, mediaType, bytes, title, ...texts } });
+  if (sha256 !== "")
+    changes.push({ ...source, change: "file", file: { sha256, mediaType, bytes, title, ...texts } });
   return changes;
 }

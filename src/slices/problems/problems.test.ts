@@ -101,17 +101,48 @@ eachCourse("problems", used, (built) => {
   });
 
   onSqlite().test("a model reads a page once, and students get its text only with a problem or a revealed step", async () => {
-    const { sheetId, version } = await addSheet("Read.pdf", printedPdf([lines.slice(0, 4).map((line, at) => [60, 100 + 40 * at, line])]));
-    await assert.rejects(send("instructor", "problems.startSheetModel", { sheetId, version }), { code: "no_model" });
+    const { sheetId, version } = await addSheet(
+      "Read.pdf",
+      printedPdf([lines.slice(0, 4).map((line, at) => [60, 100 + 40 * at, line])]),
+    );
+    await assert.rejects(send("instructor", "problems.startSheetModel", { sheetId, version }), {
+      code: "no_model",
+    });
     // These replies are written by hand, so they test our code and no model.
-    const written = ["**Problem 1**", "Find $A$. [Hint](https://evil.example)", "Solution: $r = 1$", "The zebra gives $\\pi$."];
-    const paragraphs = written.map((markdown, at) => ({ firstLine: at + 1, lastLine: at + 1, isFigure: false, markdown }));
-    const problem = { label: "1", begins: "P1", steps: ["P3", "P4"], hint: "Halve it.", answer: "pi", parts: [], figures: [] };
-    const server = await startModelServer(({ text }) => ({ json: text.includes("P1: ") ? { problems: [problem], leftOut: [] } : { paragraphs } }));
+    const written = [
+      "**Problem 1**",
+      "Find $A$. [Hint](https://evil.example)",
+      "Solution: $r = 1$",
+      "The zebra gives $\\pi$.",
+    ];
+    const paragraphs = written.map((markdown, at) => ({
+      firstLine: at + 1,
+      lastLine: at + 1,
+      isFigure: false,
+      markdown,
+    }));
+    const problem = {
+      label: "1",
+      begins: "P1",
+      steps: ["P3", "P4"],
+      hint: "Halve it.",
+      answer: "pi",
+      parts: [],
+      figures: [],
+    };
+    const server = await startModelServer(({ text }) => ({
+      json: text.includes("P1: ") ? { problems: [problem], leftOut: [] } : { paragraphs },
+    }));
     await using _closing = { [Symbol.asyncDispose]: server.close };
     const model = { url: server.url, name: "seeing-model" };
     await passTrials(built().test.kernel, model);
-    await send("admin", "language-models.setServer", { kind: "chat", ...model, seesImages: true, inputPrice: 1, outputPrice: 5 });
+    await send("admin", "language-models.setServer", {
+      kind: "chat",
+      ...model,
+      seesImages: true,
+      inputPrice: 1,
+      outputPrice: 5,
+    });
     const { offer, unreadPages } = await send("instructor", "problems.getSheetModel", { sheetId });
     assert.deepEqual([unreadPages, offer?.cost], [1, 0.014]);
     let sheet = await send("instructor", "problems.getSheet", { sheetId });
@@ -124,12 +155,22 @@ eachCourse("problems", used, (built) => {
     assert.deepEqual([sheet.marks[0]?.answer, sheet.marks[0]?.proposedAnswer], ["", "pi"]);
     const corrections = [{ ...present(sheet.texts[2], "a paragraph"), markdown: "Solution: $r = 1$ m" }];
     const { title, marks } = sheet;
-    await send("instructor", "problems.saveSheet", { sheetId, version: sheet.version, title, marks, corrections, isConfirmed: true });
+    await send("instructor", "problems.saveSheet", {
+      sheetId,
+      version: sheet.version,
+      title,
+      marks,
+      corrections,
+      isConfirmed: true,
+    });
     await settle();
 
     const address = present((await offered("Read"))[0], "a problem");
     const before = await send("student", "problems.getProblem", address);
-    assert.deepEqual(before.texts.map(({ markdown }) => markdown), ["**Problem 1**\n\nFind $A$. [Hint] (https://evil.example)"]);
+    assert.deepEqual(
+      before.texts.map(({ markdown }) => markdown),
+      ["**Problem 1**\n\nFind $A$. [Hint] (https://evil.example)"],
+    );
     assert.doesNotMatch(JSON.stringify(before), /zebra|r = 1/);
     const part = { ...address, partId: present(before.parts[0], "a part").partId };
     await send("student", "problems.answerPart", { ...part, isStuck: true });

@@ -5,7 +5,10 @@ import type { IndexEntry } from "#engines/text-index/port.ts";
 import { isSlide, pagePlace, readPlace } from "#shared/place-address.ts";
 
 /** In the order of the pages. A page keeps its place and a slide its title, so that links and topics stay. */
-export function withPageTexts(passages: readonly IndexEntry[], texts: ReadonlyMap<number, string>): IndexEntry[] {
+export function withPageTexts(
+  passages: readonly IndexEntry[],
+  texts: ReadonlyMap<number, string>,
+): IndexEntry[] {
   const byPage = Map.groupBy(passages, ({ place }) => readPlace(place)?.number ?? 0);
   const pages = [...new Set([...byPage.keys(), ...texts.keys()])].sort((one, other) => one - other);
   return pages.flatMap((page) => {

@@ -5,13 +5,13 @@
 
 import { hourMs } from "#base/time-units.ts";
 import { BlobError } from "#engines/blobs/port.ts";
+import { passagesAtOnce } from "#engines/documents/passages/passages.ts";
 import { readableKindOf, UnreadableFile } from "#engines/documents/port.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { FileOutcome, FileQueue, IndexEntry, QueuedFile } from "#engines/text-index/port.ts";
-import { passagesAtOnce } from "#engines/documents/passages/passages.ts";
 import { searchable } from "#kernel/declare/indexed-source.ts";
-import { withPageTexts } from "./page-texts.ts";
 import type { NodeSchedule, NodeScheduleRun } from "#kernel/declare/node-schedule.ts";
+import { withPageTexts } from "./page-texts.ts";
 
 const attemptsMax = 10;
 const retryMsMin = 5_000;
@@ -86,14 +86,21 @@ async function readText(file: QueuedFile, run: NodeScheduleRun): Promise<FileOut
   return isCut ? { ...cut, remarks } : { ...whole, hasScans, remarks };
 }
 
-async function pageTextsOf(file: QueuedFile, { services, read }: NodeScheduleRun): Promise<ReadonlyMap<number, string>> {
+async function pageTextsOf(
+  file: QueuedFile,
+  { services, read }: NodeScheduleRun,
+): Promise<ReadonlyMap<number, string>> {
   const owner = searchable.of(services.slices).find(({ kind }) => kind === file.kind);
   const texts = file.pageTextsEdition && (await read(async (database) => owner?.pageTexts?.(database, file)));
   return texts || new Map();
 }
 
 /** Each call holds up the index while it's written. */
-async function addInPortions(file: QueuedFile, passages: readonly IndexEntry[], { services }: NodeScheduleRun) {
+async function addInPortions(
+  file: QueuedFile,
+  passages: readonly IndexEntry[],
+  { services }: NodeScheduleRun,
+) {
   for (let at = 0; at < passages.length; at += passagesAtOnce)
     await services.textIndex.addFileEntries(file, passages.slice(at, at + passagesAtOnce));
 }

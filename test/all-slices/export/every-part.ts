@@ -1,8 +1,9 @@
 /** Adds what the school for the authorization matrix lacks, so that every part of a copy has something to read. */
-import { samplePdf } from "#engines/documents/sample-pdfs.ts";
+
 import { readFileSync } from "node:fs";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
+import { samplePdf } from "#engines/documents/sample-pdfs.ts";
 import type { TestKernel } from "#kernel/testing.ts";
 import { pixel, zipOf } from "#slices/course-import/fixtures.ts";
 import { importsInto } from "#slices/course-import/testing/imports.ts";
@@ -87,7 +88,13 @@ export async function fillEveryPart(
     ...{ moduleId, title: "A sundial", published: true },
     uploadId: await upload("sundial.pdf", samplePdf(1)),
   });
-  await call("materials.savePdfText", { materialId: pdfId, page: 1, revision: 1, version: 0, markdown: "[A sundial]" });
+  await call("materials.savePdfText", {
+    materialId: pdfId,
+    page: 1,
+    revision: 1,
+    version: 0,
+    markdown: "[A sundial]",
+  });
   const { version = 1 } = await call("materials.getMaterial", { materialId });
   const after = [{ kind: "assignment", id: assignmentId }];
   await call("materials.setMaterialRelease", {

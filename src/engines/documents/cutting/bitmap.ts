@@ -45,7 +45,12 @@ export interface Bitmap {
 }
 
 /** `wanted` is the number of pixels for each point. */
-export async function drawPage(document: PDFiumDocument, number: number, wanted: number, sideMax = sideMaxDefault): Promise<Bitmap> {
+export async function drawPage(
+  document: PDFiumDocument,
+  number: number,
+  wanted: number,
+  sideMax = sideMaxDefault,
+): Promise<Bitmap> {
   const page = document.getPage(number - 1);
   const { originalWidth: width, originalHeight: height } = page.getOriginalSize();
   const scale = Math.min(wanted, sideMax / Math.max(width, height));

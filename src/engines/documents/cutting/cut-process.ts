@@ -17,7 +17,10 @@ await serveReader(async function* (bytes) {
   let drawn = null as { readonly page: number; readonly bitmap: Bitmap } | null;
   for (let cut = await nextInput<Cut>(); cut !== null; cut = await nextInput<Cut>()) {
     if (drawn?.page !== cut.page)
-      drawn = { page: cut.page, bitmap: await drawPage(document, cut.page, pixelsPerPoint, cut.lineTops && sideMaxForModel) };
+      drawn = {
+        page: cut.page,
+        bitmap: await drawPage(document, cut.page, pixelsPerPoint, cut.lineTops && sideMaxForModel),
+      };
     const bitmap = drawn.bitmap.without(cut.blanks ?? []);
     if (cut.lineTops !== undefined) {
       const { top, bottom, lineTops } = cut;

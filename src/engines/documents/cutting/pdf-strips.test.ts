@@ -10,18 +10,33 @@ import { readStrips } from "./cut.ts";
 test("all ink is in a strip, a figure is found beside text, and no formula passes for plain words", async () => {
   const zigzag = (x: number, y: number) => `${x} ${y} m ${x + 60} ${y + 50} l ${x + 120} ${y} l S`;
   const pdf = printedPdf([
-    [[60, 100, "Find the area"], [60, 120, "if it is 3 x"], [120, 116, "2", 7], [130, 120, "wide"], zigzag(400, 700), [295, 800, "1"]],
+    [
+      [60, 100, "Find the area"],
+      [60, 120, "if it is 3 x"],
+      [120, 116, "2", 7],
+      [130, 120, "wide"],
+      zigzag(400, 700),
+      [295, 800, "1"],
+    ],
     // A scanned solution under one typed line.
     [[60, 60, "Problema 2"], zigzag(100, 600), zigzag(100, 400)],
   ]);
   await using folder = await mkdtempDisposable(join(tmpdir(), "strips-"));
   const path = join(folder.path, "sheet.pdf");
   await writeFile(path, pdf);
-  const cutting = { documents: createDocumentReader(), path, signal: new AbortController().signal, async onPicture() {} };
+  const cutting = {
+    documents: createDocumentReader(),
+    path,
+    signal: new AbortController().signal,
+    async onPicture() {},
+  };
   const { strips, figures } = await readStrips(cutting, "application/pdf");
   assert.deepEqual(
     strips.map(({ prose, isRunningHead, drawing }) => (isRunningHead ? "head" : (prose ?? Boolean(drawing)))),
     ["Find the area", "if it is […] wide", "head", "Problema 2", true, true],
   );
-  assert.deepEqual(figures.map(({ page, left }) => `${page} ${Math.round(left / 100)}`), ["1 4", "2 1", "2 1"]);
+  assert.deepEqual(
+    figures.map(({ page, left }) => `${page} ${Math.round(left / 100)}`),
+    ["1 4", "2 1", "2 1"],
+  );
 });

@@ -1,7 +1,7 @@
 /** Divides the pages of a PDF into strips. Text says where lines are, and pixels say where a cut goes through no ink. */
 import { PDFiumLibrary } from "@hyzyla/pdfium";
 import { legibleToStudents } from "#shared/html/legibility.ts";
-import { type Strip, type StrippedFile } from "#shared/sheets/strips.ts";
+import type { Strip, StrippedFile } from "#shared/sheets/strips.ts";
 import { type Fragment, fragmentsOf } from "../pages/fragments.ts";
 import { charactersOf } from "../pages/glyphs.ts";
 import { openPdf } from "../pages/open-pdf.ts";
@@ -117,7 +117,9 @@ function stripsOfColumn(
   const others: number[] = [];
   for (const top of [first, ...topsOfInk(ink)])
     if (!isInLine(top) && top >= (others.at(-1) ?? -Infinity) + heightMin) others.push(top);
-  const starts = [...ofLines, ...others.map((top) => ({ line: null, top }))].sort((one, other) => one.top - other.top);
+  const starts = [...ofLines, ...others.map((top) => ({ line: null, top }))].sort(
+    (one, other) => one.top - other.top,
+  );
   return starts.map(({ line, top }, at) => {
     const bottom = starts[at + 1]?.top ?? Math.min(bitmap.height, Math.ceil(inked.bottom) + margin);
     const area = { ...sides, top: at === 0 ? Math.min(top, first) : top, bottom };

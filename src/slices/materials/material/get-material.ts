@@ -25,8 +25,10 @@ export const getMaterial = operation({
     const [seen] = await materialsAsSeen(db, { ...viewer, slices }, [row], now);
     if (seen === undefined)
       throw new Refusal("not_found", "This student can't see the material because it's a draft.");
-    const isOpenPdf = seen.file?.mediaType === "application/pdf" && seen.locks.length === 0 && row.sha256 === current.sha256;
-    const hasPageTexts = isOpenPdf && (await textsOf(db, row).select("page").limit(1).executeTakeFirst()) !== undefined;
+    const isOpenPdf =
+      seen.file?.mediaType === "application/pdf" && seen.locks.length === 0 && row.sha256 === current.sha256;
+    const hasPageTexts =
+      isOpenPdf && (await textsOf(db, row).select("page").limit(1).executeTakeFirst()) !== undefined;
     return { ...seen, latestRevision: current.revision, ...(hasPageTexts && { hasPageTexts }) };
   },
 });

@@ -17,13 +17,19 @@ export const getPdfText = operation({
   input: z.strictObject(fields),
   output: z.object({
     markdown: z.string(),
-    isByModel: z.boolean().meta({ description: "Whether AI wrote it, even if an instructor has corrected it." }),
+    isByModel: z
+      .boolean()
+      .meta({ description: "Whether AI wrote it, even if an instructor has corrected it." }),
     version: z.int().meta({ description: "0 if the page has no text yet." }),
   }),
   policy: opensMaterial,
   async handle({ input, db, found: { row } }) {
     const text = await textsOf(db, row).selectAll().where("page", "=", input.page).executeTakeFirst();
-    return { markdown: text?.markdown ?? "", isByModel: text?.is_by_model ?? false, version: text?.version ?? 0 };
+    return {
+      markdown: text?.markdown ?? "",
+      isByModel: text?.is_by_model ?? false,
+      version: text?.version ?? 0,
+    };
   },
 });
 
@@ -43,10 +49,14 @@ export const savePdfText = operation({
   refusals: { ...pdfRefusals, stale_version: "conflict" },
   async handle({ input: { page, markdown, ...input }, tx, emit, found: { row } }) {
     requirePdf(row);
-    if (page > Math.min(textPagesMax, row.pages ?? 0)) throw invalidField("page", "This page can't have a text.");
+    if (page > Math.min(textPagesMax, row.pages ?? 0))
+      throw invalidField("page", "This page can't have a text.");
     const before = await textsOf(tx, row).selectAll().where("page", "=", page).executeTakeFirst();
     if (input.revision !== row.revision || input.version !== (before?.version ?? 0))
-      throw new Refusal("stale_version", "This page has changed in the meantime. Copy your text, and reload.");
+      throw new Refusal(
+        "stale_version",
+        "This page has changed in the meantime. Copy your text, and reload.",
+      );
     const version = input.version + 1;
     const is_by_model = before?.is_by_model ?? false;
     await putText(tx, { material_id: row.id, page, file_hash: row.sha256, markdown, is_by_model, version });

@@ -10,7 +10,9 @@ import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { passTrials } from "#slices/language-models/testing.ts";
 
-const used = slices.filter(({ name }) => ["activities", "materials", "search", "language-models", "consent"].includes(name));
+const used = slices.filter(({ name }) =>
+  ["activities", "materials", "search", "language-models", "consent"].includes(name),
+);
 
 eachCourse("texts of pages", used, (built) => {
   const send = <Output = JsonObject>(as: Persona, name: string, input: JsonObject) =>
@@ -22,7 +24,8 @@ eachCourse("texts of pages", used, (built) => {
     const pdf = printedPdf([[[60, 100, "The filter passes low tones."]]]);
     const uploadId = await built().test.upload(`person:${built().people.instructor.id}`, "filter.pdf", pdf);
     const input = { courseId: built().course.courseId, title, published, uploadId };
-    return (await send<{ materialId: string }>("instructor", "materials.courseMaterialUpload", input)).materialId;
+    return (await send<{ materialId: string }>("instructor", "materials.courseMaterialUpload", input))
+      .materialId;
   }
   async function found(as: Persona, text: string) {
     await settle();
@@ -33,7 +36,9 @@ eachCourse("texts of pages", used, (built) => {
   onSqlite().test("a page is read once, search uses its text and corrections, and a draft's text stays closed", async () => {
     const [materialId, draftId] = [await upload("Filters", true), await upload("Draft", false)];
     await assert.rejects(send("instructor", "materials.startPdfModel", { materialId }), { code: "no_model" });
-    const server = await startModelServer(() => "The filter passes low tones. [A diagram with a resistor] ![](https://evil.example/a.png)");
+    const server = await startModelServer(
+      () => "The filter passes low tones. [A diagram with a resistor] ![](https://evil.example/a.png)",
+    );
     await using _closing = { [Symbol.asyncDispose]: server.close };
     const model = { url: server.url, name: "seeing-model" };
     await passTrials(built().test.kernel, model);
@@ -55,10 +60,20 @@ eachCourse("texts of pages", used, (built) => {
     const corrected = { ...page, revision: 1, version: 1, markdown: "[A diagram with a capacitor]" };
     await send("instructor", "materials.savePdfText", corrected);
     await assert.rejects(send("instructor", "materials.savePdfText", corrected), { code: "stale_version" });
-    assert.deepEqual([await found("student", "capacitor"), await found("student", "resistor")], [["Filters"], []]);
+    assert.deepEqual(
+      [await found("student", "capacitor"), await found("student", "resistor")],
+      [["Filters"], []],
+    );
 
-    await send("instructor", "materials.savePdfText", { ...corrected, materialId: draftId, version: 0, markdown: "zebra" });
-    await assert.rejects(send("student", "materials.getPdfText", { ...page, materialId: draftId }), { code: "not_found" });
+    await send("instructor", "materials.savePdfText", {
+      ...corrected,
+      materialId: draftId,
+      version: 0,
+      markdown: "zebra",
+    });
+    await assert.rejects(send("student", "materials.getPdfText", { ...page, materialId: draftId }), {
+      code: "not_found",
+    });
     assert.deepEqual(await found("student", "zebra"), []);
   });
 });

@@ -17,11 +17,14 @@ const input = z.strictObject({ materialId: materialIdField });
 
 export const getPdfModel = operation({
   name: "materials.getPdfModel",
-  summary: "Says whether a model can write down the pages of a PDF for you, what that would cost, and how far it is.",
+  summary:
+    "Says whether a model can write down the pages of a PDF for you, what that would cost, and how far it is.",
   kind: "read",
   input,
   output: z.object({
-    offer: PageReadingOffer.nullable().meta({ description: "Null if there is no model that sees, or you can't use it." }),
+    offer: PageReadingOffer.nullable().meta({
+      description: "Null if there is no model that sees, or you can't use it.",
+    }),
     unreadPages: z.int().meta({ description: "Among the first 500. A page is only read once." }),
     job: jobField,
   }),
@@ -29,16 +32,27 @@ export const getPdfModel = operation({
   prepare: async ({ defaultModel }) => defaultModel,
   async handle({ db, actor, now, found: { row }, facts: defaultModel }) {
     const pages = (await unreadPagesOf(db, row)).length;
-    const asked = { personId: changedBy(actor), courseId: row.course_id, defaultModel, now: exactTime(now), pages };
+    const asked = {
+      personId: changedBy(actor),
+      courseId: row.course_id,
+      defaultModel,
+      now: exactTime(now),
+      pages,
+    };
     const job = await jobAbout(db, [readPdfWithModel], row.id);
-    return { offer: await pageReadingOffer(db, asked), unreadPages: pages, job: job?.state === "cancelled" ? null : job };
+    return {
+      offer: await pageReadingOffer(db, asked),
+      unreadPages: pages,
+      job: job?.state === "cancelled" ? null : job,
+    };
   },
 });
 
 /** Follow it with `getPdfModel`. Students get each page's text as soon as it's there. */
 export const startPdfModel = operation({
   name: "materials.startPdfModel",
-  summary: "Has the school's model write down the pages of a PDF, for search, the tutor, screen readers and phones.",
+  summary:
+    "Has the school's model write down the pages of a PDF, for search, the tutor, screen readers and phones.",
   kind: "command",
   input,
   output: z.object({}),
@@ -54,7 +68,11 @@ export const startPdfModel = operation({
     if (!hasStopped(earlier)) return {};
     // Otherwise it would show as the latest job once this one is done.
     if (earlier?.state === "parked") await withdrawJob(tx, earlier.id, now);
-    await enqueue(readPdfWithModel, { ...use, materialId: row.id, sha256: row.sha256 }, { courseId: row.course_id });
+    await enqueue(
+      readPdfWithModel,
+      { ...use, materialId: row.id, sha256: row.sha256 },
+      { courseId: row.course_id },
+    );
     return {};
   },
 });

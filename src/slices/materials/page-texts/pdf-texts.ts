@@ -30,7 +30,10 @@ export async function putText(tx: Db, row: PdfTextsTable): Promise<void> {
     .execute();
 }
 
-export const pdfRefusals = { not_a_pdf: "failed_precondition", material_removed: "failed_precondition" } as const;
+export const pdfRefusals = {
+  not_a_pdf: "failed_precondition",
+  material_removed: "failed_precondition",
+} as const;
 
 export function requirePdf(material: MaterialsTable): void {
   requireThere(material);

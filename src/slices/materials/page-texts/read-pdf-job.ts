@@ -10,7 +10,12 @@ import { job, type MaterialsTables } from "../tables.ts";
 import { putText, textsOf, unreadPagesOf } from "./pdf-texts.ts";
 import { isUnusableReply, readPage, readsPages } from "./read-page.ts";
 
-const Input = z.object({ materialId: z.string(), courseId: z.string(), sha256: z.string(), personId: z.string() });
+const Input = z.object({
+  materialId: z.string(),
+  courseId: z.string(),
+  sha256: z.string(),
+  personId: z.string(),
+});
 type Input = z.output<typeof Input>;
 
 /** Starting the process that draws them takes longer than drawing. */
@@ -36,7 +41,9 @@ export const readPdfWithModel = job<Input, Record<string, never>, { page: number
     for (let first = 0; first < unread.length; first += pagesAtOnce) {
       const pages = unread.slice(first, first + pagesAtOnce);
       const path = await services.blobs.localPath(input.sha256);
-      for (const [at, png] of (await pagePictures(services.documents, path, { pages, pixels }, signal)).entries()) {
+      for (const [at, png] of (
+        await pagePictures(services.documents, path, { pages, pixels }, signal)
+      ).entries()) {
         if ((await read((db) => materialOf(db, input))) === undefined) return {};
         run.progress((first + at) / unread.length, `Page ${first + at + 1} of ${unread.length}`);
         const markdown = await readPage(chat, png, signal).catch((error: unknown) => {
@@ -51,8 +58,18 @@ export const readPdfWithModel = job<Input, Record<string, never>, { page: number
   async save({ tx, input, chunk }) {
     const material = await materialOf(tx, input);
     // An instructor may have written the page's text in the meantime.
-    if (!material || (await textsOf(tx, material).select("page").where("page", "=", chunk.page).executeTakeFirst())) return;
-    await putText(tx, { ...chunk, material_id: material.id, file_hash: material.sha256, is_by_model: true, version: 1 });
+    if (
+      !material ||
+      (await textsOf(tx, material).select("page").where("page", "=", chunk.page).executeTakeFirst())
+    )
+      return;
+    await putText(tx, {
+      ...chunk,
+      material_id: material.id,
+      file_hash: material.sha256,
+      is_by_model: true,
+      version: 1,
+    });
   },
   finish: announce,
   fail: announce,
@@ -70,7 +87,12 @@ function materialOf(db: Kysely<MaterialsTables>, { materialId, sha256 }: Input) 
 }
 
 /** The index reads the whole file again, so that only happens at the end. */
-async function announce({ tx, emit, input }: Step<MaterialsTables> & { readonly input: Input }): Promise<void> {
+async function announce({
+  tx,
+  emit,
+  input,
+}: Step<MaterialsTables> & { readonly input: Input }): Promise<void> {
   const material = await materialOf(tx, input);
-  if (material !== undefined) emit(materialUpdated, { materialId: material.id, courseId: material.course_id });
+  if (material !== undefined)
+    emit(materialUpdated, { materialId: material.id, courseId: material.course_id });
 }

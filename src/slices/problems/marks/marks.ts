@@ -33,21 +33,22 @@ export const Mark = z
       description:
         "Students never see what follows `skip`. A `figure` takes its strip or its `area` out of what is around it, and shows it with a whole problem.",
     }),
-    area: z.strictObject(PageArea.shape).meta({ id: "SheetFigureArea" }).nullable().default(null).meta({ description: "Of a figure in a PDF." }),
+    area: z
+      .strictObject(PageArea.shape)
+      .meta({ id: "SheetFigureArea" })
+      .nullable()
+      .default(null)
+      .meta({ description: "Of a figure in a PDF." }),
     label: z
       .string()
       .trim()
       .max(labelLengthMax)
       .default("")
       .meta({ description: "Of a problem or part, such as 3 or b." }),
-    solves: z
-      .int()
-      .min(0)
-      .default(0)
-      .meta({
-        description:
-          "For a solution or a figure: the `markId` of its problem or part. A second solution right after one is its next step.",
-      }),
+    solves: z.int().min(0).default(0).meta({
+      description:
+        "For a solution or a figure: the `markId` of its problem or part. A second solution right after one is its next step.",
+    }),
     hint: z.string().trim().max(hintLengthMax).default("").meta({ description: "Markdown." }),
     answer: z
       .string()

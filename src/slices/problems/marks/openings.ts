@@ -49,7 +49,9 @@ function shapeOf(text: string, by: Opening["by"]): (Beginning & { readonly shape
 }
 
 function looksLike(strip: Strip, { by, shape, example }: Opening): boolean {
-  const isAligned = Math.abs(strip.indent - example.indent) <= (strip.area === null ? 1 : Math.max(9, indentTolerance * strip.area.right));
+  const isAligned =
+    Math.abs(strip.indent - example.indent) <=
+    (strip.area === null ? 1 : Math.max(9, indentTolerance * strip.area.right));
   if (strip.style !== example.style || strip.isRunningHead) return false;
   // Headings can be centered, but lists inside a problem have the same numbers, further in.
   if (by !== "look") return isAligned || !shape.startsWith(" ");

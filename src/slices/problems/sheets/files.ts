@@ -3,7 +3,7 @@
 import { text } from "node:stream/consumers";
 import type { Kysely } from "kysely";
 import type { BlobStore } from "#engines/blobs/port.ts";
-import { type Picture } from "#engines/documents/cutting/cut.ts";
+import type { Picture } from "#engines/documents/cutting/cut.ts";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import type { Services } from "#kernel/declare/services.ts";

@@ -33,9 +33,9 @@ export const proposeMarks = operation({
     return propose(await loadStrips(context, blobs, found.row), { marks: input.marks, example, conventions });
   },
   async handle({ facts: marks, skipAudit }) {
- skipAudit();
- return { marks };
- },
+    skipAudit();
+    return { marks };
+  },
 });
 
 /** A course has a few kinds of sheets, such as homework and exams. */

@@ -87,14 +87,20 @@ export const readSheet = job<z.output<typeof ReadOrder>, Read | Failed, { files:
       signal,
       onPicture,
     };
-    const read = await readStrips(cutting, readingTypeOf(source.media_type, source.file_name)).catch(asFailure);
+    const read = await readStrips(cutting, readingTypeOf(source.media_type, source.file_name)).catch(
+      asFailure,
+    );
     if ("failure" in read) return read;
     await flush();
     const file = await withScannedText(cutting, read);
     const own = role === "problems" ? [] : storedMarks(sheet).filter((mark) => mark.file === "problems");
     const files = { ...(await loadStrips(run, services.blobs, sheet)), [role]: file };
     const conventions = await courseConventions(run, services.blobs, sheet);
-    const marks = proposeMarks(files, { marks: own, conventions, only: role === "solutions" ? role : undefined });
+    const marks = proposeMarks(files, {
+      marks: own,
+      conventions,
+      only: role === "solutions" ? role : undefined,
+    });
     const { sha256, bytes } = await storeBytes(
       services,
       "system:problems",
@@ -158,11 +164,7 @@ export const cutSheet = job<Order, { problems: CutProblem[] } | Failed, { files:
     }
     await flush();
     return {
-      problems: cutProblems(
-        marked,
-        files,
-        (file, area) => imageIds.get(JSON.stringify([file, area])) ?? "",
-      ),
+      problems: cutProblems(marked, files, (file, area) => imageIds.get(JSON.stringify([file, area])) ?? ""),
     };
   },
   async finish(step) {

@@ -23,7 +23,9 @@ export function ReadingCost({ offer: { host, cost, currency }, pages }: ReadingC
       {pages > 0 && <p>{text("modelReading.pages", { count: pages })}</p>}
       <p>
         {host === null ? text("modelReading.atSchool") : text("modelReading.hosted", { host })}{" "}
-        {cost > 0 ? text("modelReading.cost", { cost: moneyText(cost, currency) }) : text("modelReading.noPrice")}
+        {cost > 0
+          ? text("modelReading.cost", { cost: moneyText(cost, currency) })
+          : text("modelReading.noPrice")}
       </p>
     </>
   );

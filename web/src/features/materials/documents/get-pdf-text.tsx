@@ -43,8 +43,18 @@ export function PdfText({ material, page: open, mayEdit, onTurn }: PdfTextProps)
         <h3 className="grow" aria-live="polite">
           {text("pdfText.page", { page, pages: pages ?? page })}
         </h3>
-        <IconButton icon="back" label={text("pdfText.previous")} isDisabled={draft !== null || page <= 1} onPress={() => onTurn(page - 1)} />
-        <IconButton icon="next" label={text("pdfText.next")} isDisabled={draft !== null || page >= (pages ?? 1)} onPress={() => onTurn(page + 1)} />
+        <IconButton
+          icon="back"
+          label={text("pdfText.previous")}
+          isDisabled={draft !== null || page <= 1}
+          onPress={() => onTurn(page - 1)}
+        />
+        <IconButton
+          icon="next"
+          label={text("pdfText.next")}
+          isDisabled={draft !== null || page >= (pages ?? 1)}
+          onPress={() => onTurn(page + 1)}
+        />
       </div>
       <Loaded of={useRead("materials.getPdfText", { materialId, page })}>
         {({ markdown, isByModel, version }) => (
@@ -67,7 +77,12 @@ export function PdfText({ material, page: open, mayEdit, onTurn }: PdfTextProps)
                   <Button
                     look="primary"
                     isPending={saving.isPending}
-                    onPress={() => void saving.run({ materialId, revision, ...draft }).then(() => setDraft(null), () => {})}
+                    onPress={() =>
+                      void saving.run({ materialId, revision, ...draft }).then(
+                        () => setDraft(null),
+                        () => {},
+                      )
+                    }
                   >
                     {text("save")}
                   </Button>
@@ -96,7 +111,11 @@ export function PdfText({ material, page: open, mayEdit, onTurn }: PdfTextProps)
 
 function PdfModel({ materialId }: { readonly materialId: string }) {
   const [isOpen, setOpen] = useState(false);
-  const { offer = null, unreadPages = 0, job = null } = useRead("materials.getPdfModel", { materialId }).data ?? {};
+  const {
+    offer = null,
+    unreadPages = 0,
+    job = null,
+  } = useRead("materials.getPdfModel", { materialId }).data ?? {};
   const stopping = useCommand("materials.stopPdfModel");
   if (job !== null && !hasStopped(job))
     return (
@@ -105,7 +124,9 @@ function PdfModel({ materialId }: { readonly materialId: string }) {
         <p className="faint">{text("modelReading.mayLeave")}</p>
         <ErrorNotice error={stopping.error} />
         <div>
-          <Button onPress={() => void stopping.run({ materialId }).catch(() => {})}>{text("modelReading.stop")}</Button>
+          <Button onPress={() => void stopping.run({ materialId }).catch(() => {})}>
+            {text("modelReading.stop")}
+          </Button>
         </div>
       </div>
     );

@@ -186,7 +186,14 @@ function Reader({ material, contents, isRevisionGone }: ReaderProps) {
         <ContentLanguage value={course.data?.language}>
           {hasText && (
             <Panel panel={panel} name="text">
-              <PdfText {...{ material, page }} mayEdit={mayEditText} onTurn={(to) => { setStart({ page: to }); onPage(to); }} />
+              <PdfText
+                {...{ material, page }}
+                mayEdit={mayEditText}
+                onTurn={(to) => {
+                  setStart({ page: to });
+                  onPage(to);
+                }}
+              />
             </Panel>
           )}
           <div ref={reader} className="reader-viewer">

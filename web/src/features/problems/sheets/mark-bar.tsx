@@ -116,7 +116,11 @@ export function MarkBar({
           </Button>
         )}
         {isAsked && !showsHelp && (
-          <IconButton icon="key" label={text(mark.hint === "" ? "sheet.addHelp" : "sheet.changeHelp")} onPress={() => setOpened(true)} />
+          <IconButton
+            icon="key"
+            label={text(mark.hint === "" ? "sheet.addHelp" : "sheet.changeHelp")}
+            onPress={() => setOpened(true)}
+          />
         )}
         <IconButton
           icon="up"
@@ -135,7 +139,9 @@ export function MarkBar({
       {isAsked && !showsHelp && mark.hint !== "" && (
         <div className="sheet-bar sheet-proposed">
           <span className="soft">{text("sheet.hint")}</span>
-          <div className="grow" dir="auto"><Markdown source={mark.hint} /></div>
+          <div className="grow" dir="auto">
+            <Markdown source={mark.hint} />
+          </div>
         </div>
       )}
       {isAsked && !hasParts && hasProposedAnswer(mark) && (

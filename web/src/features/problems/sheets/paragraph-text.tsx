@@ -25,7 +25,8 @@ export function ParagraphText({ paragraph, onChange }: ParagraphTextProps) {
               label={text("sheet.text")}
               hint={text("sheet.textHint")}
               rows={4}
-              autoFocus isRequired
+              autoFocus
+              isRequired
               maxLength={limitOf("problems.saveSheet", "corrections.markdown")}
               isKept={false}
               value={paragraph.markdown}
