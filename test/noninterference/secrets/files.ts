@@ -23,6 +23,14 @@ export const fileSecrets = [
       uploadId: await teacher.uploads(samplePdf(either(1, 2)), "a.pdf"),
     });
   }),
+  secret("the text of a draft's page", staff, async ({ teacher, text }) => {
+    const { materialId } = await teacher.does("materials.courseMaterialUpload", {
+      title: "Next week",
+      uploadId: await teacher.uploads(samplePdf(1), "a.pdf"),
+    });
+    const page = { materialId, page: 1, revision: 1, version: 0 };
+    await teacher.does("materials.savePdfText", { ...page, markdown: text() });
+  }),
   secret("the captions of a draft", staff, async ({ teacher, text }) => {
     const uploadId = await teacher.uploads("RIFF\x24\0\0\0WAVEfmt ".padEnd(44, "\0"), "talk.wav");
     const { materialId } = await teacher.does("materials.courseMaterialUpload", {
