@@ -35,8 +35,7 @@ export interface AttemptPoints<Grader extends GraderPoints> extends AttemptParts
 
 /**
  * The attempts that have points, given all of a student's in their order. A grader's points stay on top of the tests of later
- * attempts, unless the grader has overruled the tests. Earlier ones need a grader too, or an empty attempt on time would get the
- * points for work that came late.
+ * attempts. Earlier ones need a grader too, or an empty attempt on time would get the points for work that came late.
  */
 export function pointsOfAttempts<Grader extends GraderPoints>(
   attempts: readonly AttemptParts<Grader>[],
@@ -47,9 +46,8 @@ export function pointsOfAttempts<Grader extends GraderPoints>(
     const within = (hundredths: number) => Math.min(Math.max(0, hundredths), hundredthsMax + extraHundredths);
     const grader = own ?? lastByHand?.grader ?? null;
     const isBehind = attempt < (lastByHand?.attempt ?? 0);
-    const overrulesTests = grader?.replacesTests || grader?.testHundredths !== undefined;
-    if (own === null && (score === null || isBehind || overrulesTests)) return [];
-    const forTests = grader?.testHundredths ?? score;
+    if (own === null && (score === null || isBehind || grader?.replacesTests)) return [];
+    const forTests = own?.testHundredths ?? score;
     const testHundredths = forTests === null || grader?.replacesTests ? null : within(forTests);
     const sum = (testHundredths ?? 0) + (grader?.hundredths ?? 0);
     const startHundredths = grader?.replacesTests ? sum : within(sum);

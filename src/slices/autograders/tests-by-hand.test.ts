@@ -83,13 +83,13 @@ async function rubricFirst(settings: Partial<InputOf<"assignments.updateAssignme
       return (await send(name, { submissionId, version, levels, ...given }, as)).grade;
     },
     /** Sets one test, runs it, and applies the scores. */
-    async expect(expected: string) {
+    async expect(expected: string, { applies = true } = {}) {
       const program = { language: "python" as const, tests: [{ name: "All", expected, points: 7 }] };
       await send("autograders.setTests", { assignmentId, version: testsVersion++, program });
       await send("autograders.rerunTests", { assignmentId });
       await settle();
       for (const { newGrade } of (await scores()).scores)
-        if (newGrade !== null)
+        if (applies && newGrade !== null)
           await send("autograders.applyTestScores", { assignmentId, changes: [{ submissionId, newGrade }] });
     },
     criteria: rubric.criteria,
@@ -116,7 +116,7 @@ test("a rubric can come before its tests, and grades without their points are co
   assert.equal((await work.scores()).gradesWithoutTests, 1);
   await work.give({ testPointsByHand: 0 });
   assert.equal((await work.scores()).gradesWithoutTests, 0);
-  await work.give();
+  await work.give({ countsTestScore: true });
   await work.expect("typo");
   assert.partialDeepStrictEqual(await work.grade(), { points: 10, testPoints: 7 });
 });
@@ -136,7 +136,9 @@ test("a grader's points for the tests stay when the tests are fixed, until the g
   ]);
   assert.equal((await work.give({ testPointsByHand: 6 }))?.points, 9);
   assert.equal((await work.give({ testPointsByHand: 0 }))?.points, 3);
-  assert.partialDeepStrictEqual(await work.give(), { points: 10, testsByHand: null });
+  // A script for 0.4 doesn't know the field.
+  assert.equal((await work.give({ feedback: "Typo" }))?.points, 3);
+  assert.partialDeepStrictEqual(await work.give({ countsTestScore: true }), { points: 10, testsByHand: null });
 });
 
 test("they can't exceed what the rubric leaves to the tests, or come without its levels", async () => {
@@ -176,15 +178,13 @@ test("they keep their share of the tests' points when the rubric or the assignme
   assert.partialDeepStrictEqual(await work.grade(), { points: 9, pointsMax: 10, testPoints: 6 });
 });
 
-test("the student gets them less the late deduction, and a later attempt waits for a grader", async () => {
+test("the student gets them less the late deduction, and only for that attempt", async () => {
   const work = await rubricFirst({ latePolicy: "fixed", latePercent: 50 });
   const { assignmentId } = work;
   await work.expect("right");
   await built.test.clock.advance(dayMs);
   await work.submit("late typo");
-  await work.submit("right");
   await work.give({ attempt: 2, testPointsByHand: 5 });
-  assert.equal((await work.open()).work.attempt, 3);
   await send("assignments.releaseGrades", { assignmentId });
   const { submission } = await send("assignments.getMySubmission", { assignmentId }, "student");
   assert.partialDeepStrictEqual(submission?.grade, {
@@ -193,6 +193,26 @@ test("the student gets them less the late deduction, and a later attempt waits f
     countedAttempt: 2,
     testsByHand: { points: 5, pointsMax: 7 },
   });
+});
+
+test("points for an earlier attempt's tests take nothing from a later one, also while names are hidden", async () => {
+  const work = await rubricFirst({ isAnonymous: true });
+  await work.expect("right");
+  await work.give({ testPointsByHand: 5 });
+  await work.submit("right");
+  await work.expect("right");
+  assert.partialDeepStrictEqual(await work.grade(), { points: 10, testsByHand: null });
+});
+
+test("they stay in a total that is typed after the rubric is removed, so fixed tests add nothing", async () => {
+  const work = await rubricFirst();
+  await work.expect("right");
+  await work.give({ testPointsByHand: 6 });
+  await work.changeRubric([], 0);
+  const { submissionId, version } = (await work.open()).work;
+  await send("assignments.gradeSubmission", { submissionId, version, points: 8, replacesLevels: true });
+  await work.expect("typo");
+  assert.equal((await work.grade())?.points, 8);
 });
 
 test("they can accept a regrade request, and the history has the change", async () => {
@@ -228,6 +248,16 @@ test("a group gets them, and a member keeps their own difference through a rerun
   await work.changeRubric(work.criteria, 14);
   // The difference of 2 is scaled from 10 to 17 points.
   assert.deepEqual(await members(), ["11.6 true", "15 false"]);
+
+  // Before there are tests, a member's zero stays, and other points stay below the group's.
+  for (const [points, expected] of [[0, 0], [2, 9]] as const) {
+    const early = await rubricFirst({ groupSetId });
+    await early.give({ adjustments: [{ studentId: classmate.id, points }] });
+    await early.expect("typo", { applies: false });
+    assert.equal((await early.open()).memberPoints.find(({ isOwn }) => isOwn)?.points, expected);
+    await early.expect("typo");
+    assert.equal((await early.open()).memberPoints.find(({ isOwn }) => isOwn)?.points, expected);
+  }
 });
 
 test("of two graders, only the final grade can have them", async () => {

@@ -133,7 +133,7 @@ export {
   selectRubrics,
   updateRubric,
 } from "./rubrics/versions.ts";
-export { scaledParts, scaledScore } from "./scaled-scores.ts";
+export { scaledParts, scaledScore , scaledTestsByHand } from "./scaled-scores.ts";
 export {
   dropScores,
   type ScoredAttempt,
@@ -142,6 +142,7 @@ export {
   scorePoints,
   scoresOfWork,
   selectScores,
+  testsByHandOf,
   withScores,
 } from "./scores.ts";
 export {

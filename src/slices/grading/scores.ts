@@ -78,6 +78,12 @@ export interface ScoredAttempt extends DeductedPoints {
   readonly isGradedByHand: boolean;
 }
 
+/** What a grader gave in place of this attempt's test score. It isn't kept for later attempts, which have their own code. */
+export function testsByHandOf({ byGrader, isGradedByHand }: ScoredAttempt): Score["tests_by_hand"] {
+  const isWholeGrade = byGrader?.replaces_tests === true && !byGrader.is_adjusted;
+  return isGradedByHand && !isWholeGrade ? (byGrader?.tests_by_hand ?? null) : null;
+}
+
 /** The attempts that have points, oldest first, given all scores of one student for one piece of work. */
 export function scoredAttempts(scores: readonly Score[], hundredthsMax: number): ScoredAttempt[] {
   const byAttempt = [...Map.groupBy(scores, (each) => each.attempt)].sort(([one], [other]) => one - other);

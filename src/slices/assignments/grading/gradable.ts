@@ -14,15 +14,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { refusalOfDecision } from "#kernel/declare/policy.ts";
 import { isVisibleToStudents } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
-import {
-  currentRubric,
-  detailsOf,
-  fromHundredths,
-  requireNoDetails,
-  type ScoredAttempt,
-  scoredAttempts,
-  scoresOfWork,
-} from "#slices/grading/api.ts";
+import {currentRubric, detailsOf, fromHundredths, requireNoDetails, type ScoredAttempt, scoredAttempts, scoresOfWork, testsByHandOf } from "#slices/grading/api.ts";
 import { assignmentRows, mayGradeSubmission, submitsAssignment } from "../policy.ts";
 import { rubricOf } from "../rubrics/rubrics.ts";
 import { assignmentSubject, submissionSubject } from "../subjects.ts";
@@ -72,7 +64,7 @@ export async function gradableAssignment(
           "grade_by_hand",
           "Members of this group have different points. Open the original to change the grade.",
         );
-      if (earlier.some((each) => each.byGrader?.tests_by_hand))
+      if (earlier.some((each) => testsByHandOf(each) !== null))
         throw new Refusal(
           "grade_by_hand",
           "A grader has replaced the tests' score. Open the original to change the grade.",

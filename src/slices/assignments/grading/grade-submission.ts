@@ -53,7 +53,7 @@ export const gradeSubmission = operation({
       if (await hasFinalGrade(tx, toGrade)) throw alreadyAgreed();
       if (input.accepts !== undefined)
         throw invalidField("accepts", "Only the final grade of both graders can accept a regrade request.");
-      if (grade.testsByHand !== null)
+      if (input.testPointsByHand !== undefined)
         throw invalidField(
           "testPointsByHand",
           "Only the final grade of both graders can replace the tests' score.",

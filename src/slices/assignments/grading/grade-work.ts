@@ -71,8 +71,9 @@ export const GradeInput = z.strictObject({
   attempt: attemptToGradeField,
   testPointsByHand: pointsField.optional().meta({
     description:
-      "With a rubric that leaves points to tests: what to count in place of their score, also after a rerun. Leave it out to count the score.",
+      "With a rubric that leaves points to tests: what to count in place of their score, also after a rerun. Leave it out to keep what was given before.",
   }),
+  countsTestScore: z.boolean().default(false).meta({ description: "Takes back an earlier `testPointsByHand`." }),
 });
 export type GradeInput = z.output<typeof GradeInput>;
 

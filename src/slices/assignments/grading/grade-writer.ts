@@ -3,7 +3,7 @@
 import type { Kysely } from "kysely";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import type { Choice, DeductedPoints, Score } from "#slices/grading/api.ts";
+import {type Choice, type DeductedPoints, type Score, scaledTestsByHand } from "#slices/grading/api.ts";
 import {
   addsToTests,
   applyDeductions,
@@ -66,6 +66,7 @@ export async function givenGrade(
     readonly points?: number | undefined;
     readonly levels?: readonly Choice[] | undefined;
     readonly testPointsByHand?: number | undefined;
+    readonly countsTestScore?: boolean;
     readonly deductionIds: readonly string[];
     readonly feedback: string;
     readonly replacesLevels: boolean;
@@ -77,12 +78,15 @@ export async function givenGrade(
   const applied = await applyDeductions(tx, { activity: assignment, partId: "" }, input.deductionIds);
   if (levels === undefined ? points === undefined && applied.length === 0 : points !== undefined)
     throw invalidField("points", "Send either points, or a level for each criterion of the rubric.");
-  const testsByHand = checkedTestsByHand(
-    input.testPointsByHand,
-    levels === undefined ? null : rubrics.current,
-  );
+  if (input.countsTestScore && input.testPointsByHand !== undefined)
+    throw invalidField("testPointsByHand", "Send either your own points for the tests, or countsTestScore.");
+  const earlier = (await scoresOfWork(tx, [work.id])).filter((each) => each.attempt === attempt);
+  const kept = input.countsTestScore ? undefined : earlier.find((each) => each.tests_by_hand !== null);
+  const testsByHand =
+    checkedTestsByHand(input.testPointsByHand, levels === undefined ? null : rubrics.current) ??
+    keptTestsByHand(kept, rubrics.current);
   if (levels === undefined) {
-    if (!input.replacesLevels) await requireNoLevels(tx, work.id, attempt);
+    if (!input.replacesLevels) requireNoLevels(earlier);
     const max = assignment.points_max_hundredths;
     const { ceiling } = await loadTestScore({ database: tx, slices }, assignment, work.id, attempt);
     const start = points === undefined ? max : requireWithin(toHundredths(points), ceiling);
@@ -123,11 +127,17 @@ function checkedTestsByHand(points: number | undefined, rubric: RubricRow | null
   return { hundredths, hundredthsMax };
 }
 
+/** They keep their share of what the rubric now leaves to the tests. */
+function keptTestsByHand(score: Score | undefined, rubric: RubricRow | null): Score["tests_by_hand"] {
+  if (score === undefined) return null;
+  return rubric !== null && addsToTests(rubric)
+    ? scaledTestsByHand(score, rubric.points_max_hundredths - bestOf(rubric.criteria))
+    : score.tests_by_hand;
+}
+
 /** Points alone would delete the levels and comments that someone gave and the student may have seen. */
-async function requireNoLevels(tx: Db, submissionId: string, attempt: number): Promise<void> {
-  if (
-    (await scoresOfWork(tx, [submissionId])).some((each) => each.attempt === attempt && each.levels !== null)
-  )
+function requireNoLevels(earlier: readonly Score[]): void {
+  if (earlier.some((each) => each.levels !== null))
     throw new Refusal(
       "graded_by_rubric",
       "This submission was graded with the rubric. Send a level for each criterion, or set replacesLevels to replace the levels with points.",
@@ -201,8 +211,8 @@ function graderPart(
     own === undefined || own === deduct(common, applied).hundredths
       ? common
       : own - scorePoints(0, applied).hundredths;
-  // A zero in spite of passed tests is a verdict, and a member can get full points in spite of the group's deductions.
-  const isVerdict = (total === 0 && tests > 0) || (own !== undefined && total > hundredthsMax);
+  // A zero in spite of passed tests or the group's points is a verdict, and a member can get full points in spite of the group's deductions.
+  const isVerdict = (total === 0 && tests > 0) || (own === 0 && total !== common) || (own !== undefined && total > hundredthsMax);
   const replaces_tests =
     isVerdict || (!grade.addsToTests && (grade.levels !== null || testScore === undefined));
   return {

@@ -5,7 +5,7 @@ import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { Reader } from "#slices/activities/api.ts";
 import { shownDeduction } from "#slices/activities/api.ts";
-import { fromHundredths, shownDeductions } from "#slices/grading/api.ts";
+import {fromHundredths, shownDeductions, testsByHandOf } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { levelReader } from "../rubrics/rubrics.ts";
 import type { Grade } from "../submissions/grade-schema.ts";
@@ -42,7 +42,8 @@ export async function gradeReader(
     const stepsOf = (number: number) => grade.attempts.find((each) => each.attempt === number);
     const late = shownDeduction(hidesNames ? undefined : stepsOf(shown.attempt));
     const { byGrader, isGradedByHand } = shown;
-    const byHand = byGrader?.tests_by_hand ?? null;
+    // While names are hidden, a page can't tell that this grade is another attempt's, and would offer these points again.
+    const byHand = hidesNames && shown.attempt !== (attempt ?? shown.attempt) ? null : testsByHandOf(shown);
     const { graded_by: graderId, graded_at: gradedAt } = (isGradedByHand && byGrader) || row;
     return {
       points: fromHundredths((hidesNames ? null : grade.hundredths) ?? shown.hundredths),

@@ -153,8 +153,9 @@ export function GradeForm({
       waivesLateness: waives,
       ...(adjustments.length === 0 ? {} : { adjustments }),
       version: isDirty ? shown.version : work.version,
-      ...(rubric === null ? { points: points ?? 0 } : { levels: levelsInput(rubric.criteria, shown.levels) }),
-      ...(byHand.points === undefined ? {} : { testPointsByHand: byHand.points }),
+      // Levels can be left from a rubric that was removed.
+      ...(rubric === null ? { points: points ?? 0, replacesLevels: true } : { levels: levelsInput(rubric.criteria, shown.levels) }),
+      ...(byHand.points === undefined ? { countsTestScore: byHand.isOffered } : { testPointsByHand: byHand.points }),
       deductionIds,
       ...reply.accepts,
     };
