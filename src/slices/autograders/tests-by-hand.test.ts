@@ -195,10 +195,11 @@ test("the student gets them less the late deduction, and only for that attempt",
   });
 });
 
-test("points for an earlier attempt's tests take nothing from a later one, also while names are hidden", async () => {
-  const work = await rubricFirst({ isAnonymous: true });
+test("points for an earlier attempt's tests take nothing from a later one", async () => {
+  const work = await rubricFirst({ resubmission: "after_release" });
   await work.expect("right");
   await work.give({ testPointsByHand: 5 });
+  await send("assignments.releaseGrades", { assignmentId: work.assignmentId });
   await work.submit("right");
   await work.expect("right");
   assert.partialDeepStrictEqual(await work.grade(), { points: 10, testsByHand: null });
