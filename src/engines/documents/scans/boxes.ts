@@ -86,9 +86,15 @@ function shiftIn({ scan, blank }: Overlay, box: Box): number {
 export interface Marked {
   /** Indexes of the boxes. */
   readonly marked: number[];
-  /** False if a person should look: a faint mark, marks of two kinds, none at all, or writing next to them. */
+  /** False if a person should look: a faint mark, marks of two kinds, none at all, one that is crossed out, or writing next to them. */
   readonly isSure: boolean;
 }
+
+/** A cross with a thick pen covers about half of its box. */
+const filledAbove = 0.7;
+
+const isOutside = (boxes: readonly Box[]) => (x: number, y: number) =>
+  boxes.every((box) => x < box.left || x > box.right || y < box.top || y > box.bottom);
 
 /** `region` is the whole question. */
 export function readBoxes(overlay: Overlay, boxes: readonly Box[], region: Box): Marked {
@@ -116,11 +122,29 @@ export function readBoxes(overlay: Overlay, boxes: readonly Box[], region: Box):
   const [darks, faints] = [marks.map(({ dark }) => dark), marks.map(({ faint }) => faint)];
   // A tick runs out of its box. Ink around an empty box may be a circle that chooses it.
   const near = marked.flatMap((at) => (boxes[at] ? grow(boxes[at], 7 * point) : []));
-  const elsewhere = added(rows, (x, y) =>
-    near.every((box) => x < box.left || x > box.right || y < box.top || y > box.bottom),
-  );
+  const elsewhere = added(rows, isOutside(near));
+  const outlines = boxes.map((box) => grow(box, 2 * point));
+  /** In square points. The pen often slips a little over the edge of a box. */
+  const inkOutside = (box: Box) => added(box, isOutside(outlines)).dark / point ** 2;
+  function isCrossedOut(box: Box, at: number): boolean {
+    const around = grow(box, 7 * point);
+    if ((shares[at]?.faint ?? 0) > filledAbove) return inkOutside(around) > 4;
+    // A cross leaves its box at the corners, and a tick on one side. Only a line through it leaves on two opposite sides.
+    const { left, top, right, bottom } = grow(box, -0.2 * (box.right - box.left));
+    return [
+      [
+        { left: around.left, right: left, top, bottom },
+        { left: right, right: around.right, top, bottom },
+      ],
+      [
+        { left, right, top: around.top, bottom: top },
+        { left, right, top: bottom, bottom: around.bottom },
+      ],
+    ].some((sides) => sides.every((side) => inkOutside(side) > 1));
+  }
   const isSure =
     marked.length > 0 &&
+    !boxes.some((box, at) => marked.includes(at) && isCrossedOut(box, at)) &&
     shares.every(({ faint }, at) => marked.includes(at) || faint < 0.05) &&
     // Students fill a box in to take its cross back, and erasing leaves a smudge.
     Math.max(...faints) - Math.min(...faints) < 0.35 &&
