@@ -63,6 +63,7 @@ export function targetsOf(
     "ai-grading.getGradeOrigin.answerId": cells("id", "submissions", "quiz_answers"),
     examId: cells("id", "paper_exams"),
     "paper-exams.getPaperAnswer.answerId": cells("id", "paper_answers"),
+    "paper-exams.findPaperPractice.questionId": cells("id", "paper_questions"),
     "paper-exams.listPaperAnswers.questionId": cells("id", "paper_questions"),
     "quizzes.getAnswerToGrade.answerId": cells("id", "quiz_answers"),
     "quizzes.getAnswerToGrade.itemId": cells("item_id", "quiz_answers"),

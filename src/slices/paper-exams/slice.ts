@@ -19,6 +19,7 @@ import { gradeAnswer } from "./grading/grade-answer.ts";
 import { declineRegrade, reopenRegrade, requestRegrade } from "./grading/regrade-requests.ts";
 import { removeHomeworkPage, submitHomework, uploadHomework } from "./homework.ts";
 import { migrations } from "./migrations.ts";
+import { findPractice } from "./papers/find-practice.ts";
 import { getMyPaper, getPaper, listPapers } from "./papers/get-paper.ts";
 import { paperThings, showPaperNames } from "./papers/hidden-names.ts";
 import { listToMatch, matchPapers, unmatchPaper } from "./papers/match-papers.ts";
@@ -74,6 +75,7 @@ export const paperExamsSlice = {
     makePdfs,
     downloadPdfs,
     getMyPaper,
+    findPractice,
     requestRegrade,
     declineRegrade,
     reopenRegrade,

@@ -4,3 +4,4 @@ export { findMarks } from "./marks/find-marks.ts";
 export { outlineOf, spansOf } from "./marks/marks.ts";
 export { ListedProblem } from "./schema.ts";
 export { problemsOfPerson } from "./work/own-problems.ts";
+export { SuggestedPractice, suggestPractice } from "./work/suggest-practice.ts";

@@ -55,6 +55,7 @@ export async function paperExamInputs(
     makePaperPdfs: { examId },
     downloadPaperPdfs: { examId },
     getMyPaper: { examId },
+    findPaperPractice: { examId, questionId },
     requestPaperRegrade: request,
     declinePaperRegrade: { regradeRequestId, version: 1, answer: "It's right as it is." },
     reopenPaperRegrade: { regradeRequestId, version: 1 },

@@ -1,17 +1,29 @@
 import { z } from "zod";
 import { pathField } from "#contributions/subject.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { placeAddress, withImagesFrom } from "#shared/place-address.ts";
 import { materialSubject } from "#slices/materials/api.ts";
-import { retrieve, stillReadable } from "#slices/search/api.ts";
+import { type Passage, retrieve, type Search, stillReadable } from "#slices/search/api.ts";
 import { worksInCourse } from "../policy.ts";
 import { partIdField } from "../schema.ts";
 import { sheetFiles } from "../sheets/files.ts";
-import { operation } from "../tables.ts";
+import { operation, type ProblemsTables } from "../tables.ts";
 import { problemFields } from "./get-problem.ts";
 import { requireOpenProblem } from "./open-problems.ts";
 
 const searchedLengthMax = 500;
 const passagesMax = 8;
+
+export const TeachingPassage = z
+  .object({
+    materialId: z.string(),
+    title: z.string(),
+    heading: z.string(),
+    place: z.string(),
+    markdown: z.string(),
+    path: pathField,
+  })
+  .meta({ id: "TeachingPassage" });
 
 /** It only searches what the student can open, and never with the words of the solution. */
 export const findSlide = operation({
@@ -22,57 +34,59 @@ export const findSlide = operation({
   input: z.strictObject({ ...problemFields, partId: partIdField }),
   output: z.object({
     passages: z
-      .array(
-        z
-          .object({
-            materialId: z.string(),
-            title: z.string(),
-            heading: z.string(),
-            place: z.string(),
-            markdown: z.string(),
-            path: pathField,
-          })
-          .meta({ id: "TeachingPassage" }),
-      )
+      .array(TeachingPassage)
       .meta({ description: "The best first. Empty if the materials have nothing close." }),
     isSure: z.boolean().meta({ description: "If not, they are only the closest that there is." }),
   }),
   policy: worksInCourse,
   async prepare(context) {
     const { actor, now, slices, input } = context;
-    const { courseId } = input;
-    const { row, sources } = await context.read(async (db) => ({
-      ...(await requireOpenProblem({ database: db, actor, now, slices }, input)),
-      sources: await sheetFiles.list(db, { course_id: courseId, name: "source" }),
-    }));
-    const text = row.parts.find(({ partId }) => partId === input.partId)?.text ?? row.text;
-    // A long problem names its subject first, and asks its question last.
-    const question =
-      text.length <= searchedLengthMax
-        ? text
-        : `${text.slice(0, searchedLengthMax / 2)} ${text.slice(-searchedLengthMax / 2)}`;
-    const found = await retrieve(context, {
-      courseId,
-      question: question.toWellFormed(),
-      kinds: [materialSubject.kind],
-      limit: passagesMax,
-    });
-    const teaching = found.passages.filter(
-      ({ version }) => !sources.some(({ sha256 }) => sha256 === version),
+    const { row } = await context.read((database) =>
+      requireOpenProblem({ database, actor, now, slices }, input),
     );
+    const text = row.parts.find(({ partId }) => partId === input.partId)?.text ?? row.text;
+    const { found, passages } = await searchTeaching(context, { courseId: input.courseId, text });
     const { relevance, gate } = found;
     const isSure = relevance !== null && gate !== null && relevance >= gate.answer;
-    const passages = (await stillReadable(context, teaching))
-      .slice(0, 3)
-      .map(({ sourceId, title, heading, place, markdown }) => ({
-        materialId: sourceId,
-        title,
-        heading,
-        place,
-        markdown: withImagesFrom(sourceId, markdown),
-        path: placeAddress(materialSubject.path({ courseId, id: sourceId }), place),
-      }));
-    return { passages, isSure };
+    return { passages: passages.slice(0, 3).map((each) => shownPassage(input.courseId, each)), isSure };
   },
   handle: async ({ facts }) => facts,
 });
+
+/** The passages that the person can open and that come closest to a task, the best first. Sheets of problems are left out. */
+export async function searchTeaching(
+  search: Search,
+  { courseId, text }: Readonly<Record<"courseId" | "text", string>>,
+) {
+  const sources = await search.read((database) =>
+    sheetFiles.list(tablesOf<ProblemsTables>(database), { course_id: courseId, name: "source" }),
+  );
+  // A long problem names its subject first, and asks its question last.
+  const question =
+    text.length <= searchedLengthMax
+      ? text
+      : `${text.slice(0, searchedLengthMax / 2)} ${text.slice(-searchedLengthMax / 2)}`;
+  const found = await retrieve(search, {
+    courseId,
+    question: question.toWellFormed(),
+    kinds: [materialSubject.kind],
+    limit: passagesMax,
+  });
+  const teaching = found.passages.filter(({ version }) => !sources.some(({ sha256 }) => sha256 === version));
+  return { found, passages: await stillReadable(search, teaching) };
+}
+
+/** A passage for the API. */
+export function shownPassage(
+  courseId: string,
+  { sourceId, title, heading, place, markdown }: Passage,
+): z.output<typeof TeachingPassage> {
+  return {
+    materialId: sourceId,
+    title,
+    heading,
+    place,
+    markdown: withImagesFrom(sourceId, markdown),
+    path: placeAddress(materialSubject.path({ courseId, id: sourceId }), place),
+  };
+}

@@ -3,10 +3,8 @@
 import { useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useRead } from "../../../client/data.ts";
-import { placeLabel } from "../../../shared/links/place-label.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
-import { Markdown } from "../../../shared/markdown/markdown.tsx";
-import { hasOriginal, Original } from "../../../shared/originals/original.tsx";
+import { passageName, TeachingPassage } from "../../../shared/originals/teaching-passage.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { text } from "../../../ui/text.ts";
 import type { PartAddress } from "./work-on-part.tsx";
@@ -18,33 +16,13 @@ export function TeachingSlide({ address }: { readonly address: PartAddress }) {
       {({ passages, isSure }) => {
         const passage = passages[at];
         if (passage === undefined) return <p className="soft">{text("problem.noSlide")}</p>;
-        const { materialId, place, markdown, title, heading, path } = passage;
-        const name = [title, placeLabel(place)].filter(Boolean).join(" · ");
-        const asText = (
-          <blockquote className="problem-original" dir="auto">
-            <Markdown source={markdown} />
-          </blockquote>
-        );
         return (
           <div className="stack-tight">
             {!isSure && <p className="soft">{text("problem.closest")}</p>}
-            {hasOriginal("material", place) ? (
-              <Original
-                key={at}
-                {...{ materialId, place }}
-                passage={markdown}
-                matches={[]}
-                pixels={1_400}
-                alt={heading || name}
-              >
-                {(picture) => picture ?? asText}
-              </Original>
-            ) : (
-              asText
-            )}
+            <TeachingPassage key={at} passage={passage} className="problem-original" />
             <div className="row row-apart">
-              <PlaceLink href={path}>
-                <bdi>{name}</bdi>
+              <PlaceLink href={passage.path}>
+                <bdi>{passageName(passage)}</bdi>
               </PlaceLink>
               {passages.length > 1 && (
                 <Button look="quiet" onPress={() => setAt((at + 1) % passages.length)}>
