@@ -1,12 +1,16 @@
 /** Work that people grade. The ai-grading slice proposes grades for it, and hands each decision back to its owner. */
-import type { Contributors } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
+import { eventType } from "#kernel/declare/event.ts";
+import type { Slice } from "#kernel/declare/slice.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import type { CourseAccess } from "./membership.ts";
 import type { Viewing } from "./subject.ts";
 
-/** An assignment, or one question of a quiz. */
+/** Some of the work has another author now, or has lost or gained a page. It doesn't say which, because names can be hidden. */
+export const workRearranged = eventType<{ courseId: string; workId: string }>("work.rearranged");
+
+/** An assignment, or one question of a quiz or on paper. */
 export interface TaskAddress {
   readonly courseId: string;
   readonly workId: string;
@@ -34,8 +38,18 @@ export interface GivenGrade {
     readonly points?: number | undefined;
   }[];
   readonly feedback: string;
-  /** Only if it has deductions or points between levels. Then only its owner's page can change it, but a group can share it. */
-  readonly details?: { readonly startPoints: number; readonly deductionIds: string[] };
+  /** Only if it has deductions or points between levels. A group can share it, but unless it's handwritten, only its owner's page can change it. */
+  readonly details?: { readonly startPoints: number; readonly deductionIds: string[] } | undefined;
+}
+
+/** What a task has if its answers are pictures. */
+export interface Handwriting {
+  /** The list that its graders share, the oldest first. */
+  readonly deductions: { readonly deductionId: string; readonly title: string; readonly points: number }[];
+  /** Whether the pictures are whole pages, on which no name is covered. */
+  readonly hasWholePages: boolean;
+  /** How many papers have no student yet. Their answers have no authors, so no one can consent for them. */
+  readonly unmatched: number;
 }
 
 export interface GradableAnswer {
@@ -58,7 +72,7 @@ export interface GradableAnswer {
 export interface Deciding extends Omit<Step<never>, "tx"> {
   readonly actor: Actor;
   readonly access: CourseAccess;
-  readonly slices: Contributors;
+  readonly slices: readonly Slice[];
 }
 
 /** Its methods use the snapshot or transaction that it was opened on. */
@@ -76,11 +90,17 @@ export interface GradableTask {
   readonly pointsMax: number;
   /** Why nothing may be proposed: two graders must each form their own opinion, and variants can't be compared. */
   readonly byHandBecause: "two_graders" | "variants" | null;
+  readonly handwriting?: Handwriting;
   /** Whether students see a new grade without anyone releasing it. */
   showsGrades(now: number): Promise<boolean>;
   /** All that can be graded, or those of `ids`, which is never empty. */
   answers(ids?: readonly string[]): Promise<readonly GradableAnswer[]>;
-  contentOf(id: string): Promise<{ readonly text: string; readonly files: readonly FileReference[] }>;
+  /** The files of a handwritten answer are its pictures. It `isPartial` if the rest may be on a page that isn't among them. */
+  contentOf(id: string): Promise<{
+    readonly text: string;
+    readonly files: readonly FileReference[];
+    readonly isPartial?: boolean;
+  }>;
   /** Grades by the same rules as the owner's page, and refuses like it. */
   grade(deciding: Deciding, seen: Pick<GradableAnswer, "id" | "version">, grade: GivenGrade): Promise<void>;
   /** Replaces the feedback of a graded answer, and leaves its points alone. */

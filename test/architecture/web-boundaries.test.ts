@@ -38,7 +38,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   lti: ["activities", "identity"],
   practice: ["question-bank", "recommendations", "skills", "tutor"],
   problems: ["practice", "tutor"],
-  "paper-exams": ["activities", "tutor"],
+  "paper-exams": ["activities", "ai-grading", "tutor"],
   surveys: ["activities", "question-bank"],
   quizzes: ["activities", "games", "question-bank", "ai-grading", "tutor", "materials"],
 };

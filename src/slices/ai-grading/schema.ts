@@ -2,14 +2,14 @@
 import { z } from "zod";
 import { idField, versionField } from "#slices/courses/api.ts";
 import { noModelReasonField } from "#slices/language-models/api.ts";
-import { Concern, Grade } from "./grader/task.ts";
+import { Concern, Grade, GradeDetails } from "./grader/task.ts";
 
 export const notesLengthMax = 4_000;
 /** Answers that one command grades. Each can count for a whole group. */
 export const answersPerCallMax = 10;
 
 export const taskIdField = idField("the task");
-export const answerIdField = idField("the submission or quiz answer");
+export const answerIdField = idField("the submission, or the answer in a quiz or on paper");
 export const runIdField = idField("the run that made the proposal you saw");
 
 export const SeenAnswer = z
@@ -48,6 +48,7 @@ export const DecidedGrade = z
     points: z.number().meta({ description: "Before any late deduction." }),
     levels: z.array(z.object({ ...levelFields, note: z.string() })),
     feedback: z.string(),
+    details: GradeDetails.optional(),
   })
   .meta({ id: "DecidedGrade" });
 

@@ -12,6 +12,7 @@ import { gradeGroup } from "./decisions/grade-group.ts";
 import { getMistakes } from "./findings/get-mistakes.ts";
 import { getSimilarity } from "./findings/get-similarity.ts";
 import { gradingTrial } from "./grader/model-trial.ts";
+import { handwritingTrial } from "./handwriting/trial.ts";
 import { migrations } from "./migrations.ts";
 import { aiGradingNotifications } from "./notifications.ts";
 import { aiGradingPerson } from "./person-life.ts";
@@ -19,7 +20,7 @@ import { cancelStep } from "./steps/cancel-step.ts";
 import { startStep } from "./steps/start-step.ts";
 import { stepJob } from "./steps/step-job.ts";
 import { aiGradingTables } from "./tables.ts";
-import { forgetIdleTasks } from "./task/forget.ts";
+import { forgetIdleTasks, forgetRearranged } from "./task/forget.ts";
 import { getAnswer } from "./task/get-answer.ts";
 import { getTask } from "./task/get-task.ts";
 import { openTask } from "./task/open-task.ts";
@@ -61,9 +62,9 @@ export const aiGradingSlice = {
   migrations,
   tables: aiGradingTables,
   jobs: [stepJob, compareJob],
-  subscribers: [forgetComparisons],
+  subscribers: [forgetComparisons, forgetRearranged],
   schedules: [forgetIdleTasks],
   course: aiGradingLife,
   person: aiGradingPerson,
-  contributes: [...aiGradingNotifications, gradingTrial],
+  contributes: [...aiGradingNotifications, gradingTrial, handwritingTrial],
 } as const satisfies Slice;

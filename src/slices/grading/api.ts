@@ -15,7 +15,14 @@ export {
   scoresOfQuestion,
   shownScore,
 } from "./answer-scores.ts";
-export { ChosenLevel, chosenLevels, gradeByRubric, shownCriteria, startOfAnswer } from "./chosen-levels.ts";
+export {
+  ChosenLevel,
+  chosenLevels,
+  gradeByRubric,
+  scaledCriteria,
+  shownCriteria,
+  startOfAnswer,
+} from "./chosen-levels.ts";
 export { claimWork, GraderClaim } from "./claims.ts";
 export { compareGraders } from "./deductions/compare-graders.ts";
 export {
@@ -55,7 +62,7 @@ export {
   partOf,
   scaleDeductions,
 } from "./deductions/deductions.ts";
-export { detailsOf, requireNoDetails } from "./deductions/grade-details.ts";
+export { detailsOf, givenIn, inputOf, requireNoDetails } from "./deductions/grade-details.ts";
 export {
   type GradedPaper,
   type GradedPart,

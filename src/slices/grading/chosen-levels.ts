@@ -82,3 +82,13 @@ export function startOfAnswer(
     throw invalidField("points", `Enter ${fromHundredths(hundredthsMax)} or less.`);
   return { start: points === null ? null : toHundredths(points), chosen_levels: null };
 }
+
+/** A rubric in the points that its question has. Only sums are rounded, like the grade itself. */
+export function scaledCriteria(criteria: ShownCriteria, hundredthsMax: number) {
+  const best = criteria.reduce((sum, { levels }) => sum + Math.max(...levels.map(({ points }) => points)), 0);
+  const factor = fromHundredths(hundredthsMax) / (best || 1);
+  return criteria.map((criterion) => ({
+    ...criterion,
+    levels: criterion.levels.map((level) => ({ ...level, points: level.points * factor })),
+  }));
+}

@@ -24,6 +24,7 @@ import { hasScans, questionsOf } from "./exam/exams.ts";
 import { announcesChanges, indexedExams } from "./exam/indexed.ts";
 import { fileNamed } from "./files.ts";
 import { deductionsFor } from "./grading/deductions.ts";
+import { gradableQuestion } from "./grading/gradable.ts";
 import { openRegradeRequests } from "./grading/regrade-requests.ts";
 import {
   countUnmatchedPapers,
@@ -162,6 +163,7 @@ export const paperExamsContributions = [
     countUnmatched: (database, examIds) => countUnmatchedPapers(tables(database), examIds),
     facts: paperFacts,
     openRegradeRequests,
+    gradableTask: gradableQuestion,
   }),
   activityKind({
     about: homeworkSubject,
@@ -169,6 +171,7 @@ export const paperExamsContributions = [
     ...announcesChanges,
     facts: paperFacts,
     openRegradeRequests,
+    gradableTask: gradableQuestion,
     loadText: async (database, exam) =>
       (await questionsOf(tables(database), exam)).map(({ text }) => text).join("\n"),
   }),

@@ -23,6 +23,8 @@ export const paperPagesMax = 120;
 /** For each student. */
 export const homeworkPagesMax = 40;
 export const photoBytesMax = 50_000_000;
+/** For one answer. */
+export const commentLengthMax = 4_000;
 
 export const examIdField = idField("the paper exam or handwritten homework");
 export const paperIdField = idField("the paper");

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { isStaffOfTask } from "../policy.ts";
 import { answersPerCallMax, BatchOutcome, runIdField, SeenAnswer, taskIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -23,6 +24,11 @@ export const acceptProposals = operation({
   refusals: decisionRefusals,
   async handle(context) {
     const { task, entries } = await loadAnswers(context, context.input.answers);
+    if (task.owner.handwriting !== undefined)
+      throw new Refusal(
+        "grade_by_hand",
+        "Handwriting can be misread, so accept each proposal next to its picture.",
+      );
     return eachUnchanged(context, entries, async (entry, { runId }) => {
       const origin = seenProposal(entry, runId);
       if (entry.state !== "proposed" || origin === null) return false;

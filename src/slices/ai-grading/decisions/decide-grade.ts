@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { feedbackField, pointsField } from "#slices/assignments/api.ts";
-import { ChosenLevelInput, criteriaMax } from "#slices/grading/api.ts";
+import { ChosenLevelInput, criteriaMax, deductionIdsField } from "#slices/grading/api.ts";
 import { isStaffOfTask } from "../policy.ts";
 import { AnswerLine, runIdField, SeenAnswer, taskIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -25,24 +25,30 @@ export const decideGrade = operation({
       .default([])
       .meta({ description: "A level for each criterion, if there is a rubric." }),
     feedback: feedbackField.default(""),
+    deductionIds: deductionIdsField.meta({
+      description: "Only on paper: deductions to take off the points or levels.",
+    }),
   }),
   output: AnswerLine,
   policy: isStaffOfTask,
   refusals: { ...decisionRefusals, proposal_outdated: "conflict" },
   async handle(context) {
-    const { answerId, version, runId, points, levels, feedback } = context.input;
+    const { answerId, version, runId, points, levels, feedback, deductionIds } = context.input;
     const { task, entries } = await loadAnswers(context, [context.input]);
     const entry = requireEntry(entries, answerId);
     const hasRubric = task.owner.criteria.length > 0;
     if (hasRubric && (levels.length === 0 || points !== undefined))
       throw invalidField("levels", "Select a level for each criterion. The levels decide the points.");
     if (!hasRubric && points === undefined) throw invalidField("points", "Enter the points.");
+    if (deductionIds.length > 0 && task.owner.handwriting === undefined)
+      throw invalidField("deductionIds", "Open the original to apply deductions.");
+    const details = deductionIds.length > 0 ? { startPoints: points ?? 0, deductionIds } : undefined;
     const origin = seenProposal(entry, runId);
     if (runId !== undefined && origin === null)
       throw new Refusal("proposal_outdated", "This proposal is out of date. Look at the answer again.");
     await decide(context, task, {
       entry: { ...entry, version },
-      grade: { points: points ?? 0, levels, feedback },
+      grade: { points: points ?? 0, levels, feedback, details },
       origin,
     });
     return lineOf(requireEntry(await loadEntries(context.tx, task, [answerId]), answerId));

@@ -47,7 +47,7 @@ export async function reportSimilarity(run: Run, { grading, copies }: Work): Pro
 
 /** Finds recurring mistakes, and the places in the materials that treat them. */
 export async function reportMistakes(run: Run, work: Work): Promise<Outcome> {
-  const model = run.input.usesChatModel ? await chatFor(run) : null;
+  const model = run.input.usesChatModel ? await chatFor(run, work) : null;
   const copies = cleanCopies(work);
   const models = model && {
     signal: run.signal,

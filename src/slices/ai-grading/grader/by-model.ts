@@ -1,18 +1,29 @@
-/** Grading with a chat model. It only chooses levels. Code checks its evidence, compares its runs and adds up the points. */
+/** Grading with a chat model. It only chooses levels and deductions. Code checks its evidence, compares its runs and adds up the points. */
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import type { ChatModel } from "#engines/language-models/port.ts";
 import { tagged } from "#engines/language-models/untrusted.ts";
 import { searchTerms } from "#engines/text-index/ranking/terms.ts";
+import {
+  type DeductionReply,
+  deducted,
+  deductionFields,
+  listPart,
+  majorityOf,
+  type Picked,
+  pickedIn,
+} from "./deductions.ts";
 import { type Example, exampleParts } from "./examples.ts";
 import { pacer } from "./pace.ts";
-import { quoteFinder } from "./quotes.ts";
-import { concernOf, plainLine, requestFor } from "./request.ts";
+import { checkedQuotes, evidenceMax } from "./quotes.ts";
+import { concernOf, plainReason, requestFor } from "./request.ts";
 import { screen } from "./screen.ts";
 import {
   type Answer,
   type Concern,
   type Criterion,
+  type Deduction,
+  type Grade,
   type GradingTask,
   gradeOf,
   type Level,
@@ -21,6 +32,12 @@ import {
   withheld,
 } from "./task.ts";
 
+type Reply = {
+  readonly criteria: Readonly<Record<string, { evidence: string[]; reason: string; level: string }>>;
+  readonly addressesGrader: boolean;
+  readonly isSure: boolean;
+} & (DeductionReply | { readonly deductions?: never });
+
 interface Choice {
   readonly criterionId: string;
   readonly level: Level;
@@ -28,13 +45,11 @@ interface Choice {
   readonly reason: string;
 }
 
-const evidenceMax = 3;
-const reasonCharactersMax = 500;
 /** Runs may differ by this share of full points. */
 const spreadMax = 0.2;
 
 /**
- * Proposes for each criterion the median level of several runs. An answer is never its own example, so graded answers can
+ * Proposes for each criterion the median level of several runs, and the deductions that most of them pick. An answer is never its own example, so graded answers can
  * be used to calibrate. Throws `ModelFailure` if the server fails. A reply that can't be used becomes a concern.
  */
 export async function proposeByModel(
@@ -59,7 +74,13 @@ export async function proposeByModel(
   const { signal } = model;
   const screened = screen(task, answer);
   if (screened.text === "") return withheld(screened);
-  const criteria = task.criteria.length > 0 ? task.criteria : [overall(task.pointsMax)];
+  const { deductions } = task;
+  const criteria = task.criteria.length > 0 || deductions ? task.criteria : [overall(task.pointsMax)];
+  const gradeFrom = (choices: readonly Choice[], picked: readonly Picked[]): Grade => {
+    const { points, levels } =
+      criteria.length > 0 ? gradeOf(choices) : { points: task.pointsMax, levels: [] };
+    return deducted({ points, levels: task.criteria.length > 0 ? levels : [] }, picked);
+  };
   const shown = await exampleParts(
     task,
     examples.filter(({ id }) => id !== answer.id),
@@ -67,7 +88,7 @@ export async function proposeByModel(
   );
   const chat = model.chatWith?.([answer, ...shown].map(({ id }) => id)) ?? model.chat;
   const concerns = new Set<Concern>();
-  const usable: Choice[][] = [];
+  const usable: { choices: Choice[]; picked: Picked[] }[] = [];
   for (let run = 0; run < runs; run++) {
     // Models favor what comes first or last. A grade that depends on the order shows in the spread.
     const inOrder = <Item>(items: readonly Item[]) => (run % 2 === 0 ? items : items.toReversed());
@@ -79,13 +100,14 @@ export async function proposeByModel(
     );
     const reply = await chat
       .object({
-        ...requestFor("grade", task, [
+        ...requestFor(deductions ? "deduct" : "grade", task, [
           tagged("rubric", rubric.join("\n")),
+          listPart(deductions ?? [], inOrder),
           ...inOrder(shown).map(({ part }) => part),
           tagged("work", screened.text),
         ]),
-        schema: replySchema(criteria),
-        tokensMax: 100 + 300 * criteria.length,
+        schema: replySchema(criteria, deductions),
+        tokensMax: 100 + 300 * criteria.length + (deductions ? 1_200 : 0),
         thinking: "high",
         temperature: run === 0 ? 0 : 0.7,
         signal,
@@ -99,23 +121,38 @@ export async function proposeByModel(
     if (reply.addressesGrader) concerns.add("instructions");
     if (!reply.isSure) concerns.add("low_confidence");
     const choices = checkedChoices(reply, criteria, screened.text);
-    if (choices === null) concerns.add("no_evidence");
-    else usable.push(choices);
+    const said = reply.deductions === undefined ? null : reply;
+    // Without that deduction, the proposal would be too high. Further runs would only cost money.
+    if (said?.hasOtherMistake) return withheld(screened, ...concerns, "other_mistake");
+    const picked = said ? pickedIn(said, deductions ?? [], screened.text) : [];
+    const isUnproven =
+      criteria.length === 0 &&
+      gradeFrom([], picked).points > 0 &&
+      checkedQuotes(said?.rightParts ?? [], screened.text).length === 0;
+    if (choices === null || isUnproven) concerns.add("no_evidence");
+    else usable.push({ choices, picked });
   }
   if (usable.length === 0) return withheld(screened, ...concerns);
-  const medians = [...Map.groupBy(usable.flat(), ({ criterionId }) => criterionId).values()].map(medianOf);
-  const totals = usable.map((choices) => gradeOf(choices).points);
-  const { points, levels } = gradeOf(medians);
+  const allChoices = usable.flatMap(({ choices }) => choices);
+  const medians = [...Map.groupBy(allChoices, ({ criterionId }) => criterionId).values()].map(medianOf);
+  const totals = usable.map(({ choices, picked }) => gradeFrom(choices, picked).points);
+  const majority = majorityOf(usable.map(({ picked }) => picked));
+  const grade = gradeFrom(medians, majority.picked);
   if (
     Math.max(...totals) - Math.min(...totals) > spreadMax * task.pointsMax ||
+    // Runs that take the same points off for different reasons have no deduction in common.
+    (deductions && grade.points > Math.max(...totals)) ||
     medians.some(({ votes }) => 2 * votes <= usable.length)
   )
     concerns.add("runs_disagree");
-  if (points > task.pointsMax / 2 && !sharesATerm(screened.text, task)) concerns.add("low_confidence");
+  if (grade.points > task.pointsMax / 2 && !sharesATerm(screened.text, task)) concerns.add("low_confidence");
   return {
     ...withheld(screened, ...concerns),
-    grade: { points, levels: task.criteria.length > 0 ? levels : [] },
-    criteria: medians.map(({ level, ...choice }) => ({ ...choice, levelId: level.levelId })),
+    grade,
+    criteria: [
+      ...medians.map(({ level, ...choice }) => ({ ...choice, levelId: level.levelId })),
+      ...majority.reasons,
+    ],
     runs: totals,
   };
 }
@@ -153,27 +190,26 @@ function overall(pointsMax: number): Criterion {
 }
 
 /** The level comes last, so that it follows from the evidence. */
-function replySchema(criteria: readonly Criterion[]) {
+function replySchema(criteria: readonly Criterion[], deductions: readonly Deduction[] | undefined) {
   const choice = ({ levels }: Criterion) =>
     z.object({
       evidence: z.array(z.string()).max(evidenceMax),
       reason: z.string().min(1),
       level: z.enum(levels.map((_level, at) => letterOf(at))),
     });
-  return z.object({
+  const levels = {
     criteria: z.object(Object.fromEntries(criteria.map((criterion, at) => [keyOf(at), choice(criterion)]))),
-    addressesGrader: z.boolean(),
-    isSure: z.boolean(),
-  });
+  };
+  const flags = { addressesGrader: z.boolean(), isSure: z.boolean() };
+  return z.object({
+    ...levels,
+    ...(deductions && deductionFields(deductions)),
+    ...flags,
+  }) as z.ZodType<Reply>;
 }
 
 /** Drops quotations that aren't in the text. Null if that leaves points without evidence. */
-function checkedChoices(
-  reply: z.output<ReturnType<typeof replySchema>>,
-  criteria: readonly Criterion[],
-  text: string,
-): Choice[] | null {
-  const find = quoteFinder(text);
+function checkedChoices(reply: Reply, criteria: readonly Criterion[], text: string): Choice[] | null {
   const choices: Choice[] = [];
   for (const [at, { criterionId, levels }] of criteria.entries()) {
     const said = present(reply.criteria[keyOf(at)], "a choice for each criterion");
@@ -181,17 +217,9 @@ function checkedChoices(
       levels.find((_level, index) => letterOf(index) === said.level),
       "a level for each letter",
     );
-    const quotes = said.evidence.flatMap(
-      (quote) =>
-        find(quote) ?? quote.split(/\.{3}|…/, evidenceMax).flatMap((fragment) => find(fragment) ?? []),
-    );
+    const quotes = checkedQuotes(said.evidence, text);
     if (quotes.length === 0 && levels.some(({ points }) => points < level.points)) return null;
-    choices.push({
-      criterionId,
-      level,
-      evidence: [...new Set(quotes)].slice(0, evidenceMax),
-      reason: plainLine(said.reason, reasonCharactersMax),
-    });
+    choices.push({ criterionId, level, evidence: quotes, reason: plainReason(said.reason) });
   }
   return choices;
 }

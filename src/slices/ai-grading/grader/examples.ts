@@ -44,10 +44,13 @@ export async function exampleParts(
       const level = levelIn(grade, criterion);
       return level === undefined ? [] : [` ${criterion.title}: ${level.title}.`];
     });
+    const deducted = (task.deductions ?? []).flatMap(({ deductionId, title }) =>
+      grade.details?.deductionIds.includes(deductionId) ? [` Deduction: ${title}.`] : [],
+    );
     const cut = text.length > charactersEachMax ? " Only its beginning is shown." : "";
     const part = tagged(
       "example",
-      `Graded ${grade.points} of ${task.pointsMax} points.${levels.join("")}${cut}\n${text.slice(0, charactersEachMax).toWellFormed()}`,
+      `Graded ${grade.points} of ${task.pointsMax} points.${[...levels, ...deducted].join("")}${cut}\n${text.slice(0, charactersEachMax).toWellFormed()}`,
     );
     return { id, part };
   });

@@ -55,3 +55,15 @@ export function quoteFinder(text: string): (claimed: string) => string | null {
     return quoteOf(text, tokens.slice(first, first + words.length)) || null;
   };
 }
+
+/** Quotations for one level or deduction. */
+export const evidenceMax = 3;
+
+/** Those of a model's quotations that are in the text. One with an ellipsis counts in its parts. */
+export function checkedQuotes(claimed: readonly string[], text: string): string[] {
+  const find = quoteFinder(text);
+  const quotes = claimed.flatMap(
+    (quote) => find(quote) ?? quote.split(/\.{3}|…/, evidenceMax).flatMap((fragment) => find(fragment) ?? []),
+  );
+  return [...new Set(quotes)].slice(0, evidenceMax);
+}

@@ -6,7 +6,7 @@ import type { GradingTask } from "./task.ts";
 
 /** The task comes first and the work last, so a server can reuse what it has read. `parts` are made with `tagged`. */
 export function requestFor(
-  name: "grade" | "mistakes",
+  name: "grade" | "deduct" | "mistakes",
   task: GradingTask,
   parts: readonly string[],
 ): Pick<ChatRequest, "prompt" | "system" | "messages"> {
@@ -46,3 +46,6 @@ export function plainLine(text: string, charactersMax: number): string {
     .trim();
   return (line.length > charactersMax ? `${line.slice(0, charactersMax - 1)}…` : line).toWellFormed();
 }
+
+/** A model's reason for a level or a deduction. */
+export const plainReason = (text: string) => plainLine(text, 500);

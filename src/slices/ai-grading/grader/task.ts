@@ -16,6 +16,12 @@ export interface Criterion {
   readonly levels: readonly Level[];
 }
 
+export interface Deduction {
+  readonly deductionId: string;
+  readonly title: string;
+  readonly points: number;
+}
+
 export interface GradingTask {
   readonly question: string;
   /** The model answer, or empty. */
@@ -25,6 +31,8 @@ export interface GradingTask {
   /** Empty without a rubric. */
   readonly criteria: readonly Criterion[];
   readonly pointsMax: number;
+  /** Only for handwritten answers, and never empty: the list from which deductions are proposed. */
+  readonly deductions?: readonly Deduction[];
 }
 
 export interface Answer {
@@ -36,10 +44,18 @@ export interface Answer {
   readonly unreadable?: readonly string[];
 }
 
+export const GradeDetails = z
+  .object({
+    startPoints: z.number().meta({ description: "The points before the deductions." }),
+    deductionIds: z.array(z.string()),
+  })
+  .meta({ id: "GradeDetails", description: "Only for a grade with deductions or points between levels." });
+
 export const Grade = z.object({
   points: z.number(),
   /** Empty without a rubric. */
   levels: z.array(z.object({ criterionId: z.string(), levelId: z.string() })),
+  details: GradeDetails.optional(),
 });
 export type Grade = z.output<typeof Grade>;
 
@@ -58,6 +74,10 @@ export const concerns = [
   "low_confidence",
   "unusable_reply",
   "unchecked",
+  "not_read",
+  "partial",
+  "drawing",
+  "other_mistake",
 ] as const;
 export const Concern = z.enum(concerns);
 export type Concern = z.output<typeof Concern>;
@@ -65,7 +85,7 @@ export type Concern = z.output<typeof Concern>;
 export interface Proposal {
   /** Null if nothing is proposed. `concerns` says why. */
   readonly grade: Grade | null;
-  /** From a chat model. Without a rubric there is one, called `overall`. */
+  /** From a chat model. Without a rubric there is one, called `overall`. Each deduction has one too, with its id and no level. */
   readonly criteria: CriterionReason[];
   /** The points of each run of a chat model. */
   readonly runs: number[];

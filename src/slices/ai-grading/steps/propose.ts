@@ -22,7 +22,7 @@ import {
 } from "./run.ts";
 
 /** Each answer in a trial costs several calls of the chat model. */
-const triedMax = 24;
+export const triedMax = 24;
 const rowsPerSave = 100;
 
 /** Also for students who don't allow the model. A reason of its own would single them out in anonymous grading. */
@@ -95,15 +95,19 @@ async function proposerFor(run: Run, work: Work): Promise<Proposer> {
   if (examples.length < gradesNeeded) throw new StepStopped("not_calibrated");
   // Comments on the levels can name the student.
   const bare = (copy: Copy) => {
-    const { points, levels } = gradeOf(copy);
-    return { points, levels: levels.map(({ criterionId, levelId }) => ({ criterionId, levelId })) };
+    const { points, levels, details } = gradeOf(copy);
+    return {
+      points,
+      levels: levels.map(({ criterionId, levelId }) => ({ criterionId, levelId })),
+      ...(work.grading.deductions && details && { details }),
+    };
   };
   if (!run.input.usesChatModel) {
     const space = await spaceOf(run, work, cleanCopies(work));
     const all = await proposeByNeighbors(space, new Map(examples.map((copy) => [copy.id, bare(copy)])));
     return { model: null, propose: async ({ id }) => all.get(id) ?? noProposal };
   }
-  const model = await chatFor(run);
+  const model = await chatFor(run, work);
   async function propose(answer: Copy): Promise<Proposal> {
     const copies = await model.allowed([answer, ...examples.filter((example) => example !== answer)]);
     if (copies[0] !== answer) return noProposal;

@@ -1,4 +1,4 @@
-/** Makes a copy of each new answer, without names. Models only ever get these copies. */
+/** Makes a copy of each new answer, without names. Models only ever get these copies, and the pictures to make them from. */
 
 import { batchesOf } from "#base/batches.ts";
 import type { VisibleText } from "#engines/documents/port.ts";
@@ -7,8 +7,10 @@ import type { FileReference } from "#kernel/files/held-blobs.ts";
 import { courseLanguage } from "#slices/courses/api.ts";
 import { namesAround, Redactor } from "#slices/language-models/api.ts";
 import { screen } from "../grader/screen.ts";
-import { answersMax } from "../grader/task.ts";
-import { byCopy, loadEntries, textsOf } from "../task/entries.ts";
+import { answersMax, type GradingTask } from "../grader/task.ts";
+import { pictureReader } from "../handwriting/read-pictures.ts";
+import type { Transcript } from "../handwriting/transcribe.ts";
+import { awaitsReading, byCopy, loadEntries, textsOf } from "../task/entries.ts";
 import { type Db, loadTask, taskRow } from "../task/task.ts";
 import type { Copy, Run, Work } from "./run.ts";
 
@@ -31,7 +33,10 @@ export async function readAnswers(run: Run): Promise<Work> {
   const blank = (text: string) =>
     redactor.blank(text.slice(0, keptLengthMax)).toWellFormed().replaceAll("\0", "");
 
-  const unread = before.entries.filter(({ copyId }) => copyId === null);
+  const isHandwritten = before.owner.handwriting !== undefined;
+  // Reading pictures costs money, so only the step that has shown its cost does it.
+  const unread = isHandwritten && input.step !== "prepare" ? [] : before.entries.filter(awaitsReading);
+  const readPictures = isHandwritten && unread.length > 0 ? await pictureReader(run, before.grading) : null;
   for (const [done, { id }] of unread.entries()) {
     run.progress(done / unread.length, `Read ${done} of ${unread.length} answers`);
     const found = await read(async (db) => {
@@ -39,24 +44,23 @@ export async function readAnswers(run: Run): Promise<Work> {
       const [latest] = await owner.answers([id]);
       return latest && { ...latest, ...(await owner.contentOf(id)) };
     });
-    if (found === undefined) continue;
-    const answer = { id, ...(await wholeText(run, found.text, found.files)) };
-    // Before names are removed, because that also removes invisible characters.
-    const { concerns, suspected } = screen(before.grading, answer);
-    if (answer.isUnchecked) concerns.push("unchecked");
+    const [studentId] = found?.authorIds ?? [];
+    if (found === undefined || studentId === undefined) continue;
+    const { text, concerns, suspected } = await (readPictures?.(found) ??
+      readTyped(run, before.grading, found));
     await run.save({
       copy: {
         answer_id: id,
-        student_id: found.authorIds[0] ?? "",
+        student_id: studentId,
         edition: found.edition,
         concerns,
-        suspected: [...suspected, ...answer.unreadable].slice(0, suspectedMax).map(blank),
-        text: blank(answer.text),
+        suspected: suspected.slice(0, suspectedMax).map(blank),
+        text: blank(text),
       },
     });
   }
 
-  const { entries, grading, basis, trials } = await load();
+  const { entries, grading, basis, bases, trials } = await load();
   const copies: Copy[] = [];
   for (const some of batchesOf(entries, textsPerRead)) {
     const texts = await read((db) => textsOf(db, some));
@@ -66,9 +70,23 @@ export async function readAnswers(run: Run): Promise<Work> {
   return {
     copies,
     basis,
+    bases,
     trials,
+    isHandwritten,
     grading: { ...grading, question: blank(question), notes: blank(notes), reference: blank(reference) },
   };
+}
+
+async function readTyped(
+  run: Run,
+  task: GradingTask,
+  { text, files }: { readonly text: string; readonly files: readonly FileReference[] },
+): Promise<Transcript> {
+  const answer = { id: "", ...(await wholeText(run, text, files)) };
+  // Before names are removed, because that also removes invisible characters.
+  const { concerns, suspected } = screen(task, answer);
+  if (answer.isUnchecked) concerns.push("unchecked");
+  return { text: answer.text, concerns, suspected: [...suspected, ...answer.unreadable] };
 }
 
 async function wholeText(

@@ -40,8 +40,11 @@ export interface Copy extends Answer {
   readonly entry: Entry;
 }
 
+type Authored = { readonly entry: Pick<Entry, "authorIds"> };
+
 /** A task with all its answers read, and no names in any text. */
-export interface Work extends Pick<Task, "grading" | "basis" | "trials"> {
+export interface Work extends Pick<Task, "grading" | "basis" | "bases" | "trials"> {
+  readonly isHandwritten: boolean;
   readonly copies: readonly Copy[];
 }
 
@@ -70,26 +73,33 @@ export function spaceOf({ services, signal, progress }: Run, { grading }: Work, 
 }
 
 /**
- * The chat model, if it has passed the test for grading. `allowed` filters the answers whose authors all allow it at that
+ * The chat model, if it has passed the test for grading, or that of `ability`. `allowed` filters the answers whose authors all allow it at that
  * moment. Answers must be sent through `chatAbout`, which asks again before each request.
  */
-export async function chatFor(run: Run) {
+export async function chatFor(
+  run: Run,
+  {
+    isHandwritten,
+    ability = gradingTrial.trial.ability,
+  }: Pick<Work, "isHandwritten"> & { readonly ability?: string },
+) {
   const { personId, courseId } = run.input;
   const { chat, reason, refusing, quoting } = await modelsForJob(run, {
     personId,
     courseId,
     purpose: "grading",
-    ability: gradingTrial.trial.ability,
+    ability,
     quotesOthers: true,
+    quotesPhotos: isHandwritten,
   });
   // A failed server is left alone for a while. The job's next attempts must outlast that.
   if (reason === "down" && run.attempt > 1) throw new ModelFailure("down");
   if (chat === null) throw new StepStopped(reason ?? "down");
-  async function allowed(copies: readonly Copy[]): Promise<Copy[]> {
+  async function allowed<One extends Authored>(copies: readonly One[]): Promise<One[]> {
     const refused = await refusing();
     return copies.filter(({ entry }) => !entry.authorIds.some((id) => refused.has(id)));
   }
-  const chatAbout = (copies: readonly Copy[]) =>
+  const chatAbout = (copies: readonly Authored[]) =>
     quoting(copies.flatMap(({ entry }) => entry.authorIds)) ?? chat;
   return { chat, signal: run.signal, allowed, chatAbout };
 }

@@ -18,7 +18,7 @@ import {
 import { proposes } from "./run.ts";
 import { stepJob } from "./step-job.ts";
 
-/** Each step first reads new answers. The job checks grades and trial again when its turn comes. */
+/** Each step first reads new answers, but only `prepare` reads handwriting. The job checks grades and trial again when its turn comes. */
 export const startStep = operation({
   name: "ai-grading.startStep",
   summary:
@@ -40,6 +40,7 @@ export const startStep = operation({
     not_calibrated: "failed_precondition",
     agreement_too_low: "failed_precondition",
     grade_by_hand: "failed_precondition",
+    papers_unmatched: "failed_precondition",
   },
   prepare: ({ input: { step, usesChatModel }, found: { row }, read, services }) =>
     read(async (db) => {
@@ -47,6 +48,9 @@ export const startStep = operation({
       const entries = await loadEntries(db, task);
       if (entries.length > answersMax)
         throw new Refusal("too_many_answers", `Grading with AI works for up to ${answersMax} answers.`);
+      const { handwriting } = task.owner;
+      if (handwriting !== undefined && handwriting.unmatched > 0)
+        throw new Refusal("papers_unmatched", "Match all papers with their students first.");
       if (!proposes(step)) return { usesChatModel };
       requireProposable(task);
       const examples = entries.filter(({ isExample }) => isExample).length;
@@ -55,7 +59,8 @@ export const startStep = operation({
           "too_few_grades",
           `Prepare the answers and grade ${gradesNeeded} yourself first. You have ${examples}.`,
         );
-      if (step === "calibrate") return { usesChatModel };
+      // Similar wording can't tell which deductions apply.
+      if (step === "calibrate") return { usesChatModel: usesChatModel || handwriting !== undefined };
       const trial = currentTrial(task);
       if (trial === null) throw new Refusal("not_calibrated", "Check the agreement with your grades first.");
       if (!hasPassed(task, trial.model))

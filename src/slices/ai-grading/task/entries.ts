@@ -21,7 +21,7 @@ export interface Entry extends GradableAnswer {
 }
 
 /** Equal for grades with the same levels, or without a rubric, the same points. */
-export function gradeKey({ points, levels, details }: Grade & Pick<GivenGrade, "details">): string {
+export function gradeKey({ points, levels, details }: Grade): string {
   // Its levels don't add up to its points.
   if (details !== undefined) return String(points);
   return (
@@ -60,7 +60,7 @@ export async function loadEntries(db: Db, task: Task, ids?: readonly string[]): 
   const answers = await task.owner.answers(ids && [...ids, ...neighborIds]);
   const gradeKeys = new Map(answers.map(({ id, grade }) => [id, grade && gradeKey(grade)]));
   const isCurrent = ({ basis, model, neighbors }: StoredProposal, { grade }: GradableAnswer) =>
-    basis === task.basis &&
+    task.bases.includes(basis) &&
     // Proposals for graded answers show where a trial disagreed, also if it failed.
     (grade !== null || hasPassed(task, model)) &&
     task.owner.byHandBecause === null &&
@@ -71,7 +71,8 @@ export async function loadEntries(db: Db, task: Task, ids?: readonly string[]): 
     const copy = copies.get(`${id} ${edition}`);
     const proposal = copy?.proposal && isCurrent(copy.proposal, answer) ? copy.proposal : null;
     const concerns = [...(copy?.concerns ?? []), ...(proposal?.concerns ?? [])];
-    const isClean = copy?.concerns.every((concern) => concern === "unchecked") ?? false;
+    const isClean =
+      copy?.concerns.every((concern) => concern === "unchecked" || concern === "drawing") ?? false;
     const isExample =
       isClean &&
       grade !== null &&
@@ -87,19 +88,24 @@ export async function loadEntries(db: Db, task: Task, ids?: readonly string[]): 
     return { ...answer, copyId: copy?.id ?? null, isClean, isExample, proposal, concerns, state: stateOf() };
   }
 
-  const { compare } = new Intl.Collator("en");
+  const { compare } = new Intl.Collator("en", { numeric: true });
   return answers
     .filter(({ id }) => ids?.includes(id) ?? true)
     .map(entryOf)
     .sort((one, other) => compare(one.label, other.label) || compare(one.id, other.id));
 }
 
-/** False for a grade from before the rubric was added or changed, and for one that its levels don't explain. */
-function fitsRubric({ criteria }: GradingTask, grade: GivenGrade): boolean {
-  return criteria.every(
-    (criterion) => grade.details === undefined && levelIn(grade, criterion) !== undefined,
-  );
+/** False for a grade from before the rubric was added or changed, and for one that no proposal could give. */
+function fitsRubric({ criteria, deductions }: GradingTask, grade: GivenGrade): boolean {
+  const isExplained =
+    grade.details === undefined ||
+    (deductions !== undefined && grade.levels.every(({ points }) => points === undefined));
+  return criteria.every((criterion) => isExplained && levelIn(grade, criterion) !== undefined);
 }
+
+/** Whether the next step reads it. A picture is tried again, because its student may have given their consent since. */
+export const awaitsReading = ({ copyId, concerns, grade }: Entry) =>
+  copyId === null || (grade === null && concerns.includes("not_read"));
 
 /** Refuses an id that isn't among them. */
 export function requireEntry(entries: readonly Entry[], answerId: string): Entry {

@@ -1,10 +1,13 @@
 /** Copies, proposals and reports can be made again, so they are simply deleted when they must go. */
 import { dayMs } from "#base/time-units.ts";
+import { workRearranged } from "#contributions/gradable.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import type { Subscriber } from "#kernel/declare/subscriber.ts";
 import { withdrawJob } from "#kernel/jobs/job-admin.ts";
 import type { AiGradingTables } from "../tables.ts";
-import { changeTask, taskRow, unsorted } from "./task.ts";
+import { changeTask, findOwner, taskRow, unsorted } from "./task.ts";
 
 const keptMs = 90 * dayMs;
 /** Few, because each can be a whole essay. */
@@ -61,3 +64,42 @@ export const forgetIdleTasks = scheduleFor<AiGradingTables>()({
     return idle !== undefined;
   },
 });
+
+/** A copy that names the wrong student would outlast the erasure of the right one. */
+export const forgetRearranged: Subscriber = {
+  where: "once",
+  name: "ai-grading.forgetRearranged",
+  events: [workRearranged],
+  async take({ database, slices, event }) {
+    if (!workRearranged.matches(event)) return;
+    const { courseId, workId } = event.data;
+    const tx = tablesOf<AiGradingTables>(database);
+    const tasks = await tx
+      .selectFrom("ai_grading_tasks")
+      .select(["id", "part_id"])
+      .where("course_id", "=", courseId)
+      .where("work_id", "=", workId)
+      .where("step", "is not", null)
+      .execute();
+    for (const { id, part_id: partId } of tasks) {
+      const answers = (await (await findOwner(tx, slices, { courseId, workId, partId }))?.answers()) ?? [];
+      const byId = new Map(answers.map((answer) => [answer.id, answer]));
+      const rowsOf = (table: "ai_grading_copies" | "ai_grading_decisions") =>
+        tx
+          .selectFrom(table)
+          .select(["id", "answer_id", "student_id", "edition"])
+          .where("task_id", "=", id)
+          .execute();
+      const copies = (await rowsOf("ai_grading_copies")).filter(
+        (row) => byId.get(row.answer_id)?.edition !== row.edition,
+      );
+      const decisions = (await rowsOf("ai_grading_decisions")).filter(
+        (row) => byId.get(row.answer_id)?.authorIds.includes(row.student_id) === false,
+      );
+      for (const row of copies) await tx.deleteFrom("ai_grading_copies").where("id", "=", row.id).execute();
+      for (const row of decisions)
+        await tx.deleteFrom("ai_grading_decisions").where("id", "=", row.id).execute();
+      if (copies.length > 0) await tx.deleteFrom("ai_grading_reports").where("task_id", "=", id).execute();
+    }
+  },
+};

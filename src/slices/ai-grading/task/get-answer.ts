@@ -73,9 +73,7 @@ export const getAnswer = operation({
       text: copy?.text ?? null,
       suspected: copy?.suspected ?? [],
       grade: entry.grade,
-      proposed: proposal?.grade
-        ? { points: proposal.grade.points, levels: [...proposal.grade.levels] }
-        : null,
+      proposed: proposal?.grade ?? null,
       model: proposal?.model ?? null,
       reasons: (proposal && copy?.reasons) ?? [],
       runs: [...(proposal?.runs ?? [])],

@@ -4,6 +4,7 @@ import { pathField } from "#contributions/subject.ts";
 import { jobField } from "#kernel/jobs/progress.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { answersMax, gradesNeeded, levelIn } from "../grader/task.ts";
+import { HandwritingOffer, handwritingOffer } from "../handwriting/offer.ts";
 import { isStaffOfTask } from "../policy.ts";
 import { AnswerLine, StepName, StepProblem, Trial, taskIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
@@ -53,6 +54,9 @@ export const getTask = operation({
     groups: z
       .array(z.object({ answerIds: z.array(z.string()) }).meta({ id: "AnswerGroup" }))
       .meta({ description: "Ungraded answers that say the same, the largest group first." }),
+    workId: z.string(),
+    partId: z.string().meta({ description: "The question. Empty for an assignment." }),
+    handwriting: HandwritingOffer.nullable().meta({ description: "Null unless the answers are on paper." }),
   }),
   policy: isStaffOfTask,
   async handle({ found: { row }, db, slices, actor, now }) {
@@ -89,6 +93,9 @@ export const getTask = operation({
         .flatMap((entry) => disagreementOf(task, entry) ?? []),
       answers: entries.map(lineOf),
       groups: openGroups(task, entries).map((group) => ({ answerIds: group.map(({ id }) => id) })),
+      workId: row.work_id,
+      partId: row.part_id,
+      handwriting: await handwritingOffer(db, task, all, { personId: changedBy(actor), now: exactTime(now) }),
     };
   },
 });

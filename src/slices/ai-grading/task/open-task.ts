@@ -6,12 +6,13 @@ import { ownerOf, unsorted } from "./task.ts";
 /** Everyone who grades the same work shares one task. */
 export const openTask = operation({
   name: "ai-grading.openTask",
-  summary: "Opens an assignment or a quiz question for grading with AI. Nothing is read or sent yet.",
+  summary:
+    "Opens an assignment, or a question of a quiz or on paper, for grading with AI. Nothing is read or sent yet.",
   kind: "command",
   input: z.strictObject({
     courseId: courseIdField,
-    workId: idField("the assignment or quiz"),
-    partId: idField("the question, for a quiz").optional(),
+    workId: idField("the assignment, quiz or paper exam"),
+    partId: idField("the question, unless it's an assignment").optional(),
   }),
   output: z.object({ taskId: z.string() }),
   policy: isCourseStaff,

@@ -24,19 +24,32 @@ export interface Task {
   readonly row: ProposalTasksTable;
   readonly owner: GradableTask;
   readonly grading: GradingTask;
-  /** A hash of `grading`. Proposals and trials with another one are outdated. */
+  /** A hash of `grading`, which new proposals and trials keep. */
   readonly basis: string;
+  /** Proposals and trials with none of these are outdated. Graders add deductions as they go, so shorter lists count too. */
+  readonly bases: readonly string[];
   readonly sorting: Sorting;
   readonly trials: readonly StoredTrial[];
 }
 
-/** The task from the slice that has it. Refuses if none does. */
-export async function ownerOf(db: Db, slices: Contributors, address: TaskAddress): Promise<GradableTask> {
+/** The task from the slice that has it, or null. */
+export async function findOwner(
+  db: Db,
+  slices: Contributors,
+  address: TaskAddress,
+): Promise<GradableTask | null> {
   for (const { gradableTask } of activityKind.of(slices)) {
     const task = await gradableTask?.(db, address);
     if (task) return task;
   }
-  throw refusalOfDecision(denyNotFound("assignment or question"));
+  return null;
+}
+
+/** The same, but it refuses if no slice has it. */
+export async function ownerOf(db: Db, slices: Contributors, address: TaskAddress): Promise<GradableTask> {
+  const owner = await findOwner(db, slices, address);
+  if (owner === null) throw refusalOfDecision(denyNotFound("assignment or question"));
+  return owner;
 }
 
 export function taskRow(db: Db, id: string): Promise<ProposalTasksTable> {
@@ -55,28 +68,44 @@ export async function loadTask(db: Db, slices: Contributors, row: ProposalTasksT
     partId: row.part_id,
   });
   const { question, criteria, pointsMax } = owner;
-  const grading = {
+  const base = {
     question,
     criteria,
     pointsMax,
     notes: `${owner.notes}\n${row.notes}`.trim(),
     reference: row.reference || owner.reference,
   };
-  const basis = createHash("sha256").update(canonicalJson(grading)).digest("base64url");
-  return { row, owner, grading, basis, sorting: row.sorting, trials: row.trials };
+  const all = owner.handwriting?.deductions ?? [];
+  const earlier = all.map((_, at) => ({ ...base, deductions: all.slice(0, at + 1) }));
+  const grading = earlier.pop() ?? base;
+  const basis = basisOf(grading);
+  return {
+    row,
+    owner,
+    grading,
+    basis,
+    bases: [...earlier.map(basisOf), basis],
+    sorting: row.sorting,
+    trials: row.trials,
+  };
 }
+
+const basisOf = (grading: GradingTask) =>
+  createHash("sha256").update(canonicalJson(grading)).digest("base64url");
 
 /** The latest trial, if it measured something with today's rubric and notes. */
 export function currentTrial({
   trials: [latest],
-  basis,
-}: Pick<Task, "trials" | "basis">): StoredTrial | null {
-  return latest?.basis === basis && latest.count > 0 ? latest : null;
+  bases,
+}: Pick<Task, "trials" | "bases">): StoredTrial | null {
+  return latest !== undefined && bases.includes(latest.basis) && latest.count > 0 ? latest : null;
 }
 
 /** Whether this model's latest trial with today's rubric and notes passed. Without that, it proposes nothing. */
-export function hasPassed({ trials, basis }: Pick<Task, "trials" | "basis">, model: string | null): boolean {
-  const latest = trials.find((trial) => trial.model === model && trial.basis === basis && trial.count > 0);
+export function hasPassed({ trials, bases }: Pick<Task, "trials" | "bases">, model: string | null): boolean {
+  const latest = trials.find(
+    (trial) => trial.model === model && bases.includes(trial.basis) && trial.count > 0,
+  );
   return latest !== undefined && trialVerdict(latest) === "passed";
 }
 

@@ -1,12 +1,16 @@
-/** What a page can offer a student before they ask. Only the call itself finds out whether the server is up. */
+/** What a page can offer someone before they ask. Only the call itself finds out whether the server is up. */
 
+import type { Kysely } from "kysely";
 import { costOf } from "#engines/language-models/cost.ts";
+import type { Usage } from "#engines/language-models/port.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { evenInView } from "#kernel/access/private-tables.ts";
 import { hasConsent } from "#slices/consent/api.ts";
 import { schoolDay } from "#slices/identity/api.ts";
 import { hostedPhotos } from "../rules/purposes.ts";
+import { rulesOf } from "../rules/rules.ts";
+import { million } from "../schema.ts";
 import type { Server } from "../servers/servers.ts";
 import { chatModelInUse } from "../servers/servers.ts";
 import type { LanguageModelsTables } from "../tables.ts";
@@ -30,14 +34,32 @@ interface Asked extends Readonly<Record<"personId" | "courseId" | "ability", str
 }
 
 /** Null if there is no model with this ability that the person may use. `host` is null if their work stays in the school. */
-export async function modelOffer(
-  database: Database,
-  { personId, courseId, ability, defaultModel, now }: Asked,
-) {
+export async function modelOffer(database: Database, asked: Asked) {
   const db = tablesOf<LanguageModelsTables>(evenInView(database));
+  const chat = await usableModel(db, asked);
+  return chat && { host: hostOf(chat), photos: await photosFor(db, chat, asked.personId) };
+}
+
+/** The same for a job, with what `usage` would cost in the school's currency. */
+export async function jobOffer(database: Database, { usage, ...asked }: Asked & { readonly usage: Usage }) {
+  const db = tablesOf<LanguageModelsTables>(evenInView(database));
+  const chat = await usableModel(db, asked, { isBatch: true });
+  if (chat === null) return null;
+  const { currency } = await rulesOf(db);
+  return { host: hostOf(chat), seesImages: chat.seesImages, cost: costOf(chat, usage) / million, currency };
+}
+
+const hostOf = ({ isHosted, url }: Server) => (isHosted ? new URL(url).hostname : null);
+
+async function usableModel(
+  db: Kysely<LanguageModelsTables>,
+  { personId, courseId, ability, defaultModel, now }: Asked,
+  account: { readonly isBatch?: true } = {},
+): Promise<Server | null> {
   const chat = await chatModelInUse(db, defaultModel);
   if (chat === null) return null;
   const charge = {
+    ...account,
     person: personId,
     course: courseId,
     day: await schoolDay(db, now),
@@ -47,9 +69,5 @@ export async function modelOffer(
   const obstacle =
     (await obstacleTo(db, charge, chat.isHosted)) ??
     whyUnable(await trialResults(db, modelKey(chat)), ability);
-  if (obstacle !== null) return null;
-  return {
-    host: chat.isHosted ? new URL(chat.url).hostname : null,
-    photos: await photosFor(db, chat, personId),
-  };
+  return obstacle === null ? chat : null;
 }

@@ -41,6 +41,8 @@ export interface ModelUse {
    * it, because it couldn't be erased with them.
    */
   readonly quotesOthers?: boolean;
+  /** If the quoted work is on photos or scans. `quoting` then sends those, and a hosted model needs each author's consent to photos. */
+  readonly quotesPhotos?: boolean;
   /** For a feature that needs one ability: it gets no chat model unless that has passed the trial. */
   readonly ability?: string;
 }
@@ -87,7 +89,8 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
     planFor(tablesOf<LanguageModelsTables>(evenInView(database)), context, use),
   );
   const isHosted = typeof plan === "string" || plan.chat.isHosted;
-  const refusing = () => context.read((database) => refusingIn(database, use.courseId, isHosted));
+  const refusing = () =>
+    context.read((database) => refusingIn(database, use.courseId, isHosted, use.quotesPhotos));
   if (typeof plan === "string")
     return {
       chat: null,
@@ -135,13 +138,18 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
   function quoting(personIds: readonly string[]): ChatModel {
     const logged = meter.metered(chat, async function* (completion, signal) {
       await disclose("grading_model", personIds);
+      if (completion.messages.some((message) => message.role === "user" && message.images?.length))
+        await disclose("photo_model", personIds);
       yield* send(completion, signal);
     });
-    return modelOf(async function* (completion, signal) {
-      const withdrawn = await context.read((database) => refusingAmong(database, personIds, chat.isHosted));
+    const checked: Complete = async function* (completion, signal) {
+      const withdrawn = await context.read((database) =>
+        refusingAmong(database, personIds, chat.isHosted, use.quotesPhotos),
+      );
       if (withdrawn.size > 0) throw new ModelFailure("not_allowed");
       yield* logged(completion, signal);
-    });
+    };
+    return modelOf(checked, use.quotesPhotos ? chat.seesImages : about.seesImages);
   }
   async function withPhotos(): Promise<ChatModel | null> {
     const isAllowed = async () =>

@@ -25,14 +25,18 @@ export async function consentOf(database: Database, personId: string): Promise<C
   return (await hasConsent(database, hostedModels, personId)) ? "any" : "school";
 }
 
-/** Those of these people who don't allow such a server. */
+/** Those of these people who don't allow such a server to get their words, or with `arePhotos`, their photos. */
 export async function refusingAmong(
   database: Database,
   personIds: readonly string[],
   isHosted: boolean,
+  arePhotos = false,
 ): Promise<Set<string>> {
-  const refusing = await withoutConsent(database, anyModels, personIds);
-  return isHosted ? refusing.union(await withoutConsent(database, hostedModels, personIds)) : refusing;
+  let refusing = await withoutConsent(database, anyModels, personIds);
+  if (!isHosted) return refusing;
+  for (const purpose of arePhotos ? [hostedModels, hostedPhotos] : [hostedModels])
+    refusing = refusing.union(await withoutConsent(database, purpose, personIds));
+  return refusing;
 }
 
 /** The same among everyone who is or was in the course. */
@@ -40,11 +44,13 @@ export async function refusingIn(
   database: Database,
   courseId: string,
   isHosted: boolean,
+  arePhotos = false,
 ): Promise<Set<string>> {
   const rows = await everEnrolledQuery(database, courseId).execute();
   return refusingAmong(
     database,
     rows.map((row) => row.person_id),
     isHosted,
+    arePhotos,
   );
 }

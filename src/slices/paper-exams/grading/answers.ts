@@ -36,9 +36,9 @@ export function shownGrade(answer: AnswerRow | undefined, score: Score | null) {
   return { points, notes, ...shownScore(score), ...(score === null && { startPoints: points ?? 0 }) };
 }
 
-/** Loads the pictures of a paper's placed pages. They never include an original or a name. */
-export async function pictureReader(db: Db, pages: readonly PageRow[]) {
-  const fileOf = await fileReader(db, pages);
+/** Loads the pictures of a paper's placed pages. They never include an original or a name. With `names`, only those are loaded. */
+export async function pictureReader(db: Db, pages: readonly PageRow[], names?: readonly string[]) {
+  const fileOf = await fileReader(db, pages, names);
   const named = (page: PageRow, fits: (name: string) => boolean): PaperPicture[] =>
     page.pictures.flatMap(({ name, box }) => {
       const file = fits(name) ? fileOf(page, name) : null;
@@ -47,13 +47,21 @@ export async function pictureReader(db: Db, pages: readonly PageRow[]) {
   const whole = (page: PageRow) => named(page, (name) => name === "page");
   return {
     page: whole,
-    /** Its regions, and the extra pages that answer it. */
-    answer: (question: QuestionRow) =>
-      pages.flatMap((page) =>
+    /** Its regions, and the extra pages that answer it. `among` is for pages of several papers. */
+    answer: (question: QuestionRow, among = pages) =>
+      among.flatMap((page) =>
         page.question_ids.includes(question.id)
           ? whole(page)
           : named(page, (name) => name.startsWith(regionPrefix(question))),
       ),
+  };
+}
+
+/** What may have more of an answer than its pictures show. `pages` are the paper's placed ones. */
+export function gapsOf(paper: PaperRow, pages: readonly PageRow[], { areas }: QuestionRow) {
+  return {
+    missingPages: paper.missing_pages.filter((number) => areas.some(({ page }) => page === number)),
+    otherPages: pages.filter((page) => page.number === 0 && page.question_ids.length === 0).length,
   };
 }
 

@@ -24,7 +24,7 @@ import { isStaffOfAnswer, isStaffOfExam } from "../policy.ts";
 import { answerIdField, examIdField, PaperPicture, questionIdField } from "../schema.ts";
 import type { AnswerRow, Db, QuestionRow } from "../tables.ts";
 import { operation } from "../tables.ts";
-import { gradeFields, pictureReader, shownGrade } from "./answers.ts";
+import { gapsOf, gradeFields, pictureReader, shownGrade } from "./answers.ts";
 import { placeOf } from "./scores.ts";
 
 /** The answers to a question that this grader may see, with their papers' numbers. */
@@ -174,10 +174,7 @@ export const getAnswer = operation({
           pages.filter((page) => showsAnswer(page, question)),
         )
       ).answer(question),
-      missingPages: paper.missing_pages.filter((number) =>
-        question.areas.some(({ page }) => page === number),
-      ),
-      otherPages: pages.filter((page) => page.number === 0 && page.question_ids.length === 0).length,
+      ...gapsOf(paper, pages, question),
       boxes:
         reading && question.correct.length > 0
           ? question.boxes.map((box, at) => ({

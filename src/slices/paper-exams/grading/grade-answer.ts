@@ -8,6 +8,7 @@ import {
   acceptRequest,
   acceptsField,
   applyDeductions,
+  type Choice,
   ChosenLevelInput,
   criteriaMax,
   deduct,
@@ -21,12 +22,35 @@ import {
 import { isPlaced, pagesOfPaper, paperById } from "../papers/papers.ts";
 import { settlePaper } from "../papers/settle.ts";
 import { isStaffOfAnswer } from "../policy.ts";
-import { answerIdField } from "../schema.ts";
+import { answerIdField, commentLengthMax } from "../schema.ts";
 import { PageNote } from "../stored-values.ts";
-import { operation } from "../tables.ts";
+import { type AnswerRow, type ExamRow, operation, type Writing } from "../tables.ts";
 import { questionOf } from "./get-answer.ts";
 import { announceAnswer } from "./regrade-requests.ts";
 import { gradeOfAnswer, keptStart, placeOf, writeAnswer } from "./scores.ts";
+
+const Input = z.strictObject({
+  answerId: answerIdField,
+  version: versionField("the answer"),
+  points: pointsField
+    .nullable()
+    .default(null)
+    .meta({ description: "Before the deductions. Null for full points, or with `levels`." }),
+  levels: z
+    .array(ChosenLevelInput)
+    .max(criteriaMax)
+    .default([])
+    .meta({ description: "Instead of points: a level for each criterion of the question's rubric." }),
+  deductionIds: deductionIdsField,
+  comment: z
+    .string()
+    .trim()
+    .max(commentLengthMax)
+    .default("")
+    .meta({ description: "For the student, in Markdown." }),
+  notes: z.array(PageNote).max(20).default([]),
+  accepts: acceptsField,
+});
 
 export const gradeAnswer = operation({
   name: "paper-exams.gradePaperAnswer",
@@ -35,23 +59,7 @@ export const gradeAnswer = operation({
   kind: "command",
   assistantsMay: "give grades",
   leavesWorkAlone: true,
-  input: z.strictObject({
-    answerId: answerIdField,
-    version: versionField("the answer"),
-    points: pointsField
-      .nullable()
-      .default(null)
-      .meta({ description: "Before the deductions. Null for full points, or with `levels`." }),
-    levels: z
-      .array(ChosenLevelInput)
-      .max(criteriaMax)
-      .default([])
-      .meta({ description: "Instead of points: a level for each criterion of the question's rubric." }),
-    deductionIds: deductionIdsField,
-    comment: z.string().trim().max(4_000).default("").meta({ description: "For the student, in Markdown." }),
-    notes: z.array(PageNote).max(20).default([]),
-    accepts: acceptsField,
-  }),
+  input: Input,
   output: z.object({ points: z.number(), version: z.int() }),
   policy: isStaffOfAnswer,
   refusals: {
@@ -62,47 +70,54 @@ export const gradeAnswer = operation({
   },
   announcesGrades: ({ database, found }) => gradeOfAnswer(tablesOf(database), found.row),
   async handle(context) {
-    const {
-      input,
-      tx,
-      actor,
-      found: { row: answer, parent: exam },
-    } = context;
-    const paper = present(await paperById(tx, answer.paper_id), "an answer has a paper");
-    const { id: partId, hundredths_max, criteria } = await questionOf(tx, answer);
-    requireNotOwn(paper, changedBy(actor));
-    if (answer.version !== input.version)
-      throw new Refusal("stale_version", "This answer has changed since you opened it. Check it again.");
-    if (!paper.is_ready)
-      throw new Refusal("paper_not_ready", "The pages of this paper are being changed. Grade it later.");
-    const { start: given, chosen_levels } = startOfAnswer(
-      input,
-      shownCriteria(criteria ?? []),
-      hundredths_max,
-    );
-    const kept = keptStart(await scoreOfAnswer(tx, placeOf(answer)), chosen_levels, hundredths_max);
-    const start = kept ?? given ?? hundredths_max;
-    const pageIds = (await pagesOfPaper(tx, paper)).filter(isPlaced).map(({ id }) => id);
-    if (input.notes.some(({ pageId }) => !pageIds.includes(pageId)))
-      throw invalidField("notes", "A note must be on a page of this paper.");
-    const grade = deduct(start, await applyDeductions(tx, { activity: exam, partId }, input.deductionIds));
-    const graded_by = changedBy(actor);
-    const { version } = await writeAnswer(context, answer, {
-      score: {
-        ...{ source: "grader", ...grade, hundredths_max, chosen_levels, exact_shares: null },
-        ...{ feedback: input.comment, graded_by, graded_at: context.now },
-      },
-      columns: { notes: input.notes },
-      changed_by: graded_by,
-    });
-    if (input.accepts !== undefined) {
-      const accepted = await acceptRequest({ ...context, by: graded_by }, input.accepts, {
+    const { row: answer, parent: exam } = context.found;
+    const { accepts, ...given } = context.input;
+    const by = changedBy(context.actor);
+    const { hundredths, version } = await writeGrade(context, { exam, answer, by }, given);
+    if (accepts !== undefined) {
+      const accepted = await acceptRequest({ ...context, by }, accepts, {
         targetId: answer.id,
-        hasSamePoints: (request) => request.points_hundredths === grade.hundredths,
+        hasSamePoints: (request) => request.points_hundredths === hundredths,
       });
       await announceAnswer(context, accepted);
     }
-    await settlePaper(context, paper.id);
-    return { points: fromHundredths(grade.hundredths), version };
+    await settlePaper(context, answer.paper_id);
+    return { points: fromHundredths(hundredths), version };
   },
 });
+
+type Given = Omit<z.output<typeof Input>, "answerId" | "accepts" | "levels"> & {
+  readonly levels: readonly Choice[];
+};
+
+/** Stores a person's grade, whether they typed it or accepted a proposal. The caller settles the paper. */
+export async function writeGrade(
+  step: Writing,
+  { exam, answer, by }: { readonly exam: ExamRow; readonly answer: AnswerRow; readonly by: string },
+  input: Given,
+): Promise<{ hundredths: number; version: number }> {
+  const { tx, now } = step;
+  const paper = present(await paperById(tx, answer.paper_id), "an answer has a paper");
+  const { id: partId, hundredths_max, criteria } = await questionOf(tx, answer);
+  requireNotOwn(paper, by);
+  if (answer.version !== input.version)
+    throw new Refusal("stale_version", "This answer has changed since you opened it. Check it again.");
+  if (!paper.is_ready)
+    throw new Refusal("paper_not_ready", "The pages of this paper are being changed. Grade it later.");
+  const { start: given, chosen_levels } = startOfAnswer(input, shownCriteria(criteria ?? []), hundredths_max);
+  const kept = keptStart(await scoreOfAnswer(tx, placeOf(answer)), chosen_levels, hundredths_max);
+  const start = kept ?? given ?? hundredths_max;
+  const pageIds = (await pagesOfPaper(tx, paper)).filter(isPlaced).map(({ id }) => id);
+  if (input.notes.some(({ pageId }) => !pageIds.includes(pageId)))
+    throw invalidField("notes", "A note must be on a page of this paper.");
+  const grade = deduct(start, await applyDeductions(tx, { activity: exam, partId }, input.deductionIds));
+  const { version } = await writeAnswer(step, answer, {
+    score: {
+      ...{ source: "grader", ...grade, hundredths_max, chosen_levels, exact_shares: null },
+      ...{ feedback: input.comment, graded_by: by, graded_at: now },
+    },
+    columns: { notes: input.notes },
+    changed_by: by,
+  });
+  return { hundredths: grade.hundredths, version };
+}

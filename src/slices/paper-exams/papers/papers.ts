@@ -82,9 +82,14 @@ export async function pagesOfPaper(db: Db, { id }: Pick<PaperRow, "id">): Promis
     .where("paper_id", "=", id)
     .orderBy("id")
     .execute();
+  return inOrder(rows);
+}
+
+/** Sorts the pages of one paper. */
+export function inOrder(pages: readonly PageRow[]): PageRow[] {
   const orderOf = ({ state, number, position }: PageRow) =>
     number || (state === "placed" ? 100 + position : Infinity);
-  return rows.sort((one, other) => orderOf(one) - orderOf(other) || 0);
+  return pages.toSorted((one, other) => orderOf(one) - orderOf(other) || 0);
 }
 
 export const isPlaced = ({ state }: PageRow) => state === "placed";

@@ -2,6 +2,7 @@
 
 import { present } from "#base/assert.ts";
 import { isSameJson } from "#base/json.ts";
+import { workRearranged } from "#contributions/gradable.ts";
 import { recordFacts } from "#slices/activities/api.ts";
 import { announceRelease, dropAnswerScores, dropRequests, loadAnswerScores } from "#slices/grading/api.ts";
 import { paperChanged } from "../events.ts";
@@ -44,10 +45,16 @@ async function takeBack({ tx, emit }: Writing, paper: PaperRow): Promise<void> {
     );
 }
 
+/** What a model has read of the paper was kept as its student's work, and may now be someone else's. */
+function announceRearranged({ emit }: Writing, { student_id, course_id, exam_id }: PaperRow): void {
+  if (student_id !== null) emit(workRearranged, { courseId: course_id, workId: exam_id });
+}
+
 /** Takes a paper from its student, with their regrade requests, which quote it. The caller settles it. */
 export async function unmatch(step: Writing, paper: PaperRow): Promise<void> {
   if (paper.student_id === null) return;
   await takeBack(step, paper);
+  announceRearranged(step, paper);
   await dropRequests(step.tx, { work_id: paper.id });
   await setPaper(step.tx, paper, { student_id: null });
   await recordFacts(step.tx, paperFacts, paper.exam_id, [paper.student_id]);
@@ -57,6 +64,7 @@ export async function unmatch(step: Writing, paper: PaperRow): Promise<void> {
 export async function reopenAnswers(step: Writing, paperId: string, page: PageRow): Promise<void> {
   const paper = present(await paperById(step.tx, paperId), "a page's paper exists");
   await takeBack(step, paper);
+  announceRearranged(step, paper);
   const graded = (await answersOf(step.tx, paper)).filter(({ hundredths }) => hundredths !== null);
   if (graded.length === 0) return;
   const shown = (await questionsOf(step.tx, { id: paper.exam_id })).filter((question) =>

@@ -5,22 +5,23 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { isPerson } from "#kernel/declare/policy.ts";
 import { changedBy } from "#slices/courses/api.ts";
-import { fromHundredths, requireNoDetails, scoreOfAnswer, scoresOfQuestion } from "#slices/grading/api.ts";
-import { namesForStaff } from "#slices/identity/api.ts";
 import {
-  criteriaOf,
-  currentItems,
-  type ItemContent,
-  isGradedByHand,
-  staffKeys,
-  variantOf,
-} from "#slices/question-bank/api.ts";
+  fromHundredths,
+  givenIn,
+  inputOf,
+  requireNoDetails,
+  scaledCriteria,
+  scoreOfAnswer,
+  scoresOfQuestion,
+} from "#slices/grading/api.ts";
+import { namesForStaff } from "#slices/identity/api.ts";
+import { criteriaOf, currentItems, isGradedByHand, staffKeys, variantOf } from "#slices/question-bank/api.ts";
 import { answerFiles } from "../attempts/answer-files.ts";
 import { placeOf } from "../attempts/attempts.ts";
 import { quizzesByIds } from "../quiz/quizzes.ts";
 import { showsGrade } from "../quiz/review.ts";
 import { submittedAnswers } from "../results/answers.ts";
-import { givenIn, inputOf, writeAnswerComment, writeAnswerGrade } from "../results/write-answer-grade.ts";
+import { writeAnswerComment, writeAnswerGrade } from "../results/write-answer-grade.ts";
 import { quizSubject } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";
 
@@ -55,7 +56,7 @@ export async function gradableQuestion(
     question: variant.text,
     reference: staffKeys("system")(variant).response?.text ?? "",
     notes: variant.graderNotes,
-    criteria: scaledCriteria(item.content, hundredthsMax),
+    criteria: scaledCriteria(criteriaOf(item.content), hundredthsMax),
     pointsMax: fromHundredths(hundredthsMax),
     byHandBecause: item.content.parameters.length > 0 || worths.length > 1 ? "variants" : null,
     showsGrades: (now) => showsGrade(db, quiz, now),
@@ -135,15 +136,4 @@ export async function gradableQuestion(
       return grade && { ...grade, edition: editionOf(answer), by: score?.graded_by ?? "" };
     },
   };
-}
-
-/** The rubric in the points that the question has in this quiz. Only sums are rounded, like the grade itself. */
-function scaledCriteria(content: ItemContent, hundredthsMax: number) {
-  const criteria = criteriaOf(content);
-  const best = criteria.reduce((sum, { levels }) => sum + Math.max(...levels.map(({ points }) => points)), 0);
-  const factor = fromHundredths(hundredthsMax) / (best || 1);
-  return criteria.map((criterion) => ({
-    ...criterion,
-    levels: criterion.levels.map((level) => ({ ...level, points: level.points * factor })),
-  }));
 }

@@ -11,14 +11,14 @@ import {
   versionField,
   visibleStudents,
 } from "#slices/courses/api.ts";
-import { scoreOfAnswer } from "#slices/grading/api.ts";
+import { givenIn, inputOf, scoreOfAnswer } from "#slices/grading/api.ts";
 import { placeOf } from "../attempts/attempts.ts";
 import { hasTriesToGrade } from "../attempts/key-scores.ts";
 import { gradesAnswer } from "../policy.ts";
 import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
 import { loadSeenVersions, submittedAnswers } from "./answers.ts";
 import { accessToQuestion } from "./question-graders.ts";
-import { answerGradeRefusals, givenIn, inputOf, writeAnswerGrade } from "./write-answer-grade.ts";
+import { answerGradeRefusals, writeAnswerGrade } from "./write-answer-grade.ts";
 
 /** Longer answers are rarely equal, and a class of them is too much to read for each grade. */
 const storedLengthMax = 1_000;

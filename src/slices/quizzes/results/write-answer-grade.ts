@@ -1,7 +1,6 @@
 /** The only place that stores a person's grade for an answer, whether they typed it or accepted a proposal. */
 
 import { z } from "zod";
-import type { GivenGrade } from "#contributions/gradable.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { requireVersion } from "#slices/courses/api.ts";
@@ -13,8 +12,6 @@ import {
   criteriaMax,
   deduct,
   deductionIdsField,
-  detailsOf,
-  fromHundredths,
   hasTwoDecimals,
   requireNotOwn,
   saveAnswerScore,
@@ -126,33 +123,4 @@ export async function putScore(
     .where("attempt_id", "=", answer.attempt_id)
     .where("id", "=", answer.id)
     .execute();
-}
-
-/** The grade that a person gave, as it would be given again. Null if they left the points to the key. */
-export function givenIn(score: AnswerScore | null): GivenGrade | null {
-  if (score?.source !== "grader") return null;
-  const levels = (score.chosen_levels ?? []).map(
-    ({ criterionId, levelId, note, points, isBetweenLevels }) => ({
-      criterionId,
-      levelId,
-      note,
-      ...(isBetweenLevels && { points }),
-    }),
-  );
-  return {
-    points: fromHundredths(score.hundredths),
-    levels,
-    feedback: score.feedback,
-    ...detailsOf(score, levels),
-  };
-}
-
-/** The same grade as an input of `writeAnswerGrade`. */
-export function inputOf({ points, levels, feedback, details }: GivenGrade): Omit<Given, "version"> {
-  return {
-    points: levels.length > 0 ? null : (details?.startPoints ?? points),
-    levels,
-    comment: feedback,
-    deductionIds: details?.deductionIds ?? [],
-  };
 }

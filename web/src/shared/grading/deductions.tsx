@@ -18,9 +18,10 @@ export type Part = ReadInput<"assignments.listDeductions">;
 
 const keyOf = ({ position }: Deduction) => "ABCDEFGHIJKLMNOPQRSTUVWXYZ"[position];
 
-/** What the chosen deductions take off. A draft can still name one that was deleted, so send `deductionIds`. */
-export function useChosenDeductions(part: Part, chosenIds: readonly string[]) {
-  const items = useRead("assignments.listDeductions", part).data?.items;
+/** What the chosen deductions take off. A draft can still name one that was deleted, so send `deductionIds`. `part` is null for work without a list. */
+export function useChosenDeductions(part: Part | null, chosenIds: readonly string[]) {
+  const items = useRead("assignments.listDeductions", part ?? { activityId: "" }, { enabled: part !== null })
+    .data?.items;
   const chosen = items?.filter(({ deductionId }) => chosenIds.includes(deductionId));
   return {
     deductionIds: chosen?.map(({ deductionId }) => deductionId) ?? [...chosenIds],

@@ -4,8 +4,10 @@ import { useEffect, useRef, useState } from "react";
 import { numberIn } from "../../../../../src/shared/text/typed-number.ts";
 import { CallError, command } from "../../../client/client.ts";
 import { refresh } from "../../../client/data.ts";
+import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { RichTextField } from "../../../shared/editor/rich-text-field.tsx";
-import { useKeys } from "../../../shared/grading/keys.ts";
+import { Deductions, useChosenDeductions } from "../../../shared/grading/deductions.tsx";
+import { isShortcut, useKeys } from "../../../shared/grading/keys.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { RubricLevels } from "../../../shared/grading/rubric-levels.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -17,14 +19,14 @@ import { pressSubmit } from "../../../ui/forms/plain-form.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { StateBadge } from "../task/answer-list.tsx";
-import { inBatches, type OpenAnswer, seenOf } from "../task/task.ts";
+import { inBatches, type OpenAnswer, seenOf, type Task } from "../task/task.ts";
 
 const form = formFor("ai-grading.decideGrade", ["points", "feedback"]);
 
 type Level = NonNullable<OpenAnswer["grade"]>["levels"][number];
 
 interface DecideGradeProps {
-  readonly taskId: string;
+  readonly task: Task;
   readonly found: OpenAnswer;
   /** The ids of the answers in its group that get the same grade. */
   readonly others: readonly string[];
@@ -33,9 +35,10 @@ interface DecideGradeProps {
   readonly onConflict: (error: unknown) => void;
 }
 
-export function DecideGrade({ taskId, found, others, onSaved, onConflict }: DecideGradeProps) {
+export function DecideGrade({ task, found, others, onSaved, onConflict }: DecideGradeProps) {
   const { answer, grade, proposed, criteria, reasons } = found;
   const { answerId, version } = answer;
+  const { taskId } = task;
   const draft = `proposal-grade:${answerId}`;
   const [kept, setLevels] = useKeptState<readonly Level[]>({
     name: draft,
@@ -45,21 +48,43 @@ export function DecideGrade({ taskId, found, others, onSaved, onConflict }: Deci
     parse: textRows<Level>(["criterionId", "levelId", "note"]),
   });
   // The rubric may have changed since.
-  const levels = kept.filter((level) => titleOf(found, level) !== undefined);
-  const [points, setPoints] = useState(String((grade ?? proposed)?.points ?? ""));
+  const levels = kept.filter((level) => levelOf(found, level) !== undefined);
+  const part = task.handwriting && { activityId: task.workId, partId: task.partId };
+  const start = grade ?? proposed;
+  // On paper, graders take deductions off full points. A flagged answer must not get those by a reflex.
+  const usual = part !== null && answer.state === "open" ? found.pointsMax : "";
+  const startOf = (each: typeof start) => (part && each?.details?.startPoints) ?? each?.points;
+  const [points, setPoints] = useState(String(startOf(start) ?? usual));
+  const [chosenIds, setChosenIds] = useKeptState<readonly string[]>({
+    name: draft,
+    version,
+    field: "deductionIds",
+    initial: (part && start?.details?.deductionIds) ?? [],
+    parse: (ids) => (Array.isArray(ids) ? ids.map(String) : null),
+  });
+  const { deductionIds, deducted } = useChosenDeductions(part, chosenIds);
   const [feedback, setFeedback] = useState(grade?.feedback ?? "");
+  const isOpen = useIsOpen();
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const first = (selector: string) => place.current?.querySelector<HTMLElement>(selector);
-    (first("input:checked") ?? first("input"))?.focus({ preventScroll: true });
+    const first = (selector: string) => place.current?.querySelector<HTMLInputElement>(selector);
+    const field = first("[type=radio]:checked") ?? first("input");
+    field?.focus({ preventScroll: true });
+    field?.select();
   }, []);
 
   const hasRubric = criteria.length > 0;
-  const isAsProposed = hasRubric
+  const hasProposedStart = hasRubric
     ? proposed?.levels.every((one) =>
         levels.some((other) => one.criterionId === other.criterionId && one.levelId === other.levelId),
       )
-    : proposed?.points === numberIn(points);
+    : proposed !== null && startOf(proposed) === numberIn(points);
+  const isAsProposed =
+    hasProposedStart &&
+    String(deductionIds.toSorted()) === String(proposed?.details?.deductionIds.toSorted() ?? []);
+  const startPoints = hasRubric
+    ? levels.reduce((sum, level) => sum + (levelOf(found, level)?.points ?? 0), 0)
+    : numberIn(points);
   const group = found.group.map((each) => each.answer).filter((each) => others.includes(each.answerId));
   const openCriteria = criteria.length - levels.length;
 
@@ -71,7 +96,7 @@ export function DecideGrade({ taskId, found, others, onSaved, onConflict }: Deci
     const given = hasRubric ? { levels } : { points: numberIn(points) };
     const saved = await command(
       "ai-grading.decideGrade",
-      { taskId, answerId, version, feedback, ...seen, ...given },
+      { taskId, answerId, version, feedback, deductionIds, ...seen, ...given },
       key,
     );
     const done = await inBatches(group.map(seenOf), (answers) =>
@@ -95,16 +120,22 @@ export function DecideGrade({ taskId, found, others, onSaved, onConflict }: Deci
   }
 
   useKeys((event) => {
+    // The dialogs for deductions have forms of their own.
+    if (event.target instanceof Element && event.target.closest("[role=dialog], [role=alertdialog]")) return;
     const isInField = event.target instanceof HTMLInputElement && place.current?.contains(event.target);
-    if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey || isInField)) return;
+    const isPlain =
+      part !== null &&
+      isShortcut(event) &&
+      !(event.target instanceof Element && event.target.closest("a, button, summary"));
+    if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey || isInField || isPlain)) return;
     event.preventDefault();
     // A key that is held down must not accept one answer after the other.
     if (!event.repeat && openCriteria === 0) pressSubmit(place.current);
   });
 
-  const reasonsFor = (wanted?: string) =>
+  const reasonsFor = (wanted = "overall") =>
     reasons
-      .filter(({ criterionId }) => (wanted ?? criterionId) === criterionId)
+      .filter(({ criterionId }) => criterionId === wanted)
       .map((each) => <Reason key={each.criterionId} found={found} reason={each} />);
   const saveLabel = text(grade === null && isAsProposed ? "ai.accept" : "ai.save", {
     count: group.length + 1,
@@ -130,11 +161,24 @@ export function DecideGrade({ taskId, found, others, onSaved, onConflict }: Deci
                 {reasonsFor()}
                 <NumberField
                   {...form.field("points")}
-                  label={text("ai.pointsField", { max: pointsText(found.pointsMax) })}
+                  label={text(part === null ? "ai.pointsField" : "ai.hand.startPoints", {
+                    max: pointsText(found.pointsMax),
+                  })}
                   max={found.pointsMax}
                   value={points}
                   onChange={setPoints}
                 />
+              </>
+            )}
+            {part !== null && (
+              <>
+                <Deductions
+                  part={part}
+                  chosenIds={deductionIds}
+                  onChange={setChosenIds}
+                  isDisabled={!isOpen}
+                />
+                {proposed?.details?.deductionIds.map((id) => reasonsFor(id))}
               </>
             )}
             <RichTextField
@@ -156,6 +200,14 @@ export function DecideGrade({ taskId, found, others, onSaved, onConflict }: Deci
               </div>
             )}
             <div className="ai-save stack-tight">
+              {part !== null && openCriteria === 0 && Number.isFinite(startPoints) && (
+                <strong className="number" role="status">
+                  {text("ai.points", {
+                    points: pointsText(Math.max(0, startPoints - deducted)),
+                    max: pointsText(found.pointsMax),
+                  })}
+                </strong>
+              )}
               <Button type="submit" look="primary" isPending={isPending} isDisabled={openCriteria > 0}>
                 {saveLabel}
               </Button>
@@ -163,7 +215,7 @@ export function DecideGrade({ taskId, found, others, onSaved, onConflict }: Deci
                 {openCriteria > 0 ? (
                   text("ai.openCriteria", { count: openCriteria })
                 ) : (
-                  <span className="ai-keys">{text("ai.keys")}</span>
+                  <span className="ai-keys">{text(part === null ? "ai.keys" : "ai.hand.keys")}</span>
                 )}
               </p>
             </div>
@@ -174,10 +226,10 @@ export function DecideGrade({ taskId, found, others, onSaved, onConflict }: Deci
   );
 }
 
-function titleOf({ criteria }: OpenAnswer, chosen: Omit<Level, "note">): string | undefined {
+function levelOf({ criteria }: OpenAnswer, chosen: Omit<Level, "note">) {
   return criteria
     .find(({ criterionId }) => criterionId === chosen.criterionId)
-    ?.levels.find(({ levelId }) => levelId === chosen.levelId)?.title;
+    ?.levels.find(({ levelId }) => levelId === chosen.levelId);
 }
 
 function Summary({
@@ -214,7 +266,7 @@ function Reason({
   readonly found: OpenAnswer;
   readonly reason: OpenAnswer["reasons"][number];
 }) {
-  const level = titleOf(found, reason);
+  const level = levelOf(found, reason)?.title;
   return (
     <div className="ai-reason stack-tight">
       <p>

@@ -21,6 +21,7 @@ import {
   type Task,
   taskPath,
 } from "../task/task.ts";
+import { AnswerPictures } from "./answer-pictures.tsx";
 import { DecideGrade } from "./decide-grade.tsx";
 import { Group } from "./grade-group.tsx";
 import "../messages.ts";
@@ -56,6 +57,7 @@ function Desk({ task, found }: { readonly task: Task; readonly found: OpenAnswer
     scrollTo(0, 0);
   }, []);
   const { answerId, label, version, runId } = found.answer;
+  const isHandwritten = task.handwriting !== null;
   // People who came to grade groups stay with those.
   const isGrouping = useSearch({ strict: false }).groups === true;
   const waitingIn = isGrouping ? firstOfGroups : queueOf;
@@ -119,15 +121,17 @@ function Desk({ task, found }: { readonly task: Task; readonly found: OpenAnswer
         </div>
       </header>
       <div className="grade-desk">
-        <Answer found={found}>
-          {found.group.length > 0 && <Group group={found.group} chosen={others} onChange={setOthers} />}
+        <Answer found={found} isHandwritten={isHandwritten}>
+          {found.group.length > 0 && (
+            <Group group={found.group} isHandwritten={isHandwritten} chosen={others} onChange={setOthers} />
+          )}
         </Answer>
         <aside className="grade-side stack" aria-label={text("grading.gradeOf", { name: label })}>
           <ErrorNotice error={conflict} />
           <fieldset className="bare" disabled={!isOpenCourse}>
             <DecideGrade
               key={`${version} ${runId}`}
-              taskId={task.taskId}
+              task={task}
               found={found}
               others={others}
               onSaved={goOn}
@@ -136,12 +140,23 @@ function Desk({ task, found }: { readonly task: Task; readonly found: OpenAnswer
           </fieldset>
         </aside>
       </div>
+      {isHandwritten && next !== undefined && (
+        <div hidden>
+          <AnswerPictures answerId={next} alt="" />
+        </div>
+      )}
     </div>
   );
 }
 
-function Answer({ found, children }: { readonly found: OpenAnswer; readonly children: ReactNode }) {
-  const { concerns } = found.answer;
+interface AnswerProps {
+  readonly found: OpenAnswer;
+  readonly isHandwritten: boolean;
+  readonly children: ReactNode;
+}
+
+function Answer({ found, isHandwritten, children }: AnswerProps) {
+  const { concerns, answerId } = found.answer;
   return (
     <section className="ai-answer stack" tabIndex={0} aria-label={text("ai.answer")}>
       <details className="grade-more">
@@ -158,6 +173,8 @@ function Answer({ found, children }: { readonly found: OpenAnswer; readonly chil
           <p>{text("ai.concernHint")}</p>
         </Notice>
       )}
+      {isHandwritten && <AnswerPictures answerId={answerId} alt={text("ai.answer")} />}
+      {isHandwritten && found.text ? <h2>{text("ai.hand.read")}</h2> : null}
       {found.text ? (
         <p className="card ai-text" dir="auto">
           {highlighted(
@@ -167,8 +184,12 @@ function Answer({ found, children }: { readonly found: OpenAnswer; readonly chil
         </p>
       ) : null}
       <p className="faint">
-        {text(found.text === null ? "ai.unreadHint" : "ai.textHint")}{" "}
-        <PlaceLink href={found.path}>{text("ai.original")}</PlaceLink>
+        {found.text === null
+          ? text("ai.unreadHint")
+          : !isHandwritten
+            ? text("ai.textHint")
+            : found.text !== "" && text("ai.hand.readHint")}{" "}
+        <PlaceLink href={found.path}>{text(isHandwritten ? "ai.hand.original" : "ai.original")}</PlaceLink>
       </p>
       {children}
       {found.neighbors.length > 0 && <h2>{text("ai.neighbors")}</h2>}

@@ -2,14 +2,16 @@
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { text } from "../../../ui/text.ts";
 import type { OpenAnswer } from "../task/task.ts";
+import { AnswerPictures } from "./answer-pictures.tsx";
 
 interface GroupProps {
   readonly group: OpenAnswer["group"];
+  readonly isHandwritten: boolean;
   readonly chosen: readonly string[];
   readonly onChange: (chosen: readonly string[]) => void;
 }
 
-export function Group({ group, chosen, onChange }: GroupProps) {
+export function Group({ group, isHandwritten, chosen, onChange }: GroupProps) {
   const ids = group.map(({ answer }) => answer.answerId);
   return (
     <fieldset className="rubric-criterion">
@@ -33,9 +35,13 @@ export function Group({ group, chosen, onChange }: GroupProps) {
           >
             {label}
           </Checkbox>
-          <blockquote className="ai-quote" dir="auto">
-            {words}
-          </blockquote>
+          {isHandwritten ? (
+            <AnswerPictures answerId={answerId} alt={words} />
+          ) : (
+            <blockquote className="ai-quote" dir="auto">
+              {words}
+            </blockquote>
+          )}
         </div>
       ))}
     </fieldset>

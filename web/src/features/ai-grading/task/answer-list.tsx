@@ -35,7 +35,7 @@ export function AnswerList({ task }: { readonly task: Task }) {
         keyOf={({ answerId }) => answerId}
         columns={[
           {
-            title: text("ai.student"),
+            title: text(task.handwriting === null ? "ai.student" : "ai.hand.paper"),
             isLead: true,
             cell: ({ answerId, label }) => <PlaceLink href={answerPath(task, answerId)}>{label}</PlaceLink>,
           },

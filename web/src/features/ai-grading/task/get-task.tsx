@@ -55,7 +55,7 @@ function Steps({ task }: { readonly task: Task }) {
     useRead("language-models.getCourseModel", { courseId: task.courseId, ability: "grade" }).data ?? {};
   const hasModel = reason === null;
   const isUntrusted = reason === "failed_test" || reason === "untested";
-  const { answers, groups, examples, examplesNeeded, unread } = task;
+  const { answers, groups, examples, examplesNeeded, unread, handwriting } = task;
   const count = (...states: Line["state"][]) => answers.filter(({ state }) => states.includes(state)).length;
   const [trial] = task.trials;
   const toPropose = count("open", "outdated", "unread");
@@ -83,7 +83,7 @@ function Steps({ task }: { readonly task: Task }) {
       isShown: !isGraded && !hasProposals,
       body: (isNext) => (
         <>
-          {hasModel ? (
+          {hasModel || handwriting !== null ? (
             <p className="soft">{text("ai.canDo", { needed: examplesNeeded })}</p>
           ) : (
             <ModelNotice
@@ -107,6 +107,29 @@ function Steps({ task }: { readonly task: Task }) {
                   {text("ai.gradedOf", { done: count("graded"), total: answers.length })}
                 </span>
               </div>
+              {handwriting !== null && handwriting.toRead > 0 && (
+                <details>
+                  <summary className="soft">{text("ai.hand.notRead", { count: handwriting.toRead })}</summary>
+                  <div className="stack">
+                    <StartStep
+                      task={task}
+                      step="prepare"
+                      isPrimary={false}
+                      label={text("ai.hand.readAgain")}
+                    />
+                  </div>
+                </details>
+              )}
+            </>
+          ) : handwriting !== null ? (
+            <>
+              <p className="soft">{text("ai.hand.prepareHint")}</p>
+              <StartStep
+                task={task}
+                step="prepare"
+                isPrimary
+                label={text("ai.hand.prepare", { count: handwriting.toRead })}
+              />
             </>
           ) : (
             <>
@@ -135,7 +158,7 @@ function Steps({ task }: { readonly task: Task }) {
             step="calibrate"
             isPrimary={isNext}
             label={text(trial === undefined ? "ai.calibrate" : "ai.calibrateAgain")}
-            withoutModel={text("ai.byNeighbors")}
+            withoutModel={text(handwriting === null ? "ai.byNeighbors" : "ai.hand.noProposals")}
           >
             <EditNotes task={task} />
           </StartStep>
@@ -155,14 +178,21 @@ function Steps({ task }: { readonly task: Task }) {
           {(hasProposals || toPropose === 0) && (
             <>
               <p className="soft">
-                {text(isByWording(task) ? "ai.reviewByWording" : "ai.reviewHint", {
-                  count: count("flagged"),
-                })}{" "}
+                {text(
+                  handwriting !== null
+                    ? "ai.hand.review"
+                    : isByWording(task)
+                      ? "ai.reviewByWording"
+                      : "ai.reviewHint",
+                  {
+                    count: count("flagged"),
+                  },
+                )}{" "}
                 {task.showsGrades && text("ai.shownAtOnce")}
               </p>
               <div className="row">
                 {link(queueOf(task)[0], isNext && toPropose === 0, text("ai.review"))}
-                <AcceptProposals task={task} />
+                {handwriting === null && <AcceptProposals task={task} />}
               </div>
             </>
           )}

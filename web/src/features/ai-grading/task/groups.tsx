@@ -24,7 +24,7 @@ export function GroupsPage() {
           <PageHead
             title={text("ai.group.title")}
             documentTitle={`${text("ai.group.title")} · ${task.title}`}
-            lead={<p className="soft">{text("ai.group.lead")}</p>}
+            lead={task.handwriting === null && <p className="soft">{text("ai.group.lead")}</p>}
             path={
               <Breadcrumbs>
                 <PlaceLink href={task.path}>{task.title}</PlaceLink>

@@ -6,10 +6,13 @@ import { IfOpen, UnlessLimited } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { useHasChatModel } from "../../language-models/get-course-model.tsx";
 import { groupsPath, taskPath } from "./task.ts";
 import "../messages.ts";
 
-export function GradeWithAi(work: CommandInput<"ai-grading.openTask">) {
+type Work = CommandInput<"ai-grading.openTask">;
+
+function useOpenTask(work: Work) {
   const router = useRouter();
   const { run, isPending } = useCommand("ai-grading.openTask");
   const open = (pathOf: typeof taskPath) =>
@@ -17,6 +20,11 @@ export function GradeWithAi(work: CommandInput<"ai-grading.openTask">) {
       ({ taskId }) => router.history.push(pathOf({ courseId: work.courseId, taskId })),
       (error: Error) => toast(text("ai.openFailed", { reason: error.message })),
     );
+  return { open, isPending };
+}
+
+export function GradeWithAi(work: Work) {
+  const { open, isPending } = useOpenTask(work);
   return (
     <IfOpen>
       <UnlessLimited>
@@ -25,6 +33,21 @@ export function GradeWithAi(work: CommandInput<"ai-grading.openTask">) {
         </Button>
         <Button isDisabled={isPending} onPress={() => void open(taskPath)}>
           {text("ai.title")}
+        </Button>
+      </UnlessLimited>
+    </IfOpen>
+  );
+}
+
+/** For a question on paper, where nothing works without a model that reads it. `children` name the question. */
+export function GradeHandwriting({ work, children }: { readonly work: Work; readonly children: string }) {
+  const { open, isPending } = useOpenTask(work);
+  if (!useHasChatModel(work.courseId, "read_handwriting")) return null;
+  return (
+    <IfOpen>
+      <UnlessLimited>
+        <Button isDisabled={isPending} onPress={() => void open(taskPath)}>
+          {text("ai.title")} <span className="visually-hidden">{children}</span>
         </Button>
       </UnlessLimited>
     </IfOpen>

@@ -8,6 +8,7 @@ import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { ModelNotice, NoModelReason, useHasChatModel } from "../../language-models/get-course-model.tsx";
+import { BeforeStep, isBlocked } from "./handwriting.tsx";
 import type { Task } from "./task.ts";
 
 interface StartStepProps {
@@ -28,6 +29,7 @@ export function StartStep({ task, step, label, isPrimary, withoutModel, children
   const hasModel = useHasChatModel(courseId, "grade");
   const [wantsModel, setWantsModel] = useState(task.trials[0]?.model !== null);
   const { job, problem } = task.step === step ? task : { job: null, problem: null };
+  const needsModel = task.handwriting !== null && step === "calibrate";
   // One button for both, so that it keeps the focus.
   const press = () =>
     job === null
@@ -37,18 +39,19 @@ export function StartStep({ task, step, label, isPrimary, withoutModel, children
     <IfOpen>
       {withoutModel !== undefined && job === null && (
         <div className="stack-tight">
-          {hasModel && (
+          {hasModel && !needsModel && (
             <Checkbox isSelected={wantsModel} onChange={setWantsModel}>
               {text("ai.useModel")}
             </Checkbox>
           )}
-          {(hasModel && !wantsModel) || (!hasModel && step === "calibrate") ? (
+          {!needsModel && (hasModel ? !wantsModel : step === "calibrate") ? (
             <p className="soft">{withoutModel}</p>
           ) : (
             <ModelNotice courseId={courseId} ability="grade" without={withoutModel} />
           )}
         </div>
       )}
+      {job === null && <BeforeStep task={task} step={step} />}
       {problem !== null && (
         <Notice tone="warm" title={text("ai.stopped")}>
           <p>
@@ -65,6 +68,7 @@ export function StartStep({ task, step, label, isPrimary, withoutModel, children
       <div className="row">
         <Button
           look={isPrimary && job === null ? "primary" : "plain"}
+          isDisabled={job === null && (isBlocked({ task, step }) || (needsModel && !hasModel))}
           isPending={start.isPending || cancel.isPending}
           onPress={() => void press().catch(() => null)}
         >

@@ -9,6 +9,7 @@ import { EmptyState } from "../../../ui/elements.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { GradeHandwriting } from "../../ai-grading/task/open-task.tsx";
 import { type Exam, orToast, type StaffProps, useExam } from "../exam-page.tsx";
 
 export const labelIn = (exam: Exam, id: string) =>
@@ -16,6 +17,7 @@ export const labelIn = (exam: Exam, id: string) =>
 
 export function QuestionQueues(props: StaffProps) {
   const { exam, progress } = props;
+  const { courseId, examId } = useExam();
   const openGrader = useOpenGrader();
   if (progress.questions.every(({ answers }) => answers === 0))
     return (
@@ -39,6 +41,11 @@ export function QuestionQueues(props: StaffProps) {
               graded={graded}
               total={answers}
             >
+              {!isAutomatic && !isDone && (
+                <GradeHandwriting work={{ courseId, workId: examId, partId: questionId }}>
+                  {text("paper.question", { label })}
+                </GradeHandwriting>
+              )}
               <Button isDisabled={answers === 0} onPress={() => openGrader(questionId, isDone)}>
                 {gradingLabel(answers - graded)}{" "}
                 <span className="visually-hidden">{text("paper.question", { label })}</span>

@@ -6,8 +6,10 @@ import { MyRegradeRequests } from "../../../shared/grading/regrade-requests.tsx"
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { EmptyState } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
+import { GradeOrigin } from "../../ai-grading/decisions/get-grade-origin.tsx";
 import type { Exam } from "../exam-page.tsx";
 import { useExam } from "../exam-page.tsx";
+import { Practice } from "./find-paper-practice.tsx";
 import { GradedPaper } from "./graded-paper.tsx";
 import { Homework } from "./submit-homework.tsx";
 
@@ -19,16 +21,22 @@ export function MyPaper({ exam }: { readonly exam: Exam }) {
         paper !== null ? (
           <GradedPaper
             paper={paper}
-            actionOf={({ questionId, regradeRequests, regradeEndsAt }) => (
-              <MyRegradeRequests
-                id={questionId}
-                requests={regradeRequests}
-                until={regradeEndsAt}
-                onRequest={(reason, key) =>
-                  runCommand("paper-exams.requestPaperRegrade", { examId, questionId, reason }, key)
-                }
-              />
+            actionOf={({ questionId, answerId, regradeRequests, regradeEndsAt }) => (
+              <>
+                {answerId !== null && <GradeOrigin answerId={answerId} />}
+                <MyRegradeRequests
+                  id={questionId}
+                  requests={regradeRequests}
+                  until={regradeEndsAt}
+                  onRequest={(reason, key) =>
+                    runCommand("paper-exams.requestPaperRegrade", { examId, questionId, reason }, key)
+                  }
+                />
+              </>
             )}
+            footOf={({ questionId, points, pointsMax }) =>
+              points !== null && points < pointsMax && <Practice examId={examId} questionId={questionId} />
+            }
           />
         ) : homework !== null ? (
           <div className="stack-wide">

@@ -49,10 +49,12 @@ export const pointsOfText = ({ points, pointsMax }: Pick<Paper, "points" | "poin
 interface GradedPaperProps {
   readonly paper: Paper;
   readonly actionOf: (question: Question) => ReactNode;
+  /** What comes below a question's answer and grade. */
+  readonly footOf?: (question: Question) => ReactNode;
   readonly menuOf?: Parameters<typeof WholePaper>[0]["menuOf"];
 }
 
-export function GradedPaper({ paper, actionOf, menuOf }: GradedPaperProps) {
+export function GradedPaper({ paper, actionOf, footOf, menuOf }: GradedPaperProps) {
   const [view, setView] = useState<"questions" | "pages">(paper.points === null ? "pages" : "questions");
   const [isLarge, setLarge] = useState(false);
   return (
@@ -119,6 +121,7 @@ export function GradedPaper({ paper, actionOf, menuOf }: GradedPaperProps) {
                 {comment !== "" && <Markdown source={comment} />}
                 {actionOf(question)}
               </div>
+              {footOf?.(question)}
             </section>
           );
         })

@@ -1,0 +1,41 @@
+/** Under an answer that lost points: the slide that teaches it, and a problem to try. */
+
+import { useRead } from "../../../client/data.ts";
+import { PlaceLink } from "../../../shared/links/place-link.tsx";
+import { passageName, TeachingPassage } from "../../../shared/originals/teaching-passage.tsx";
+import { text } from "../../../ui/text.ts";
+
+export function Practice(question: Readonly<Record<"examId" | "questionId", string>>) {
+  // The grade is complete without it, so it shows neither a wait nor an error.
+  const { passage, problem } = useRead("paper-exams.findPaperPractice", question, { live: false }).data ?? {};
+  if (!passage && !problem) return null;
+  return (
+    <div className="paper-practice">
+      {passage && (
+        <div className="stack-tight">
+          <h3>{text("paper.whereTaught")}</h3>
+          <TeachingPassage passage={passage} className="paper-passage" />
+          <p>
+            <PlaceLink href={passage.path}>
+              <bdi>{passageName(passage)}</bdi>
+            </PlaceLink>
+          </p>
+        </div>
+      )}
+      {problem && (
+        <div className="stack-tight">
+          <h3>{text("paper.problemToTry")}</h3>
+          <p className="faint">
+            <bdi>{problem.sheetTitle}</bdi> · <bdi>{problem.label}</bdi>
+          </p>
+          <p dir="auto">{problem.excerpt}</p>
+          <div>
+            <PlaceLink look="plain" href={problem.path}>
+              {text("paper.tryProblem")}
+            </PlaceLink>
+          </div>
+        </div>
+      )}
+    </div>
+  );
+}
