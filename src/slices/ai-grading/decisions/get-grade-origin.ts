@@ -3,7 +3,7 @@ import { belongsToCourse, changedBy, courseIdField } from "#slices/courses/api.t
 import { personById } from "#slices/identity/api.ts";
 import { answerIdField, GradeSource, modelField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { gradeKey } from "../task/entries.ts";
+import { keysOf } from "../task/entries.ts";
 import { loadTask, taskRow } from "../task/task.ts";
 
 /** It compares with today's grade, so it stays true after a regrade. */
@@ -41,7 +41,7 @@ export const getGradeOrigin = operation({
         source: decision.source,
         model: decision.model,
         decidedBy: (await personById(db, grade.by))?.name ?? "",
-        isChanged: gradeKey(grade) !== decision.proposed,
+        isChanged: !keysOf(grade).includes(decision.proposed),
       },
     };
   },

@@ -115,11 +115,15 @@ eachCourse(
       const random = seededRandom(5);
       for (const [at, writing] of written.entries()) {
         const email = `writer${at}@example.edu`;
-        const { id } = await buildPerson(school, {
-          name: `Writer Number${at}`,
-          email,
-          roles: ["student"],
-        }, random);
+        const { id } = await buildPerson(
+          school,
+          {
+            name: `Writer Number${at}`,
+            email,
+            roles: ["student"],
+          },
+          random,
+        );
         await teacher("courses.enrollPerson", { courseId, email, role: "student" });
         const token = tokenOf({ ...people.student.actor, personId: id });
         papers.push({ id, token, ...(await buildPaper(school, examId, at < 2 ? null : id, writing)) });
@@ -258,6 +262,21 @@ eachCourse(
         points: 4,
       });
       assert.equal((await task()).isCalibrated, false);
+    });
+
+    test("erasing a student deletes all that was read for the question", async () => {
+      const { test: school, people } = built();
+      const admin = (name: string, input: JsonObject) =>
+        school.must<{ id: string }>(people.admin.token, name, input);
+      await admin("identity.setPersonActive", { personId: paper(0).id, active: false });
+      const { id: erasureId } = await admin("identity.previewErasure", { personId: paper(0).id });
+      await school.kernel.settle();
+      await admin("identity.erasePerson", { erasureId, confirmEmail: "writer0@example.edu" });
+      await school.kernel.settle();
+      assert.doesNotMatch(
+        JSON.stringify(await rowsOf(school.kernel.store, ["ai_grading_copies"])),
+        /gives 12/,
+      );
     });
   },
   { isLong: true },

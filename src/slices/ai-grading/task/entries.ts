@@ -22,8 +22,8 @@ export interface Entry extends GradableAnswer {
 
 /** Equal for grades with the same levels, or without a rubric, the same points. */
 export function gradeKey({ points, levels, details }: Grade): string {
-  // Its levels don't add up to its points.
-  if (details !== undefined) return String(points);
+  // The same deductions stay the same grade, also if they take off other points later.
+  if (details !== undefined) return [details.startPoints, ...details.deductionIds.toSorted()].join();
   return (
     levels
       .map(({ criterionId, levelId }) => `${criterionId}:${levelId}`)
@@ -31,6 +31,9 @@ export function gradeKey({ points, levels, details }: Grade): string {
       .join() || String(points)
   );
 }
+
+/** The keys under which a decision can have this grade. Until 0.4, one with details was known by its points. */
+export const keysOf = (grade: Grade) => [gradeKey(grade), ...(grade.details ? [String(grade.points)] : [])];
 
 /** The answers of a task, or those of `ids`, by label. Any other order could reveal whose they are. */
 export async function loadEntries(db: Db, task: Task, ids?: readonly string[]): Promise<Entry[]> {
@@ -77,7 +80,7 @@ export async function loadEntries(db: Db, task: Task, ids?: readonly string[]): 
       isClean &&
       grade !== null &&
       fitsRubric(task.grading, grade) &&
-      !accepted.has(`${id} ${edition} ${gradeKey(grade)}`);
+      !keysOf(grade).some((key) => accepted.has(`${id} ${edition} ${key}`));
     const stateOf = () => {
       if (grade !== null) return "graded";
       if (copy === undefined) return "unread";

@@ -122,15 +122,12 @@ function Steps({ task }: { readonly task: Task }) {
               )}
             </>
           ) : handwriting !== null ? (
-            <>
-              <p className="soft">{text("ai.hand.prepareHint")}</p>
-              <StartStep
-                task={task}
-                step="prepare"
-                isPrimary
-                label={text("ai.hand.prepare", { count: handwriting.toRead })}
-              />
-            </>
+            <StartStep
+              task={task}
+              step="prepare"
+              isPrimary
+              label={text("ai.hand.prepare", { count: handwriting.toRead })}
+            />
           ) : (
             <>
               <p className="soft">{text("ai.prepareHint")}</p>

@@ -26,7 +26,7 @@ export function Practice(question: Readonly<Record<"examId" | "questionId", stri
         <div className="stack-tight">
           <h3>{text("paper.problemToTry")}</h3>
           <p className="faint">
-            <bdi>{problem.sheetTitle}</bdi> · <bdi>{problem.label}</bdi>
+            {text("paper.problemName", { sheet: problem.sheetTitle, label: problem.label })}
           </p>
           <p dir="auto">{problem.excerpt}</p>
           <div>
