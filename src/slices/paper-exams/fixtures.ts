@@ -101,7 +101,12 @@ export async function buildPaper(
     await tx.insertInto("paper_pages").values(page).execute();
     await holdFiles(step, page, [
       file,
-      ...names.map((name, at) => ({ ...file, name, file_name: `${paper.number}-${at}.jpg`, media_type: "image/jpeg" })),
+      ...names.map((name, at) => ({
+        ...file,
+        name,
+        file_name: `${paper.number}-${at}.jpg`,
+        media_type: "image/jpeg",
+      })),
     ]);
     await setPaper(tx, paper, { student_id: studentId, submitted_at: isHomework(exam) ? now : null });
     await settlePaper(step, paper.id);
