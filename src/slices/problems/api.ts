@@ -3,3 +3,4 @@
 export { findMarks } from "./marks/find-marks.ts";
 export { ListedProblem } from "./schema.ts";
 export { problemsOfPerson } from "./work/own-problems.ts";
+export { SuggestedPractice, suggestPractice } from "./work/suggest-practice.ts";
