@@ -6,10 +6,9 @@ import { type ChatModel, ModelFailure } from "#engines/language-models/port.ts";
 import type { ChatServer } from "#engines/language-models/providers.ts";
 import { serverModel } from "#engines/language-models/server-model.ts";
 import { caseOf, type StageTrial, stageTrials } from "./chat-stages.ts";
-import { openCourse } from "./course.ts";
 import { mean, type Report, table } from "./figures.ts";
 import { BadInput } from "./inputs.ts";
-import { type Question, type QuestionSet, readQuestions } from "./questions.ts";
+import { openCourseOf, type Question, type QuestionSet, readQuestions } from "./questions.ts";
 
 export interface ChatOptions {
   readonly modelUrl?: string;
@@ -30,7 +29,7 @@ export async function evaluateChat(
   const chat = chatOf(options);
   const model = { chat, signal: new AbortController().signal };
   const questions = await readQuestions(set);
-  await using course = await openCourse(set.title, set.documents, embedder);
+  await using course = await openCourseOf(set, embedder);
   const rows = [];
   for (const [stage, trial] of Object.entries(stageTrials)) {
     if (options.stage?.includes(stage) === false) continue;

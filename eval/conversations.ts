@@ -7,9 +7,10 @@ import { wholeAnswer } from "#shared/whole-answer.ts";
 import { answer } from "#slices/tutor/answer.ts";
 import type { Turn } from "#slices/tutor/pipeline/tools.ts";
 import { citationsValid } from "./answers.ts";
-import { type Document, openCourse } from "./course.ts";
+import type { Document } from "./course.ts";
 import { mean, type Report, table } from "./figures.ts";
 import { readJsonLines } from "./inputs.ts";
+import { openCourseOf } from "./questions.ts";
 
 const Line = z.object({ question: z.string().trim().min(1), isFollowUp: z.boolean().default(false) });
 
@@ -25,7 +26,7 @@ export interface ConversationSet {
 /** Prints each answer to stderr as it comes, because a model on a processor takes minutes. */
 export async function evaluateConversations(set: ConversationSet, embedder: Embedder): Promise<Report> {
   const lines = await readJsonLines(set.file, Line);
-  await using course = await openCourse(set.title, set.documents, embedder);
+  await using course = await openCourseOf(set, embedder);
   const results = [];
   let history: Turn[] = [];
   for (const [at, { question, isFollowUp }] of lines.entries()) {

@@ -52,8 +52,8 @@ export async function readFolder(folder: string, questionsFile: string): Promise
     const path = join(folder, id);
     if (/(?:^|\/)\./.test(id) || path === questionsFile || !(await stat(path)).isFile()) continue;
     const entries = await readEntries(path);
-    // An instructor would name a material after its first heading.
-    const title = entries[0]?.heading.split(" › ")[0] || parse(id).name.replaceAll(/[-_]/g, " ");
+    // An uploaded file keeps its own name.
+    const title = parse(id).name;
     // Files that start with the same number are one chapter.
     const chapter = /^(\d{1,3})[-_.]\d/.exec(parse(id).name)?.[1];
     documents.push({ id, title, module: chapter && `Chapter ${Number(chapter)}`, entries });

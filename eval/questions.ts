@@ -110,7 +110,7 @@ export async function evaluateQuestions(
 
 /** Guesses the course's language. In a school, the instructor chooses it. */
 export function openCourseOf(
-  { title, documents, reranker }: QuestionSet,
+  { title, documents, reranker }: Pick<QuestionSet, "title" | "documents" | "reranker">,
   embedder: Embedder,
 ): Promise<Course> {
   const { language } = eld.detect(

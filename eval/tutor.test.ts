@@ -181,7 +181,7 @@ test("a follow-up can compare, and the open page is the topic if there is no oth
   );
   const open = { materialId: "Stacks" };
   assert.match((await ask("give me an example", {}, open)).text, /letters\.pop/);
-  assert.equal((await ask("quiz me on this", {}, open)).choices[0]?.label, "stack");
+  assert.match((await ask("quiz me on this", {}, open)).text, /nothing to practice on this yet/);
 });
 
 test("a why question gets the reason", async () => {

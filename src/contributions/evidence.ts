@@ -54,6 +54,17 @@ export interface GradedCriterion {
   readonly activityId: string;
   readonly title: string;
   readonly description: string;
+  /** Only for a problem, which is matched by searching the materials. */
+  readonly lookup?: ProblemLookup;
+}
+
+export interface ProblemLookup {
+  /** Of its sheet, or empty. */
+  readonly moduleId: string;
+  /** What to search for. */
+  readonly question: string;
+  /** A sheet can be a material too, which doesn't teach its own problems. */
+  readonly sheetHashes: readonly string[];
 }
 
 export interface EvidenceSource {

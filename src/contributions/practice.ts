@@ -1,4 +1,4 @@
-/** Lets the tutor answer "Quiz me on loops" with a round of practice, and find the problems of a course. */
+/** Lets the tutor answer "Quiz me on loops" with a problem or a round of practice, and find the problems of a course. */
 import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
 import type { Asking, Viewing } from "./subject.ts";
 
@@ -9,13 +9,14 @@ export interface PracticeWish {
 }
 
 export interface PracticeOffer {
-  /** Of the skill. Empty for a round on the whole course. */
+  readonly kind: "problem" | "round";
+  /** Of the problem or skill. Empty for a round on the whole course. */
   readonly title: string;
-  /** The page that starts the round. */
+  /** The page that starts it. */
   readonly path: string;
 }
 
-/** Offers a round, or null if there are no questions on the topic. */
+/** Offers an unsolved problem on the topic, or else a round. Null if there is neither. */
 export const practiceOffers =
   contributionPoint<
     (

@@ -14,6 +14,7 @@ import { type Definition, definitionOf } from "./definitions.ts";
 import { choiceQuestionsIn } from "./exercises.ts";
 import { type GuidePassage, isAsideTitle, nameOf } from "./headings.ts";
 import { hasLeadIns, withoutLeadIn } from "./lead-ins.ts";
+import { isReliable, type Sign } from "./signs.ts";
 import { hasKey, termKey, Usage } from "./usage.ts";
 
 export interface KeyTerm<Passage = GuidePassage>
@@ -26,7 +27,8 @@ export interface KeyTerm<Passage = GuidePassage>
   /** The heading that it's taught under. For a term from a glossary or summary, that is another of the same file. */
   readonly heading: string;
   readonly score: number;
-  /** Whether it has passed the strictest bar, so that students may get it without review. */
+  readonly sign: Sign;
+  /** Whether its sign is reliable and its score high, so that students may get it without review. */
   readonly isCertain: boolean;
 }
 
@@ -101,6 +103,7 @@ export async function keyTermsOf<Passage extends GuidePassage>(
       if (score < least || sources.has(passage.sourceId)) continue;
       sources.add(passage.sourceId);
       const heading = homeOf(passage, uses);
+      const sign = signOf(candidate);
       chosen.set(candidate, {
         term,
         alias,
@@ -110,7 +113,8 @@ export async function keyTermsOf<Passage extends GuidePassage>(
         passage,
         heading,
         score,
-        isCertain: score >= scoreMin.certain,
+        sign,
+        isCertain: score >= scoreMin.certain && isReliable(sign),
       });
     }
   }
@@ -192,6 +196,16 @@ function titleAsTerm({ heading }: GuidePassage, { markdown, text }: Statement): 
       alias: null,
     },
   ];
+}
+
+function signOf({ form, emphasis, meaning, statement, passage }: Candidate<GuidePassage>): Sign {
+  if (form === "entry") return glossaryTitle.test(ownHeading(passage.heading)) ? "glossary" : "entry";
+  if (form === "named") return "naming";
+  if (form === "apposition") return "apposition";
+  if (form === "subject" || form === "mention") return "emphasis";
+  const defines =
+    form !== "copula" || classifies.test(meaning ?? "") || opensWithIndefinite.test(statement.text);
+  return defines && emphasis === "bold" ? "boldDefinition" : "otherDefinition";
 }
 
 /** How much the sentence looks like a definition. */

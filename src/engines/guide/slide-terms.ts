@@ -8,17 +8,19 @@ import { type Statement, statementsOf, teachingPartsOf } from "../text-analysis/
 import { termsOf } from "../text-analysis/wording.ts";
 import { type GuidePassage, isAsideTitle, nameOf } from "./headings.ts";
 import type { KeyTerm } from "./key-terms.ts";
+import { isReliable } from "./signs.ts";
 import { hasKey, termKey, Usage } from "./usage.ts";
 
-type SlideTerm<Passage> = KeyTerm<Passage> & { readonly isDefinedBySlide?: true };
-type Sign = { readonly term: string; readonly strength: number; readonly statements: readonly Statement[] };
+/** With `isDefinedBySlide`, it has no sentence that a question could ask. */
+export type SlideTerm<Passage> = KeyTerm<Passage> & { readonly isDefinedBySlide?: true };
+type Clue = { readonly term: string; readonly strength: number; readonly statements: readonly Statement[] };
 
-/** Of several slides about a term, the first with the strongest sign goes on its card. */
-const strengths = { block: 4, sentence: 3, title: 2 };
+/** Of several slides about a term, the first with the strongest clue goes on its card. */
+const strengths = { namedBlock: 5, block: 4, sentence: 3, title: 2 };
 /** With fewer words besides the term, it's a caption, a label or the start of a section. */
-const ownWordsMin = { block: 3, sentence: 3, title: 6 };
+const ownWordsMin = { namedBlock: 3, block: 3, sentence: 3, title: 6 };
 const charactersMax = 400;
-const unreviewed = { alias: null, meaning: null, score: 2.5, isCertain: false };
+const unreviewed = { alias: null, meaning: null, score: 2.5, isDefinedBySlide: true } as const;
 const article = new RegExp(`^(?:${inAnyLanguage("definite", "indefinite")} |l['’])`, "iu");
 const joiner = new RegExp(` ${inAnyLanguage("joiners")} `, "u");
 /** As LaTeX prints it: "Definition 1.2 (Run)". */
@@ -26,7 +28,7 @@ const blockLabel = /^D[eé]fini(?:tion|ción)(?: \d[\d.]{0,7})?(?: \(([^()]{1,60
 /** Authors abbreviate what they will need again: "A finite automaton (FA) …" */
 const abbreviated = /[^,.:;()]{3,60}(?= \(\p{Lu}{2,5}\))/u;
 
-/** Adds to the key terms of each file, and marks those that aren't certain but have a slide that defines them. */
+/** Adds to the key terms of each file. */
 export async function withSlideTerms<Passage extends GuidePassage>(
   found: readonly KeyTerm<Passage>[],
   passages: readonly Passage[],
@@ -45,39 +47,43 @@ export async function withSlideTerms<Passage extends GuidePassage>(
   }
   const idOf = ({ sourceId }: Passage, term: string) => `${sourceId} ${termKey(term)}`;
   const terms = new Map<string, SlideTerm<Passage>>(found.map((one) => [idOf(one.passage, one.term), one]));
-  const best = new Map<string, Sign & { readonly passage: Passage }>();
+  const best = new Map<string, Clue & { readonly passage: Passage }>();
   for (const [passage, statements] of slides) {
     await setImmediate();
     const elsewhere = (term: string) => new Set(usage.of(termKey(term))).difference(new Set([passage])).size;
-    for (const sign of signsOn(passage, statements, elsewhere)) {
-      const id = idOf(passage, sign.term);
-      if (sign.strength > (best.get(id)?.strength ?? 0)) best.set(id, { ...sign, passage });
+    for (const clue of cluesOn(passage, statements, elsewhere)) {
+      const id = idOf(passage, clue.term);
+      if (clue.strength > (best.get(id)?.strength ?? 0)) best.set(id, { ...clue, passage });
     }
   }
-  for (const [id, { term, passage, statements }] of best) {
+  for (const [id, { term, strength, passage, statements }] of best) {
     const known = terms.get(id);
-    if (known?.isCertain) continue;
-    const made = { ...unreviewed, ...wordingOf(statements), term, passage, heading: passage.heading };
-    terms.set(id, { ...(known?.passage === passage ? known : made), isDefinedBySlide: true });
+    const sign = strength === strengths.namedBlock ? "namedBlock" : "slide";
+    const isCertain = isReliable(sign);
+    if (known?.isCertain || (known?.passage === passage && !isCertain)) continue;
+    const { heading } = passage;
+    terms.set(id, { ...unreviewed, ...wordingOf(statements), term, passage, heading, sign, isCertain });
   }
   const byPassage = Map.groupBy(terms.values(), ({ passage }) => passage);
   return passages.flatMap((passage) => byPassage.get(passage) ?? []);
 }
 
 /** What a slide seems to define, and in which sentences. `elsewhere` counts the other passages that use a term. */
-function signsOn(slide: GuidePassage, all: readonly Statement[], elsewhere: (term: string) => number) {
-  const signs: Sign[] = [];
-  const add = (term: string, sign: keyof typeof strengths, statements: readonly Statement[]) => {
+function cluesOn(slide: GuidePassage, all: readonly Statement[], elsewhere: (term: string) => number) {
+  const clues: Clue[] = [];
+  const add = (term: string, clue: keyof typeof strengths, statements: readonly Statement[]) => {
     const ownWords = termsOf(statements.map(({ text }) => text).join(" ")).difference(termsOf(term)).size;
-    if (isTerm(term) && /\p{L}{3}/u.test(term) && ownWords >= ownWordsMin[sign])
-      signs.push({ term, strength: strengths[sign], statements });
+    if (isTerm(term) && /\p{L}{3}/u.test(term) && ownWords >= ownWordsMin[clue])
+      clues.push({ term, strength: strengths[clue], statements });
   };
   const title = ownHeading(slide.heading);
   const blocks = teachingPartsOf(slide).flatMap(({ text }) => blockLabel.exec(text)?.slice(1) ?? []);
-  if (isAsideTitle(title) && blocks.length === 0) return signs;
+  if (isAsideTitle(title) && blocks.length === 0) return clues;
   const parts = nameOf(title).split(": ").map(bare);
   const subject = parts.at(-1) ?? "";
-  for (const name of blocks) add(name ? bare(name) : subject, "block", all);
+  for (const name of blocks)
+    if (name) add(bare(name), "namedBlock", blockIn(all, name));
+    else add(subject, "block", all);
   const keys = all.map(({ text }) => termKey(text));
   for (const part of parts) {
     const isUsed = keys.some((key) => hasKey(key, termKey(part)));
@@ -104,7 +110,17 @@ function signsOn(slide: GuidePassage, all: readonly Statement[], elsewhere: (ter
     const long = words.map((_, from) => words.slice(from).join(" ")).find(isTerm);
     if (long !== undefined && blocks.length > 0) add(long, "block", [statement]);
   }
-  return signs;
+  return clues;
+}
+
+/** From the label with this name to the next label, without the label. */
+function blockIn(all: readonly Statement[], name: string): Statement[] {
+  const start = all.findIndex(({ text }) => blockLabel.exec(text)?.[1] === name);
+  const [first, ...rest] = start < 0 ? [] : all.slice(start);
+  if (first === undefined) return [];
+  const end = rest.findIndex(({ text }) => blockLabel.test(text));
+  const markdown = first.markdown.replace(/^[^()]*\([^()]*\)[*_.: ]*?(?: |$)/, "");
+  return [{ ...first, markdown }, ...(end < 0 ? rest : rest.slice(0, end))];
 }
 
 /** "The factory pattern (GoF)" is about the factory pattern. */

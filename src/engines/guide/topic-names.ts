@@ -1,9 +1,8 @@
-/** Names for topics that have no heading of their own, and whether a heading is a good name. */
-import { plainInlineText } from "#shared/text/plain-text.ts";
+/** Whether a title is a sure name for a topic, and the name of a topic that has none. */
+import { isSlide } from "#shared/place-address.ts";
 import { isTerm } from "../text-analysis/defined-terms.ts";
 import { capitalized } from "../text-analysis/statements.ts";
 import { nameOf } from "./headings.ts";
-import { keyTermsOf } from "./key-terms.ts";
 import { type Branch, sizeOf } from "./sections.ts";
 import { hasKey, termKey } from "./usage.ts";
 
@@ -20,14 +19,16 @@ export function subjectWordsOf(title: string): Set<string> {
 }
 
 const wordsIn = ({ sections }: Pick<Branch, "sections">) => sections.map(({ words }) => words).join("");
+const isUsedIn = (words: string, title: string) =>
+  [...subjectWordsOf(title)].some((word) => hasKey(words, word));
 
-/** A heading such as "Do it yourself" is no term and shares no word with its text. It means nothing on its own. */
+/**
+ * A heading such as "Do it yourself" is no term and shares no word with its text. On a slide, a logo or a joke can look
+ * like a term, so there the text has to speak of it.
+ */
 export function isAboutItsText(branch: Branch): boolean {
-  const words = wordsIn(branch);
-  return (
-    isTerm(branch.name.replace(/^the /i, "")) ||
-    [...subjectWordsOf(branch.name)].some((word) => hasKey(words, word))
-  );
+  const isHeading = !branch.sections.some(({ place }) => isSlide(place));
+  return (isHeading && isTerm(branch.name.replace(/^the /i, ""))) || isUsedIn(wordsIn(branch), branch.name);
 }
 
 /** The titles that their text uses most, in reading order. */
@@ -47,27 +48,12 @@ export function nameFromHeadings(branches: readonly Branch[], countMax: number):
   return name.length <= joinedCharactersMax ? name : (best[0]?.name ?? "");
 }
 
-/** The file's title if the text speaks of it, unlike "01learn obj". Otherwise its main headings or key terms, or nothing. */
-export async function nameFromText({ sections }: Branch): Promise<string> {
-  const passages = sections.flatMap((section) => section.passages);
-  const words = wordsIn({ sections });
-  const title = nameOf(passages[0]?.title ?? "");
-  const subjects = [...subjectWordsOf(title)];
-  if (!/[\d_]|\.\w/.test(title) && subjects.length > 0 && subjects.every((word) => hasKey(words, word)))
-    return capitalized(title);
-  const headings = nameFromHeadings(
-    sections.map((section) => ({ name: section.name, sections: [section] })),
-    2,
-  );
-  if (headings !== "") return headings;
-  const terms = (await keyTermsOf(passages))
-    .filter(({ isCertain }) => isCertain)
-    .map(({ term }) => ({ name: plainInlineText(term), uses: words.split(termKey(term)).length }))
-    .sort((one, other) => other.uses - one.uses);
-  return capitalized(
-    terms
-      .slice(0, 2)
-      .map(({ name }) => name)
-      .join(", "),
-  );
+/** "L07-slides-Sockets" gives "Sockets": the name from the first word that the text uses. Empty if it uses none, as for "scan0042". */
+export function nameFromFile(title: string, branch: Pick<Branch, "sections">): string {
+  const words = wordsIn(branch) + branch.sections.map(({ name }) => ` ${termKey(name)}`).join("");
+  const parts = nameOf(title).split(title.includes(" ") ? / +/ : /[_-]+/);
+  const start = parts.findIndex((part) => !/\d/.test(part) && isUsedIn(words, part));
+  if (start < 0) return "";
+  // A name with spaces was written for people, so it stays whole.
+  return capitalized(parts.slice(title.includes(" ") ? 0 : start).join(" "));
 }

@@ -1,24 +1,27 @@
 /** The topics of a course, from the structure inside its files: headings, bookmarks and runs of slides. */
 import { setImmediate } from "node:timers/promises";
+import { isSlide } from "#shared/place-address.ts";
 import { withoutInjections } from "../language-models/untrusted.ts";
 import { objectivesIn } from "../text-analysis/filler.ts";
 import { partsOf } from "../text-analysis/parts.ts";
 import { sharedCount, shareIn, termsOf } from "../text-analysis/wording.ts";
 import { type GuidePassage, isFramingTitle, nameOf } from "./headings.ts";
 import { type Branch, branchesOf, type Section, sectionsOf, sizeOf } from "./sections.ts";
-import { isAboutItsText, nameFromHeadings, nameFromText, subjectWordsOf } from "./topic-names.ts";
+import { isAboutItsText, nameFromFile, nameFromHeadings, subjectWordsOf } from "./topic-names.ts";
 
 /** Raise it when the same files give another guide. Every course is then read again. */
-export const guideVersion = 2;
+export const guideVersion = 3;
 
 export interface Topic<Passage = GuidePassage> extends Branch<Passage> {
   readonly sourceId: string;
+  /** Whether neither a title nor its file's name says what it's about. `name` is then the file's name all the same. */
+  readonly isUnnamed: boolean;
   /** Markdown. Another file can state them. */
   readonly objectives: { readonly text: string; readonly sourceId: string }[];
 }
 
 /** In characters. A topic is at least an eighth of its file, within these bounds. A longer one is divided if it can be. */
-const sizes = { least: 150, slide: 500, enough: 1_500, long: 7_000 };
+const sizes = { least: 150, slide: 500, enough: 1_500, long: 7_000, lecture: 30_000 };
 /** With more, only long files are divided. */
 const topicsMax = 120;
 /** More headings in a row are the titles of slides. */
@@ -37,14 +40,19 @@ export async function topicsOf<Passage extends GuidePassage>(
   const titles = Map.groupBy(files, ([, sections]) => titleOf(sections));
   const named = (sections: readonly Section<Passage>[]) => {
     const title = titleOf(sections);
-    return { name: (titles.get(title)?.length ?? 0) > editionsMax ? "" : nameOf(title), sections };
+    const file = { name: nameOf(title), sections };
+    const isGuess = sections.some(({ place }) => isSlide(place)) && !isAboutItsText(file);
+    return isGuess || (titles.get(title)?.length ?? 0) > editionsMax ? { name: "", sections } : file;
   };
   let topics: Topic<Passage>[] = [];
   for (const coarseness of [0, 1, 3, 9]) {
     topics = [];
     for (const [sourceId, sections] of files)
-      for (const branch of await topicsOfFile(named(sections), coarseness * sizes.long))
-        topics.push({ ...branch, sourceId, objectives: [] });
+      for (const branch of await topicsOfFile(named(sections), coarseness * sizes.long)) {
+        const title = sections[0]?.passages[0]?.title ?? "";
+        const name = branch.name || nameFromFile(title, { sections });
+        topics.push({ ...branch, name: name || title, isUnnamed: name === "", sourceId, objectives: [] });
+      }
     if (topics.length <= topicsMax) break;
   }
   await addObjectives(topics, passages);
@@ -85,11 +93,9 @@ async function topicsOfFile<Passage extends GuidePassage>(
   // Slides say the same in fewer words.
   const scale = sections.length > partsMax && size / sections.length < sizes.slide ? 0.5 : 1;
   const least = Math.min(scale * sizes.enough, Math.max(sizes.least, size / 8));
-  const topics =
-    size <= wholeSizeMax ? [file] : divided(file, depth, { least, long: Math.max(sizes.long, wholeSizeMax) });
-  const named = [];
-  for (const topic of topics) named.push({ ...topic, name: topic.name || (await nameFromText(topic)) });
-  return named.filter(({ name }) => name !== "");
+  return size <= wholeSizeMax
+    ? [file]
+    : divided(file, depth, { least, long: Math.max(sizes.long, wholeSizeMax) });
 }
 
 interface Bounds {
@@ -116,7 +122,8 @@ function divided<Passage extends GuidePassage>(
   const left = parts.filter((part) => !isTopic(part) && isAboutItsText(part));
   const isMuchLeft = sizeOf({ sections: left.flatMap(({ sections }) => sections) }) >= bounds.least;
   if (isMuchLeft && (whole.name === "" || (isLong(whole) && left.length > partsMax / 2)))
-    return chunksOf(parts, 3 * bounds.least);
+    // Where the subject changes is then a guess, and so are the names. Only a file with several lectures is worth that.
+    return sizeOf(whole) > sizes.lecture ? chunksOf(parts, 3 * bounds.least) : [whole];
   if (topics.length < (isLong(whole) ? 1 : 2)) return [whole];
   if (whole.name !== "" && (sizeOf(rest) >= bounds.least || left.length > 0))
     return isLong(whole) ? [rest, ...topics] : [whole];

@@ -10,8 +10,8 @@ import { on } from "#kernel/declare/event.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { skillOfPassage } from "#slices/skills/api.ts";
 import { practiceAnswered } from "./events.ts";
-import { roundPath } from "./paths.ts";
-import { loadStudent } from "./questions/student.ts";
+import { problemPath, roundPath } from "./paths.ts";
+import { loadStudying } from "./study/topics.ts";
 import type { PracticeTables } from "./tables.ts";
 
 /** A second try comes right after the solution was shown, so it proves nothing. */
@@ -54,24 +54,32 @@ export const lastPracticed = lastActive({
   },
 });
 
-/** "Quiz me on loops" leads to a round on the skill that is taught where the tutor found the topic. */
+/** "Quiz me on loops" leads to a problem, or else a round, on the skill that is taught where the tutor found the topic. */
 export const roundsForTutor = practiceOffers(
   async ({ database, actor, now, slices }, { courseId, places }) => {
     const db = tablesOf<PracticeTables>(database);
-    const { skills, questions } = await loadStudent({
-      db,
-      slices,
-      courseId,
-      studentId: personOf(actor).personId,
-      now,
-      isForGraders: isToldToOthers(actor),
-    });
-    if (places.length === 0) return questions.size === 0 ? null : { title: "", path: roundPath(courseId) };
-    const skill = places
-      .flatMap((place) => skillOfPassage([...skills.values()], place) ?? [])
-      .find(({ skillId }) => questions.has(skillId));
+    const studentId = personOf(actor).personId;
+    const practicing = { db, slices, courseId, studentId, now, isForGraders: isToldToOthers(actor) };
+    const { student, problems } = await loadStudying(practicing, actor);
+    const { skills, questions, catalog } = student;
+    const asked = places.flatMap((place) => skillOfPassage([...skills.values()], place) ?? []);
+    const open = problems.filter(
+      ({ state, skillId }) =>
+        state !== "solved" && state !== "missed" && !catalog.rules.excluded.has(skillId),
+    );
+    const [problem] =
+      places.length === 0
+        ? open
+        : asked.flatMap(({ skillId }) => open.filter((each) => each.skillId === skillId));
+    if (problem !== undefined) {
+      const title = `${problem.sheetTitle}, ${problem.label}`;
+      return { kind: "problem", title, path: problemPath(courseId, problem.problemId) };
+    }
+    if (places.length === 0)
+      return questions.size === 0 ? null : { kind: "round", title: "", path: roundPath(courseId) };
+    const skill = asked.find(({ skillId }) => questions.has(skillId));
     return skill === undefined
       ? null
-      : { title: skill.title, path: roundPath(courseId, { skill: skill.skillId }) };
+      : { kind: "round", title: skill.title, path: roundPath(courseId, { skill: skill.skillId }) };
   },
 );

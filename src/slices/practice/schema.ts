@@ -64,7 +64,7 @@ export const RoundQuestion = z
 export const TermStatus = z.enum(["suggested", "automatic", "approved"]).meta({
   id: "KeyTermStatus",
   description:
-    "Only staff see `suggested` terms. `automatic` ones are certain enough to be shown without review.",
+    "`suggested` terms wait for an instructor, and only staff see them. `automatic` ones were found by a sign that has proved reliable.",
 });
 export type TermStatus = z.output<typeof TermStatus>;
 

@@ -20,10 +20,11 @@ import {
   portableSheets,
 } from "./sheets/portable-sheets.ts";
 import type { ProblemSheetsTable, ProblemsTables } from "./tables.ts";
+import { searchedText } from "./work/find-slide.ts";
 import { confirmedProblems, openProblems } from "./work/open-problems.ts";
 import { withNoticed } from "./work/withheld.ts";
 
-/** Each finished part is one answer. Problems are matched to skills like the criteria of a rubric. */
+/** Each finished part is one answer. A problem belongs to the skill of the slide that teaches it. */
 export const problemEvidence = learningEvidence({
   kind: "problem",
   async ofStudents(database, { courseIds, studentIds }) {
@@ -56,11 +57,17 @@ export const problemEvidence = learningEvidence({
   criteria: {
     async inCourse(database, courseId) {
       const problems = await confirmedProblems(database, courseId);
+      const sources = await sheetFiles.list(tablesOf<ProblemsTables>(database), {
+        course_id: courseId,
+        name: "source",
+      });
+      const sheetHashes = sources.map(({ sha256 }) => sha256);
       return problems.map(({ id, label, text, sheet }) => ({
         id,
         activityId: "",
         title: `${sheet.title}, ${label}`,
         description: text,
+        lookup: { moduleId: sheet.module_id, question: searchedText(text), sheetHashes },
       }));
     },
     changedBy: [problemsChanged],

@@ -14,6 +14,7 @@ import {
 } from "#slices/activities/api.ts";
 import { attendedCourses, courseIdField } from "#slices/courses/api.ts";
 import { timeZonesOf } from "#slices/identity/api.ts";
+import { countWaitingCards } from "#slices/practice/api.ts";
 import { type Courses, courseLabelOf, dueItems, newGrades, newsItemOf } from "./due-items.ts";
 import { type NewsItem, newsMax, recentMax, Today, waitingMax } from "./schema.ts";
 import { liveThings, newThings, type Sources, startedReading, waitingQuestions } from "./sources.ts";
@@ -22,7 +23,7 @@ import { isNewVisit, newsSince } from "./visits.ts";
 
 /**
  * Returns the home page: what is due, what is new, where you left off, and what instructors have to do. Reads one
- * snapshot with a fixed number of queries . It changes nothing; `recordVisit` records the visit.
+ * snapshot with a fixed number of queries, and a few for each course with suggested cards. It changes nothing; `recordVisit` records the visit.
  * Archived courses are left out.
  */
 export const getToday = operation({
@@ -97,6 +98,11 @@ export const getToday = operation({
         ...one,
         threadId: id,
         ...courseLabelOf(courses, one.courseId),
+      })),
+      cards: (await countWaitingCards(db, taught)).map(({ courseId, count }) => ({
+        count,
+        path: `/courses/${courseId}/guide#waiting`,
+        ...courseLabelOf(courses, courseId),
       })),
     };
   },

@@ -114,6 +114,10 @@ const WaitingRegradeRequests = z
   })
   .meta({ id: "WaitingRegradeRequests" });
 
+const WaitingCards = z
+  .object({ ...CourseLabel, count: z.int(), path: pathField })
+  .meta({ id: "WaitingCards" });
+
 export const WaitingQuestion = z
   .object({
     ...CourseLabel,
@@ -144,6 +148,9 @@ export const Today = z
     grading: z.array(WaitingGrading).meta({ description: "For people who teach: longest waiting first." }),
     live: z.array(LiveItem).meta({ description: "What you can join right now, such as a live class." }),
     threads: z.array(WaitingQuestion).meta({ description: "For people who teach: longest waiting first." }),
+    cards: z
+      .array(WaitingCards)
+      .meta({ description: "For people who teach: flashcards that students only get once you keep them." }),
   })
   .meta({ id: "Today" });
 

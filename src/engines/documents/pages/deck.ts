@@ -21,16 +21,21 @@ export function blocksOfPdf(pages: readonly PrintedPage[]): Block[] {
   return slides.length > pages.length / 2 ? blocksOfDeck(withoutNavigation(pages)) : blocksOfPages(pages);
 }
 
-/** Without small print that half of the slides have in one column, such as Beamer's bar with the talk's sections. */
-function withoutNavigation(pages: readonly PrintedPage[]): PrintedPage[] {
+/** Returns a function that is true for a line that half of the slides have in one column. */
+function repeatsIn(pages: readonly PrintedPage[]): (line: Line) => boolean {
   const keyOf = ({ left, text }: Line) => `${Math.round(left)} ${text}`;
   const uses = Map.groupBy(
     pages.flatMap(({ lines }) => [...new Set(lines.map(keyOf))]),
     (key) => key,
   );
-  const isRepeated = (line: Line) =>
+  return (line) =>
     hasWord(line.text) &&
     (uses.get(keyOf(line))?.length ?? 0) >= Math.max(footer.repeatsMin, pages.length / 2);
+}
+
+/** Without repeated small print, such as Beamer's bar with the talk's sections. */
+function withoutNavigation(pages: readonly PrintedPage[]): PrintedPage[] {
+  const isRepeated = repeatsIn(pages);
   const bodySize = usualSize(pages.flatMap(({ lines }) => lines).filter((line) => !isRepeated(line)));
   const isContent = (line: Line) => line.size >= bodySize || !isRepeated(line);
   return pages.map((page) => ({ ...page, lines: page.lines.filter(isContent) }));
@@ -38,9 +43,19 @@ function withoutNavigation(pages: readonly PrintedPage[]): PrintedPage[] {
 
 function blocksOfDeck(pages: readonly PrintedPage[]): Block[] {
   const join = lineJoiner([]);
+  const isRepeated = repeatsIn(pages);
+  const bodySize = usualSize(pages.flatMap(({ lines }) => lines));
+  // Among typed slides, the text of a picture is a logo or a screenshot.
+  const isTyped =
+    pages.filter(({ lines }) => lines.some((line) => !line.isRecognized)).length > pages.length / 2;
   const titled = pages.map((page) => {
-    const own = titleLines(page);
-    const lines = page.lines.filter((line) => !own.includes(line));
+    const candidates = page.lines.filter((line) => !isTyped || !line.isRecognized);
+    const top = titleLines({ ...page, lines: candidates });
+    const header = top.filter(isRepeated);
+    // A running header gives way to the slide's own title.
+    const below = titleLines({ ...page, lines: candidates.filter((line) => !header.includes(line)) });
+    const own = below.some((line) => top.includes(line) || line.size > bodySize) ? below : top;
+    const lines = page.lines.filter((line) => !own.includes(line) && !header.includes(line));
     return { ...page, lines, title: join(own.map(({ text }) => text)) };
   });
   // The number in a footer can count build steps too.

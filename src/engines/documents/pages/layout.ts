@@ -13,6 +13,8 @@ export interface Line {
   /** The size of its font. */
   readonly size: number;
   readonly isMonospace: boolean;
+  /** Whether OCR has read it from a picture on the page. */
+  readonly isRecognized?: true;
   /** What it is, if it's only shown as a picture of the page. */
   readonly picture?: "formula" | "figure";
   /** For a figure, its labels without the numbers and titles along its axes. */

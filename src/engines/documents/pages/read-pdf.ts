@@ -44,7 +44,8 @@ export async function readPdf(pdf: OpenPdf, withOcr: boolean, pagesMax: number):
     if (!withOcr) hasScans = Boolean((await onPage(await pdf.withPictures(), number, scanIdsOf))?.length);
     else
       for (const scan of (await onPage(await pdf.withPictures(), number, scansOf)) ?? []) {
-        lines.push(...(await recognize(scan, bodySize)).lines);
+        for (const line of (await recognize(scan, bodySize)).lines)
+          lines.push({ ...line, isRecognized: true });
         // Lets the parent stop us if the file was deleted in the meantime.
         await handOver([]);
       }

@@ -28,7 +28,6 @@ interface ExtractQuery {
   readonly ids?: readonly string[] | undefined;
 }
 
-/** Where several materials define a term, the first of the highest rank is used. */
 const ranks: Readonly<Record<Extract["status"], number>> = { suggested: 0, automatic: 1, approved: 2 };
 
 /**
@@ -61,18 +60,28 @@ export async function currentExtracts(
     .execute();
   const byMaterial = Map.groupBy(rows, ({ materialId }) => materialId);
   const topicOf = await loadTopicFinder(db, courseId);
-  const extracts = new Map<string, Extract>();
+  const extracts: Extract[] = [];
   for (const { materialId, revision, title } of materials)
     if (sources.get(materialId)?.revision === revision)
       for (const row of byMaterial.get(materialId) ?? []) {
         const skillId = topicOf(row);
-        const earlier = extracts.get(row.termId);
-        if (skillId === null || (earlier !== undefined && ranks[earlier.status] >= ranks[row.status]))
-          continue;
-        extracts.delete(row.termId);
-        extracts.set(row.termId, { ...row, skillId, materialTitle: title });
+        if (skillId !== null) extracts.push({ ...row, skillId, materialTitle: title });
       }
-  return [...extracts.values()];
+  return bestOfEachTerm(extracts);
+}
+
+/** Where several materials define a term, the first of the highest rank is used. */
+export function bestOfEachTerm<One extends Pick<Extract, "termId" | "status">>(
+  extracts: readonly One[],
+): One[] {
+  const best = new Map<string, One>();
+  for (const extract of extracts) {
+    const earlier = best.get(extract.termId);
+    if (earlier !== undefined && ranks[earlier.status] >= ranks[extract.status]) continue;
+    best.delete(extract.termId);
+    best.set(extract.termId, extract);
+  }
+  return [...best.values()];
 }
 
 /** The materials that have been read, by id. */

@@ -2,7 +2,10 @@
 import { hash } from "node:crypto";
 import { setImmediate } from "node:timers/promises";
 import { seededRandom } from "#base/random.ts";
-import type { Embedder } from "#engines/embedder/port.ts";
+import { type Embedder, noEmbedder } from "#engines/embedder/port.ts";
+import { keyTermsOf } from "#engines/guide/key-terms.ts";
+import { isReliable } from "#engines/guide/signs.ts";
+import { type SlideTerm, withSlideTerms } from "#engines/guide/slide-terms.ts";
 import { hasKey, termKey } from "#engines/guide/usage.ts";
 import { capitalized } from "#engines/text-analysis/statements.ts";
 import { plainInlineText } from "#shared/text/plain-text.ts";
@@ -19,10 +22,9 @@ import type { PracticeExtractsTable, PracticeTermsTable } from "../tables.ts";
 
 export type NewExtract = Omit<PracticeExtractsTable, "course_id" | "position">;
 
-/** A card with a slide on its back needs no sentence that stands alone. A question does. */
-type FoundTerm = CourseTerm & { readonly isDefinedBySlide?: true };
+type FoundTerm = SlideTerm<IndexedPassage>;
 
-interface DecidedTerm extends CourseTerm {
+interface DecidedTerm extends FoundTerm {
   readonly id: string;
   readonly status: TermStatus;
   readonly skillId: string;
@@ -34,9 +36,11 @@ const idOf = (kind: NewExtract["kind"], text: string) =>
 /** The id of a term's card. */
 export const termIdOf = (term: string): string => idOf("card", plainInlineText(term));
 
-/** The same terms and decisions always give the same extracts. A suggested term has no question, and is no wrong option. */
+/**
+ * All that the job makes from the passages of a course, so `npm run eval -- --study` measures this very code. The same
+ * passages and decisions always give the same extracts. A suggested term is no wrong option of a question that students get.
+ */
 export async function makeExtracts(
-  found: readonly FoundTerm[],
   decisions: readonly PracticeTermsTable[],
   tools: {
     readonly passages: readonly IndexedPassage[];
@@ -44,7 +48,12 @@ export async function makeExtracts(
     readonly signal: AbortSignal;
   },
 ): Promise<NewExtract[]> {
-  const best = new Set(found.toSorted((one, other) => other.score - one.score).slice(0, termsMax));
+  const found = await withSlideTerms(await keyTermsOf(tools.passages, "file"), tools.passages);
+  const best = new Set(
+    found
+      .toSorted((one, other) => Number(other.isCertain) - Number(one.isCertain) || other.score - one.score)
+      .slice(0, termsMax),
+  );
   const terms = withDecisions(
     found.filter((term) => best.has(term)),
     decisions,
@@ -58,6 +67,9 @@ export async function makeExtracts(
     terms.filter(({ isCertain }) => isCertain),
     tools,
   );
+  // Instructors see a question before they keep its term. It gets its final options once they have.
+  const asKept = new Map(terms.map((term) => [term, { ...term, isCertain: true }]));
+  const preview = await termAsker([...asKept.values()], { ...tools, embedder: noEmbedder });
   const extracts: NewExtract[] = [];
   for (const term of terms) {
     await setImmediate();
@@ -82,7 +94,8 @@ export async function makeExtracts(
     });
     // No question may bring back a wording that an instructor has replaced.
     if (status !== "approved" && written.some((row) => row.id === id)) continue;
-    const question = term.isCertain ? await ask(term) : null;
+    if (term.isDefinedBySlide) continue;
+    const question = await (term.isCertain ? ask(term) : preview(asKept.get(term) ?? term));
     const wording = question && withOptions(question);
     if (question === null || wording === null) continue;
     const rivals = question.rivals.flatMap((rival) => {
@@ -93,6 +106,8 @@ export async function makeExtracts(
       ...shared,
       id: idOf("question", `${question.text}\n${question.key}`),
       kind: "question",
+      status:
+        status === "automatic" && !isReliable(wording.isGap ? "gap" : "description") ? "suggested" : status,
       prompt: excerptOf(contentOfQuestion({ ...wording, explanation: "" }, seededRandom(1))),
       content: "",
       question: { ...question, rivals },
@@ -122,13 +137,10 @@ export function withDecisions(
       decided.material_id !== term.passage.sourceId &&
       materialIds.has(decided.material_id);
     const row = isElsewhere ? undefined : decided;
-    if (row?.decision === "written") return { ...term, ...asWritten(row) };
+    const { isDefinedBySlide: _, ...worded } = term;
+    if (row?.decision === "written") return { ...worded, ...asWritten(row) };
     const status =
-      row?.definition === term.definition
-        ? "approved"
-        : term.isCertain || term.isDefinedBySlide
-          ? "automatic"
-          : "suggested";
+      row?.definition === term.definition ? "approved" : term.isCertain ? "automatic" : "suggested";
     return { ...term, id, status, isCertain: term.isCertain || status === "approved", skillId: "" };
   });
 }
@@ -142,5 +154,5 @@ function asWritten({ id, term, definition, skill_id: skillId }: PracticeTermsTab
 function ownTerm(row: PracticeTermsTable): DecidedTerm {
   const { material_id: sourceId, heading } = row;
   const passage = { sourceId, heading, title: "", place: "", text: "", markdown: "" };
-  return { ...asWritten(row), passage, heading, alias: null, quote: "", score: 0 };
+  return { ...asWritten(row), passage, heading, alias: null, quote: "", score: 0, sign: "glossary" };
 }

@@ -4,8 +4,6 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { batchesOf } from "#base/batches.ts";
 import { isSameJson } from "#base/json.ts";
-import { keyTermsOf } from "#engines/guide/key-terms.ts";
-import { withSlideTerms } from "#engines/guide/slide-terms.ts";
 import { guideVersion } from "#engines/guide/topics.ts";
 import type { Database } from "#engines/store/port.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
@@ -57,15 +55,7 @@ export const readMaterials = job({
       passages.reduce((sum, { markdown }) => sum + markdown.length, 0),
     );
     if (materials.every(({ materialId }) => sources.get(materialId)?.edition === edition)) return {};
-    const extracts = await makeExtracts(
-      await withSlideTerms(await keyTermsOf(passages, "file"), passages),
-      decisions,
-      {
-        passages,
-        embedder: services.embedder,
-        signal,
-      },
-    );
+    const extracts = await makeExtracts(decisions, { passages, embedder: services.embedder, signal });
     for (const id of excludedAmong(extracts))
       await write(({ tx }) =>
         storeRule(tx, { course_id: courseId, subject_id: id, kind: "extract", rule: "excluded" }),

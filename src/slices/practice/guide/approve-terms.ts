@@ -12,7 +12,7 @@ const termsAtOnce = 100;
 /** It holds for the definition as it is now. One that changes with a new version of its file needs another look. */
 export const approveTerms = operation({
   name: "practice.approveTerms",
-  summary: "Marks key terms as reviewed. Suggested ones then reach students too.",
+  summary: "Keeps key terms with their questions. Suggested ones then reach students too.",
   kind: "command",
   input: z.strictObject({
     courseId: courseIdField,

@@ -12,9 +12,11 @@ import { practiceRulesOf, ruleOf } from "../rules/rules.ts";
 import { Rule } from "../schema.ts";
 import { operation, type PracticeTables } from "../tables.ts";
 import { chapterFields, GuideInput, loadChapter, shownTerm, termFields, topicFields } from "./chapters.ts";
+import { waitingAmong } from "./waiting.ts";
 
 const samplesPerTopic = 2;
 const reportsMax = 50;
+const waitingMax = 20;
 
 const ReviewedTerm = z.object({ ...termFields, isDropped: z.boolean() }).meta({ id: "ReviewedTerm" });
 
@@ -39,6 +41,14 @@ const ReviewedTopic = z
   })
   .meta({ id: "ReviewedTopic" });
 
+const WaitingTerm = z
+  .object({
+    ...termFields,
+    materialTitle: z.string(),
+    question: SampleQuestion.nullable().meta({ description: "Students get it too, once the term is kept." }),
+  })
+  .meta({ id: "WaitingTerm" });
+
 const Report = z
   .object({
     subjectId: z.string(),
@@ -56,13 +66,17 @@ const Report = z
 export const getGuideReview = operation({
   name: "practice.getGuideReview",
   summary:
-    "Gets the study guide of a module for review, with sample questions and what students have reported.",
+    "Gets the study guide of a module for review, with sample questions, what waits for you, and what students have reported.",
   kind: "read",
   input: GuideInput,
   output: z.object({
     ...chapterFields,
     topics: z.array(ReviewedTopic),
     reports: z.array(Report).meta({ description: "Of the whole course, the most reported first." }),
+    waiting: z.array(WaitingTerm).meta({
+      description: `The first ${waitingMax} terms of the whole course whose card or question waits for \`approveTerms\`.`,
+    }),
+    waitingCount: z.int(),
   }),
   policy: isCourseStaff,
   async handle({ input, db }) {
@@ -71,7 +85,8 @@ export const getGuideReview = operation({
     const materials = await listMaterialOutline(db, courseId);
     const cards = await currentExtracts(db, { courseId, materials, kind: "card" });
     const isInUse = (extract: Extract) => reachesStudents(extract, rules);
-    const questions = (await currentExtracts(db, { courseId, materials, kind: "question" })).filter(isInUse);
+    const allQuestions = await currentExtracts(db, { courseId, materials, kind: "question" });
+    const questions = allQuestions.filter(isInUse);
     const byTerm = new Map(questions.map((question) => [question.termId, question]));
     const termIds = new Set(cards.filter(isInUse).map(({ id }) => id));
     const chapter = await loadChapter(db, input, {
@@ -93,9 +108,34 @@ export const getGuideReview = operation({
       topics.push({ ...topic, terms, questions: asked.length, samples, rule: ruleOf(rules, topic.skillId) });
     }
     const reports = await reportsIn(db, courseId, [...cards.filter(isInUse), ...questions], rules.excluded);
-    return { ...chapter, topics, reports };
+    const waiting = waitingAmong(cards, allQuestions, rules);
+    const options = new Set([...termIds, ...waiting.map(({ card }) => card.id)]);
+    const shown = await openWaiting(db, courseId, waiting.slice(0, waitingMax), options);
+    return { ...chapter, topics, reports, waiting: shown, waitingCount: waiting.length };
   },
 });
+
+/** Each card with the question that keeping it would add. `termIds` can be its wrong options. */
+async function openWaiting(
+  db: Kysely<PracticeTables>,
+  courseId: string,
+  waiting: ReturnType<typeof waitingAmong>,
+  termIds: ReadonlySet<string>,
+): Promise<z.output<typeof WaitingTerm>[]> {
+  const cards = waiting.map(({ card }) => card);
+  const own = waiting.flatMap(({ question }) => question ?? []);
+  const samples = new Map(
+    (await openExtracts(db, courseId, own)).map((extract) => {
+      const sample = sampleOf(extract, termIds);
+      return [extract.termId, sample && { questionId: extract.id, ...sample }];
+    }),
+  );
+  return (await openExtracts(db, courseId, cards)).map((card) => ({
+    ...shownTerm(card),
+    materialTitle: card.materialTitle,
+    question: samples.get(card.id) ?? null,
+  }));
+}
 
 /** What students no longer get needs no decision, and is left out. */
 async function reportsIn(

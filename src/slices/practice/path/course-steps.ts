@@ -181,13 +181,15 @@ async function plannedSteps(
     }));
 }
 
-/** A new problem comes early if the student has begun its topic, and otherwise after the reading. */
+/** A new problem comes early if the student has begun its topic or read what teaches it, and otherwise after the reading. */
 function problemSteps({ courseId }: Practicing, { student, problems }: Studying): Step[] {
+  const read = new Set(student.catalog.reading.flatMap(({ id, state }) => (state === "read" ? id : [])));
   return problems.flatMap((problem): Step | [] => {
     const { problemId, state, skillId, sheetTitle, label } = problem;
     if (state === "solved" || state === "missed" || student.catalog.rules.excluded.has(skillId)) return [];
-    const level = student.skills.get(skillId)?.level ?? "not_started";
-    const ifNew = student.isPersonalized && level !== "not_started" ? "problem_ready" : "outline";
+    const { level = "not_started", sources = [] } = student.skills.get(skillId) ?? {};
+    const isBegun = level !== "not_started" || sources.some(({ materialId }) => read.has(materialId));
+    const ifNew = student.isPersonalized && isBegun ? "problem_ready" : "outline";
     return {
       kind: "problem",
       reason: state === "new" ? ifNew : `problem_${state}`,

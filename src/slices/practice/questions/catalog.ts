@@ -80,12 +80,14 @@ export async function loadCatalog(practicing: Practicing, loadedReading?: readon
 }
 
 /** Whether students get an extract once they can open its material. */
-export function reachesStudents(
-  { id, termId, skillId, materialId, status }: Extract,
+export const reachesStudents = (extract: Extract, rules: PracticeRules): boolean =>
+  extract.status !== "suggested" && !isExcluded(extract, rules);
+
+/** Whether an instructor has dropped it or its term, or left its topic or material out of practice. */
+export const isExcluded = (
+  { id, termId, skillId, materialId }: Extract,
   { excluded }: PracticeRules,
-): boolean {
-  return status !== "suggested" && ![id, termId, skillId, materialId].some((each) => excluded.has(each));
-}
+): boolean => [id, termId, skillId, materialId].some((each) => excluded.has(each));
 
 async function bankQuestions(
   practicing: Practicing,

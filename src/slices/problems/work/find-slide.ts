@@ -12,6 +12,16 @@ import { requireOpenProblem } from "./open-problems.ts";
 
 const searchedLengthMax = 500;
 const passagesMax = 8;
+/** Without a score by meaning, such as outside English: the share of a problem's words that one passage must have. */
+const coverageMin = 0.3;
+
+/** A long problem names its subject first, and asks its question last. */
+export function searchedText(text: string): string {
+  const half = searchedLengthMax / 2;
+  return (
+    text.length <= searchedLengthMax ? text : `${text.slice(0, half)} ${text.slice(-half)}`
+  ).toWellFormed();
+}
 
 /** It only searches what the student can open, and never with the words of the solution. */
 export const findSlide = operation({
@@ -46,22 +56,17 @@ export const findSlide = operation({
       sources: await sheetFiles.list(db, { course_id: courseId, name: "source" }),
     }));
     const text = row.parts.find(({ partId }) => partId === input.partId)?.text ?? row.text;
-    // A long problem names its subject first, and asks its question last.
-    const question =
-      text.length <= searchedLengthMax
-        ? text
-        : `${text.slice(0, searchedLengthMax / 2)} ${text.slice(-searchedLengthMax / 2)}`;
     const found = await retrieve(context, {
       courseId,
-      question: question.toWellFormed(),
+      question: searchedText(text),
       kinds: [materialSubject.kind],
       limit: passagesMax,
     });
     const teaching = found.passages.filter(
       ({ version }) => !sources.some(({ sha256 }) => sha256 === version),
     );
-    const { relevance, gate } = found;
-    const isSure = relevance !== null && gate !== null && relevance >= gate.answer;
+    const { relevance, gate, coverage } = found;
+    const isSure = relevance === null || gate === null ? coverage >= coverageMin : relevance >= gate.answer;
     const passages = (await stillReadable(context, teaching))
       .slice(0, 3)
       .map(({ sourceId, title, heading, place, markdown }) => ({

@@ -138,6 +138,6 @@ async function describeSkills(
       (parts.get(skillId) ?? []).flatMap(({ origin }) => byOrigin.get(origin) ?? []).join(" ") ||
       taughtText(own.flatMap(({ passages }) => passages));
     // Questions are often filed under the name of their module.
-    return { skillId, moduleId, title, text: `${moduleTitle}. ${text}` };
+    return { skillId, moduleId, title, sources, text: `${moduleTitle}. ${text}` };
   });
 }

@@ -1,4 +1,4 @@
-/** Matches the questions and rubric criteria of a course to its skills. An instructor's choice is never changed. */
+/** Matches the questions, problems and rubric criteria of a course to its skills. An instructor's choice is never changed. */
 
 import { type GradedCriterion, learningEvidence } from "#contributions/evidence.ts";
 import type { Database } from "#engines/store/port.ts";
@@ -9,10 +9,12 @@ import { activityPositions } from "#slices/activities/api.ts";
 import { isLiveCourse } from "#slices/courses/api.ts";
 import { itemTexts } from "#slices/question-bank/api.ts";
 import type { SkillMatchesTable, SkillsTables } from "../tables.ts";
+import { skillOfProblem } from "./file-problems.ts";
 import { createMatcher, type DescribedSkill, type MatchedText, type WordScores } from "./similarity.ts";
 
 type Run = JobRun<SkillsTables, { readonly courseId: string }>;
-type Task = MatchedText & { readonly id: string; readonly kind: SkillMatchesTable["kind"] };
+type Task = MatchedText &
+  Pick<GradedCriterion, "lookup"> & { readonly id: string; readonly kind: SkillMatchesTable["kind"] };
 
 const tasksPerStep = 48;
 const taskCharactersMax = 1_000;
@@ -36,8 +38,8 @@ export async function matchTasks(
   const { courseId } = run.input;
   const matcher = await createMatcher(run.services.embedder, skills, byWords);
   const skillsEdition = editionOf(...skills.flatMap(({ skillId, title }) => [skillId, title]));
-  const fingerprintOf = ({ text, moduleId = "" }: Task, modelId: string) =>
-    editionOf(skillsEdition, modelId, moduleId, text);
+  const fingerprintOf = ({ text, moduleId = "", lookup }: Task, modelId: string) =>
+    editionOf(skillsEdition, modelId, moduleId, text, ...(lookup ? [lookup.moduleId, lookup.question] : []));
   let hasChanged = false;
   for await (const tasks of taskPages(run, skills)) {
     const rows = await run.read((db) =>
@@ -59,6 +61,8 @@ export async function matchTasks(
     });
     if (stale.length === 0) continue;
     const { skillIds, modelId } = await matcher.match(stale);
+    for (const [at, { lookup }] of stale.entries())
+      if (lookup !== undefined) skillIds[at] = await skillOfProblem(run, skills, lookup);
     const matches = stale.map((task, at) => ({
       course_id: courseId,
       task_id: task.id,
@@ -107,10 +111,13 @@ async function* taskPages(run: Run, skills: readonly DescribedSkill[]): AsyncGen
     positions: await activityPositions(db, courseId),
   }));
   for (let start = 0; start < criteria.length; start += tasksPerStep)
-    yield criteria.slice(start, start + tasksPerStep).map(({ id, activityId, title, description }) => ({
-      id,
-      kind: "criterion",
-      text: `${title} ${description}`.slice(0, taskCharactersMax),
-      moduleId: skills.find(({ moduleId }) => moduleId === positions.get(activityId)?.moduleId)?.moduleId,
-    }));
+    yield criteria
+      .slice(start, start + tasksPerStep)
+      .map(({ id, activityId, title, description, lookup }) => ({
+        id,
+        ...(lookup && { lookup }),
+        kind: "criterion",
+        text: `${title} ${description}`.slice(0, taskCharactersMax),
+        moduleId: skills.find(({ moduleId }) => moduleId === positions.get(activityId)?.moduleId)?.moduleId,
+      }));
 }

@@ -34,7 +34,8 @@ const topicCharactersMax = 12_000;
 const sectionsMax = 60;
 
 /**
- * In the order of `modules`, which are titles by id. A module without topics, such as one of videos, is a skill itself.
+ * In the order of `modules`, which are titles by id. A module without topics, such as one of videos, is a skill itself,
+ * and a topic without a name gets that of its module.
  * `origins` are those of the stored skills, which say where instructors have split a topic.
  */
 export async function proposeSkills(
@@ -52,7 +53,10 @@ export async function proposeSkills(
     const own = byModule.get(moduleId) ?? [];
     const skills = own.flatMap((material) =>
       (topics.get(material.materialId) ?? []).flatMap((topic) =>
-        skillsOfTopic(topic, material, { origins, editions }),
+        skillsOfTopic(topic.isUnnamed && title !== "" ? { ...topic, name: title } : topic, material, {
+          origins,
+          editions,
+        }),
       ),
     );
     if (skills.length > 0 || moduleId === "") return merged(skills, origins);
@@ -100,12 +104,16 @@ function skillsOfTopic(
     origin,
     moduleId,
     title,
-    sources: [
-      { materialId, ...spanOf(sections.slice(0, sectionsMax)), ...(isDraft && { draftEdition: edition }) },
-    ],
+    sources: [{ materialId, ...spanOfSome(sections), ...(isDraft && { draftEdition: edition }) }],
     outline: { sections: sections.slice(0, sectionsMax), objectives: at === 0 ? objectives : [] },
     text: taughtText(passages),
   }));
+}
+
+/** With too many sections to list, it also gets whatever no other skill of its material has. */
+function spanOfSome(sections: readonly SkillSection[]) {
+  const { moreHeadings = [], ...start } = spanOf(sections.slice(0, sectionsMax));
+  return { ...start, moreHeadings: sections.length > sectionsMax ? [...moreHeadings, ""] : moreHeadings };
 }
 
 /** Skills with the same title become one, such as those of slides and notes, or of two editions of a chapter. */

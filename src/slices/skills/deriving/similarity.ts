@@ -2,12 +2,14 @@
 import { setImmediate } from "node:timers/promises";
 import { cosine, type Embedder } from "#engines/embedder/port.ts";
 import { searchTerms } from "#slices/search/api.ts";
+import type { SkillSource } from "../stored-values.ts";
 
 export interface DescribedSkill {
   readonly skillId: string;
   readonly moduleId: string;
   readonly title: string;
   readonly text: string;
+  readonly sources: readonly SkillSource[];
 }
 
 /** A skill's title says more about it than any one sentence of its text. */

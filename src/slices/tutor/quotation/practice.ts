@@ -1,21 +1,16 @@
-/** Lets students test themselves: in a round of practice, or by recalling what a term means and then looking it up. */
+/** Lets students test themselves with a problem or a round of practice. */
 
-import { definedTermsIn } from "#engines/text-analysis/defined-terms.ts";
 import { translatable } from "#shared/languages.ts";
-import { plainText } from "#shared/text/plain-text.ts";
-import type { Passage } from "#slices/search/api.ts";
 import type { Chunks, Verdict } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Message, Tools } from "../pipeline/tools.ts";
 import { findEvidence } from "./evidence.ts";
 import { reply } from "./nothing-found.ts";
-import { explaining } from "./summary.ts";
 
-const termsMax = 4;
 const passagesMax = 30;
 /** Later passages only mention the topic. */
 const placesMax = 3;
 
-/** Offers a round. If there are no questions, it offers the terms that the course introduces on the topic. */
+/** It asks nothing of its own, because the words that a text emphasizes are often no terms. */
 export async function* offerPractice(
   message: Message,
   tools: Tools,
@@ -32,7 +27,9 @@ export async function* offerPractice(
   if (round) {
     const verdict = yield* reply(
       "small_talk",
-      "Here's a short round, with feedback after each answer. It isn't graded.",
+      round.kind === "problem"
+        ? "Here's a problem from your course, to work step by step. It isn't graded."
+        : "Here's a short round, with feedback after each answer. It isn't graded.",
     );
     yield {
       link: {
@@ -43,23 +40,9 @@ export async function* offerPractice(
     };
     return verdict;
   }
-  const terms = [...new Set(readable.flatMap(markedTerms))].slice(0, termsMax);
-  const verdict = yield* terms.length === 0
-    ? reply(
-        "small_talk",
-        "You can test yourself: explain a topic in your own words, then ask me about it and compare. For some terms to try, name a topic: “Quiz me on …”.",
-        await tools.topics(),
-      )
-    : reply(
-        "small_talk",
-        "Test yourself: explain each of these in your own words, without looking. Then choose it to compare with the course.",
-      );
-  for (const label of terms) yield { choice: { label, question: `What is meant by ${label}?` } };
-  return verdict;
-}
-
-function markedTerms({ markdown, heading }: Passage): string[] {
-  return explaining(markdown, heading)
-    .flatMap((part) => definedTermsIn(part.markdown))
-    .flatMap(({ term, isMarked }) => (isMarked ? plainText(term) : []));
+  return yield* reply(
+    "small_talk",
+    "There's nothing to practice on this yet. You can still test yourself: explain a topic in your own words, then ask me about it and compare.",
+    await tools.topics(),
+  );
 }

@@ -115,7 +115,7 @@ export function News({ today: { news, newsSince }, isInCourse }: ListProps) {
 }
 
 /** Everything that waits for an instructor, longest first. */
-function Waiting({ today: { grading, regradeRequests = [], threads }, isInCourse }: ListProps) {
+function Waiting({ today: { grading, regradeRequests = [], threads, cards = [] }, isInCourse }: ListProps) {
   const tasks = [
     ...grading.map(({ path, toGrade, toRelease, ...work }) => ({
       ...work,
@@ -143,6 +143,15 @@ function Waiting({ today: { grading, regradeRequests = [], threads }, isInCourse
       href: `/courses/${thread.courseId}/forum/${thread.threadId}`,
       act: "answer" as const,
       facts: [text("today.asked", { when: relativeText(thread.waitingSince) })],
+    })),
+    // No student is waiting for these, so they come last.
+    ...cards.map(({ path, count, courseCode }) => ({
+      courseCode,
+      title: text("today.cards"),
+      href: path,
+      act: "review" as const,
+      waitingSince: Number.MAX_SAFE_INTEGER,
+      facts: [text("today.toReview", { number: count })],
     })),
   ].sort((one, other) => one.waitingSince - other.waitingSince);
   return (

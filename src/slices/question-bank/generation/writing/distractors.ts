@@ -1,4 +1,4 @@
-/** Wrong options are other key terms: of the same kind as the answer, near in meaning, and never a synonym. */
+/** Wrong options are other key terms that are certain or reviewed: of the same kind as the answer, near in meaning, and never a synonym. */
 
 import { cosine, type Embedder } from "#engines/embedder/port.ts";
 import { hasKey, termKey } from "#engines/guide/usage.ts";
@@ -17,7 +17,7 @@ const rivalsMax = 12;
 /** Returns a function that finds the rivals of a fact, the most plausible first. */
 export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embedder: Embedder) {
   const byAnswer = Map.groupBy(
-    facts.toSorted((a, b) => b.term.score - a.term.score),
+    facts.filter(({ term }) => term.isCertain).toSorted((a, b) => b.term.score - a.term.score),
     ({ answer }) => termKey(answer),
   );
   const byKind = Map.groupBy(
@@ -71,7 +71,6 @@ export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embe
       0.3 * Number(Math.abs(other.answer.length - fact.answer.length) < 6) +
       // If the sentence has a word of the answer, it should have one of a wrong option too.
       Number(isEchoed(fact) && isEchoed(other)) +
-      2 * Number(other.term.isCertain) +
       0.3 * Number(other.term.passage.sourceId === fact.term.passage.sourceId);
     const rivals: Fact[] = [];
     const scored = near.map((other) => ({ other, score: fit(other) }));

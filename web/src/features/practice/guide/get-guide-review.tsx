@@ -1,4 +1,4 @@
-/** The instructor's study guide: what students have reported, and a module's topics to review. */
+/** The instructor's study guide: what students have reported, what waits, and a module's topics to review. */
 
 import { Link } from "@tanstack/react-router";
 import { useState } from "react";
@@ -18,12 +18,12 @@ import { UnmatchedTasks } from "../../skills/map/list-skill-tasks.tsx";
 import { RemovedSkills } from "../../skills/map/set-skill-removed.tsx";
 import { type CourseMap, SkillDialog } from "../../skills/map/skill-dialog.tsx";
 import { Subjects, subjectLists } from "../rules/list-subjects.tsx";
-import { CardDrafts } from "./card-drafts.tsx";
 import { TermDialog } from "./dialogs.tsx";
 import { type GuideAddress, GuideHead } from "./guide-elements.tsx";
 import { ReviewedTopic } from "./reviewed-topic.tsx";
 import { DraftAll, MaterialRoles } from "./sources.tsx";
 import { type Changes, isIncluded, type Review, useChanges } from "./use-changes.ts";
+import { WaitingCards } from "./waiting.tsx";
 
 /** One round. A larger module needs a question for each topic. */
 const questionsMin = 5;
@@ -44,7 +44,7 @@ function Chapter({ guide, map }: { readonly guide: Review; readonly map: CourseM
   const [isAdding, setAdding] = useState(false);
   useArrival(true);
   const { topics, moduleId, reports } = guide;
-  const waiting = topics
+  const unreviewed = topics
     .flatMap(({ terms }) => terms)
     .filter((term) => isIncluded(term) && term.status === "automatic");
   const questions = [...topics, ...map.skills.filter((skill) => skill.moduleId === moduleId)].reduce(
@@ -63,14 +63,14 @@ function Chapter({ guide, map }: { readonly guide: Review; readonly map: CourseM
           </ul>
         </section>
       )}
-      <CardDrafts />
-      <GuideHead guide={guide} lead={text(waiting.length > 0 ? "guide.reviewLead" : "guide.editsStay")}>
+      <WaitingCards guide={guide} changes={changes} />
+      <GuideHead guide={guide} lead={text(unreviewed.length > 0 ? "guide.reviewLead" : "guide.editsStay")}>
         <IfOpen>
           <Button icon="plus" onPress={() => setAdding(true)}>
             {text("skills.add")}
           </Button>
-          {waiting.length > 0 && (
-            <Button look="primary" icon="check" onPress={() => changes.approve(waiting)}>
+          {unreviewed.length > 0 && (
+            <Button look="primary" icon="check" onPress={() => changes.approve(unreviewed)}>
               {text("guide.approve")}
             </Button>
           )}

@@ -1,10 +1,9 @@
-/** One topic on the instructor's page: its terms, those that students don't get, and sample questions. */
+/** One topic on the instructor's page: its terms, those that were dropped, and sample questions. */
 import { useState } from "react";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
-import { ShortText } from "../../../shared/markdown/short-text.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Badge } from "../../../ui/elements.tsx";
 import { listText } from "../../../ui/list-text.ts";
@@ -12,6 +11,7 @@ import { text } from "../../../ui/text.ts";
 import { type CourseMap, type MappedSkill, SkillDialog } from "../../skills/map/skill-dialog.tsx";
 import { SplitDialog, TermDialog } from "./dialogs.tsx";
 import { Objectives, SourceLink } from "./guide-elements.tsx";
+import { Question } from "./question.tsx";
 import { type RowAction, RowMenu, RowName } from "./row-actions.tsx";
 import { type Changes, isIncluded, type Term, type Topic } from "./use-changes.ts";
 
@@ -62,7 +62,7 @@ export function ReviewedTopic({ topic, above, map, changes }: TopicProps) {
         ))}
       </ul>
     );
-  const others = terms.filter((term) => !isIncluded(term));
+  const others = terms.filter(({ isDropped }) => isDropped);
   return (
     <section className="card stack-tight">
       <div className="guide-line">
@@ -81,7 +81,7 @@ export function ReviewedTopic({ topic, above, map, changes }: TopicProps) {
       {list(terms.filter(isIncluded)) || <p className="faint">{text("guide.noTerms")}</p>}
       {others.length > 0 && (
         <details>
-          <summary>{text("guide.others", { number: others.length })}</summary>
+          <summary>{text("guide.droppedTerms", { number: others.length })}</summary>
           {list(others)}
         </details>
       )}
@@ -159,18 +159,10 @@ function Samples({ topic: { samples, questions }, changes }: Pick<TopicProps, "t
     <details>
       <summary>{text("guide.samples", { number: samples.length, total: questions })}</summary>
       <ul className="list">
-        {samples.map(({ questionId, text: asked, key, wrong }) => (
+        {samples.map(({ questionId, ...sample }) => (
           <li key={questionId}>
             <div className="grow stack-tight" dir="auto" id={questionId}>
-              <Markdown source={asked} />
-              <p>
-                <strong>
-                  <ShortText source={text("guide.key", { answer: key })} />
-                </strong>
-                <span className="soft">
-                  <ShortText source={wrong.join(" · ")} />
-                </span>
-              </p>
+              <Question of={sample} />
             </div>
             <IfOpen>
               <Button look="quiet" aria-describedby={questionId} onPress={() => changes.drop(questionId)}>

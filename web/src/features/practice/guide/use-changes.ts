@@ -8,6 +8,7 @@ import { reasonOf, toast } from "../../../ui/toast.tsx";
 export type Review = ReadOutput<"practice.getGuideReview">;
 export type Topic = Review["topics"][number];
 export type Term = Topic["terms"][number];
+export type Waiting = Review["waiting"][number] | ReadOutput<"practice.listCardDrafts">["drafts"][number];
 export type Changes = ReturnType<typeof useChanges>;
 
 /** As many as the server takes in one call. */
@@ -28,8 +29,14 @@ export function useChanges() {
   const dismissReports = useCommand("practice.dismissReports");
   const setRemoved = useCommand("skills.setSkillRemoved");
   const mergeSkill = useCommand("skills.mergeSkill");
-  const exclude = (id: string, rule: "excluded" | null) =>
-    setRule.run({ courseId, kind: "extract", subjectIds: [id], rule });
+  const reviewDraft = useCommand("practice.reviewCardDraft");
+  const excludeAll = async (subjectIds: string[], rule: "excluded" | null) =>
+    subjectIds.length > 0 && setRule.run({ courseId, kind: "extract", subjectIds, rule });
+  const exclude = (id: string, rule: "excluded" | null) => excludeAll([id], rule);
+  async function decideDrafts(cards: readonly Waiting[], isAccepted: boolean) {
+    for (const card of cards)
+      if ("draftId" in card) await reviewDraft.run({ courseId, draftId: card.draftId, isAccepted });
+  }
   const restore = (skillId: string) => () => setRemoved.run({ skillId, isRemoved: false });
   async function approve(ids: readonly string[]) {
     for (let start = 0; start < ids.length; start += termsAtOnce)
@@ -38,6 +45,28 @@ export function useChanges() {
   return {
     approve: (terms: readonly Term[]) =>
       announce(approve(terms.map(({ termId }) => termId)), text("guide.approved")),
+    keep(cards: readonly Waiting[]) {
+      const kept = approve(cards.flatMap((card) => ("termId" in card ? card.termId : [])));
+      announce(
+        kept.then(() => decideDrafts(cards, true)),
+        text("guide.kept", { count: cards.length }),
+      );
+    },
+    /** A card that students already get only loses its question. A dropped draft is deleted, so that can't be undone. */
+    dropWaiting(cards: readonly Waiting[]) {
+      const ids = cards.flatMap((card) =>
+        "termId" in card
+          ? card.status === "suggested"
+            ? card.termId
+            : (card.question?.questionId ?? [])
+          : [],
+      );
+      announce(
+        excludeAll(ids, "excluded").then(() => decideDrafts(cards, false)),
+        text("guide.dropped"),
+        ids.length === cards.length ? () => excludeAll(ids, null) : undefined,
+      );
+    },
     include: ({ termId }: Term) =>
       announce(
         exclude(termId, null).then(() => approve([termId])),

@@ -1,0 +1,45 @@
+/**
+ * The kinds of evidence by which a term is found, and how often each was right. A card or question only reaches students
+ * unreviewed if its sign has proved reliable. Change a figure only by measuring again: eval/sets/courses/README.md says how.
+ */
+
+/** How many could be kept unchanged, of those rated in January 2027 on 18 courses that the patterns weren't written for. */
+const cards = {
+  /** "A **delta** is a fan of sediment that …", or "**Erosion** refers to …". */
+  boldDefinition: { kept: 83, rated: 89 },
+  /** A slide has "Definition 2 (Delta)". */
+  namedBlock: { kept: 43, rated: 47 },
+  /** An entry under the heading "Glossary". */
+  glossary: { kept: 52, rated: 57 },
+  /** A definition without bold, or one that may be a remark: "**Erosion** is a common problem". */
+  otherDefinition: { kept: 19, rated: 25 },
+  /** A slide's title, or a line on it that looks like a definition. */
+  slide: { kept: 15, rated: 25 },
+  /** "**Delta**, a fan of sediment, …" */
+  apposition: { kept: 14, rated: 25 },
+  /** "**Deltas** grow where …" */
+  emphasis: { kept: 14, rated: 25 },
+  /** "… is called a delta". */
+  naming: { kept: 13, rated: 25 },
+  /** "Delta: …", which is also how a label looks. */
+  entry: { kept: 8, rated: 25 },
+};
+
+/** The same for the questions about terms that have a reliable sign. */
+const questions = {
+  /** "Which term matches this description?", with options. */
+  description: { kept: 59, rated: 69 },
+  /** The sentence with a gap. Its grammar can rule options out, and other words can fit a typed answer. */
+  gap: { kept: 11, rated: 18 },
+};
+
+export type Sign = keyof typeof cards;
+
+/** We aim for 90% of all that students get. Most of that is cards, whose reliable signs are above it. */
+const keptShareMin = 0.85;
+
+/** Whether students get what has this sign before an instructor has seen it. */
+export function isReliable(sign: Sign | keyof typeof questions): boolean {
+  const { kept, rated } = { ...cards, ...questions }[sign];
+  return kept >= keptShareMin * rated;
+}

@@ -1,0 +1,49 @@
+/** The cards and questions that wait for an instructor, because their sign isn't reliable. Students get none of them. */
+import { type Database, tablesOf } from "#engines/store/port.ts";
+import { listMaterialOutline } from "#slices/materials/api.ts";
+import { currentExtracts, type Extract } from "../extracts/extracts.ts";
+import { isExcluded } from "../questions/catalog.ts";
+import { type PracticeRules, practiceRulesOf } from "../rules/rules.ts";
+import type { PracticeTables } from "../tables.ts";
+
+/** In reading order. A card that students already get is listed if its question waits. What was dropped needs no decision. */
+export function waitingAmong(cards: readonly Extract[], questions: readonly Extract[], rules: PracticeRules) {
+  const isWaiting = (extract: Extract) => extract.status === "suggested" && !isExcluded(extract, rules);
+  const byTerm = new Map(questions.filter(isWaiting).map((each) => [each.materialId + each.termId, each]));
+  return cards
+    .map((card) => ({ card, question: byTerm.get(card.materialId + card.id) }))
+    .filter(({ card, question }) => isWaiting(card) || question !== undefined);
+}
+
+/** How many wait in each of these courses, drafts of models included. Courses without any are left out. */
+export async function countWaitingCards(
+  database: Database,
+  courseIds: readonly string[],
+): Promise<{ courseId: string; count: number }[]> {
+  if (courseIds.length === 0) return [];
+  const db = tablesOf<PracticeTables>(database);
+  const drafts = await db
+    .selectFrom("practice_card_drafts")
+    .select(({ fn }) => ["course_id", fn.countAll().as("count")])
+    .where("course_id", "in", courseIds)
+    .groupBy("course_id")
+    .execute();
+  const counts = new Map(drafts.map((row) => [row.course_id, Number(row.count)]));
+  const withSuggestions = await db
+    .selectFrom("practice_extracts")
+    .select("course_id")
+    .distinct()
+    .where("course_id", "in", courseIds)
+    .where("status", "=", "suggested")
+    .execute();
+  for (const { course_id: courseId } of withSuggestions) {
+    const rules = await practiceRulesOf(db, courseId);
+    const materials = await listMaterialOutline(db, courseId);
+    const cards = await currentExtracts(db, { courseId, materials, kind: "card" });
+    const questions = await currentExtracts(db, { courseId, materials, kind: "question" });
+    counts.set(courseId, (counts.get(courseId) ?? 0) + waitingAmong(cards, questions, rules).length);
+  }
+  return courseIds
+    .map((courseId) => ({ courseId, count: counts.get(courseId) ?? 0 }))
+    .filter(({ count }) => count > 0);
+}
