@@ -9,7 +9,7 @@ import type { Document } from "./course.ts";
 import type { Report } from "./figures.ts";
 import { passagesOf } from "./items.ts";
 
-/** Runs the code of the jobs `skills.deriveSkills` and `practice.readMaterials`. `study.test.ts` compares it with a school. */
+/** Runs the code of the jobs `skills.deriveSkills` and `practice.readMaterials`. */
 export async function evaluateStudy(documents: readonly Document[], embedder: Embedder): Promise<Report> {
   const materials = documents.map((document) => {
     const { id: materialId, title, module: moduleId = "" } = document;

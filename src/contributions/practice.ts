@@ -1,4 +1,5 @@
-/** Lets the tutor answer "Quiz me on loops" with a problem or a round of practice, and find the problems of a course. */
+/** Lets the tutor answer "Quiz me on loops" with a problem or a round of practice, and find the problems of a course. Tells instructors what waits. */
+import type { Database } from "#engines/store/port.ts";
 import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
 import type { Asking, Viewing } from "./subject.ts";
 
@@ -39,3 +40,12 @@ export const practiceProblems = contributionPoint<{
   openTo(asking: Asking, courseId: string): Promise<readonly PracticeProblem[]>;
   path(problem: Readonly<Record<"courseId" | "id", string>>): string;
 }>();
+
+/** Counts the flashcards that wait for an instructor. Courses without any are left out. `courseIds` is never empty. */
+export const waitingCards =
+  contributionPoint<
+    (
+      database: Database,
+      courseIds: readonly string[],
+    ) => Promise<readonly { readonly courseId: string; readonly count: number; readonly path: string }[]>
+  >();

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { passagesOf } from "../documents/passages/markdown.ts";
 import { fillerIn } from "../text-analysis/filler.ts";
 import { partsOf } from "../text-analysis/parts.ts";
-import { keyTermsOf } from "./key-terms.ts";
+import { isLikely, keyTermsOf } from "./key-terms.ts";
 import { topicsOf } from "./topics.ts";
 
 const courseOf = (files: readonly string[]) =>
@@ -18,7 +18,7 @@ const courseOf = (files: readonly string[]) =>
   );
 const topics = async (...files: string[]) => (await topicsOf(courseOf(files))).map(({ name }) => name);
 const terms = async (...files: string[]) =>
-  (await keyTermsOf(courseOf(files))).filter(({ isCertain }) => isCertain).map(({ term }) => term);
+  (await keyTermsOf(courseOf(files))).filter(isLikely).map(({ term }) => term);
 const about = (subject: string, count = 4) =>
   Array.from(
     { length: count },
@@ -60,9 +60,21 @@ test("a long deck without sections is cut into runs of related slides", async ()
   assert.deepEqual(await topics(slides.join("\n\n")), subjects);
 });
 
-test("a file without headings is named after its terms, never after the file", async () => {
-  assert.deepEqual(await topics(`${delta} ${about("delta")}`), ["Delta"]);
-  assert.deepEqual(await topics(about("coast")), []);
+test("a topic without a sure title is named after its file", async () => {
+  async function topicOf(title: string, headings: readonly string[]) {
+    const slides = headings.map((heading, at) => ({
+      sourceId: "deck",
+      title,
+      place: `slide=${at + 1}`,
+      heading,
+      markdown: at === 0 ? "Spring term" : about("coast", 2).replaceAll("Survey", `Map ${at}`),
+    }));
+    return (await topicsOf(slides)).map(({ name, isUnnamed }) => [name, isUnnamed]);
+  }
+  const jokes = ["Murder", "Time travel", "Armageddon"];
+  assert.deepEqual(await topicOf("scan0042", ["Rocky coasts", ...jokes]), [["Rocky coasts", false]]);
+  assert.deepEqual(await topicOf("L07-slides-coasts", ["ESPE mE", ...jokes]), [["Coasts", false]]);
+  assert.deepEqual(await topicOf("scan0042", ["ESPE mE", ...jokes]), [["scan0042", true]]);
 });
 
 test("bare titles, exercises and empty files give nothing", async () => {
@@ -91,9 +103,25 @@ const definitions = {
 for (const [term, sentence] of Object.entries(definitions))
   test(`"${term}" is a key term, with its whole sentence`, async () => {
     assert.partialDeepStrictEqual(await keyTermsOf(courseOf([sentence])), [
-      { term, definition: sentence, isCertain: true },
+      { term, definition: sentence, isCertain: false },
     ]);
   });
+
+test("only a definition of a bold term is certain, not a remark or a label", async () => {
+  const text = [
+    delta.replace("delta", "**delta**"),
+    "**Erosion** is a common problem for farmers everywhere.",
+    ...["Proof", "Notation", "Solution"].map(
+      (label) => `**${label}**: the rest of ${label.length} rivers follows from the map above.`,
+    ),
+  ].join("\n\n");
+  const found = await keyTermsOf(courseOf([text]));
+  assert(found.some(({ term }) => term === "Erosion"));
+  assert.deepEqual(
+    found.flatMap(({ term, isCertain }) => (isCertain ? term : [])),
+    ["delta"],
+  );
+});
 
 test("titles, example data, labels, anecdotes and lost figures give no card", async () => {
   for (const text of [

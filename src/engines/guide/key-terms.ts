@@ -64,6 +64,10 @@ const classifies = new RegExp(
 const hasCopula = new RegExp(` ${inAnyLanguage("copulas")} `, "u");
 const titleGap = new RegExp(`: |, | \\(| (?:and|und|y|et|vs\\.?|&) |^${inAnyLanguage("definite")} `, "iu");
 
+/** Whether there is much evidence for it, even if its sign isn't reliable enough for students. */
+export const isLikely = ({ isCertain, score }: Pick<KeyTerm, "isCertain" | "score">): boolean =>
+  isCertain || score >= scoreMin.certain;
+
 /**
  * In reading order, each with its best definition. A term comes once for each file that defines it equally well. With
  * the scope `file`, each file keeps its own best, because a student may only be able to open one of them.

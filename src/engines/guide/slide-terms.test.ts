@@ -19,7 +19,7 @@ const oxbow = [
   "- Cut off from the river in a flood\n- Oxbow lakes slowly fill with mud",
 ] as const;
 
-test("a title and a definition block each give one term, in reading order", async () => {
+test("a title and a definition block each give one term, and only the block is certain", async () => {
   const terms = await termsOf([
     oxbow,
     ["Oxbow lakes (cont.)", "- Oxbow lakes shelter young fish, frogs, herons and rare plants"],
@@ -27,12 +27,13 @@ test("a title and a definition block each give one term, in reading order", asyn
     ["What moves?", "- Sand and gravel roll along the bottom as *bedload*"],
   ]);
   assert.deepEqual(
-    terms.map(({ term, passage, isDefinedBySlide }) => [term, passage.place, isDefinedBySlide]),
+    terms.map(({ term, passage, isCertain }) => [term, passage.place, isCertain]),
     [
-      ["Oxbow lakes", "slide=2", true],
+      ["Oxbow lakes", "slide=2", false],
       ["Abfluss", "slide=4", true],
     ],
   );
+  assert.equal(terms[1]?.definition, "Volumen pro Sekunde durch einen Querschnitt");
 });
 
 test("a certain term keeps its sentence, and a long slide is cut between sentences", async () => {

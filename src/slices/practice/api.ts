@@ -1,5 +1,4 @@
 /** What other slices may use from practice. Everything else in this folder is private. */
 
-export { countWaitingCards } from "./guide/waiting.ts";
 export { interestsOf } from "./path/profile.ts";
 export { pinSkill, practiceRulesOf } from "./rules/rules.ts";

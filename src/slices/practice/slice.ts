@@ -18,6 +18,7 @@ import { getGuideReview } from "./guide/get-guide-review.ts";
 import { indexedTerms } from "./guide/indexed.ts";
 import { reportProblem } from "./guide/report-problem.ts";
 import { saveTerm } from "./guide/save-term.ts";
+import { cardsToReview } from "./guide/waiting.ts";
 import { migrations } from "./migrations.ts";
 import { listMistakes } from "./mistakes/list-mistakes.ts";
 import { listMostMissed } from "./mistakes/list-most-missed.ts";
@@ -135,6 +136,7 @@ export const practiceSlice = {
     reviewedGuide,
     indexedTerms,
     roundsForTutor,
+    cardsToReview,
     copyChoice({ name: "practice", isDefault: true }),
   ],
 } as const satisfies Slice;

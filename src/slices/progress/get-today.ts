@@ -14,10 +14,16 @@ import {
 } from "#slices/activities/api.ts";
 import { attendedCourses, courseIdField } from "#slices/courses/api.ts";
 import { timeZonesOf } from "#slices/identity/api.ts";
-import { countWaitingCards } from "#slices/practice/api.ts";
 import { type Courses, courseLabelOf, dueItems, newGrades, newsItemOf } from "./due-items.ts";
 import { type NewsItem, newsMax, recentMax, Today, waitingMax } from "./schema.ts";
-import { liveThings, newThings, type Sources, startedReading, waitingQuestions } from "./sources.ts";
+import {
+  cardsToReview,
+  liveThings,
+  newThings,
+  type Sources,
+  startedReading,
+  waitingQuestions,
+} from "./sources.ts";
 import { operation } from "./tables.ts";
 import { isNewVisit, newsSince } from "./visits.ts";
 
@@ -99,10 +105,9 @@ export const getToday = operation({
         threadId: id,
         ...courseLabelOf(courses, one.courseId),
       })),
-      cards: (await countWaitingCards(db, taught)).map(({ courseId, count }) => ({
-        count,
-        path: `/courses/${courseId}/guide#waiting`,
-        ...courseLabelOf(courses, courseId),
+      cards: (await cardsToReview(sources, taught)).map((one) => ({
+        ...one,
+        ...courseLabelOf(courses, one.courseId),
       })),
     };
   },

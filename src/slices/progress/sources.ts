@@ -4,6 +4,7 @@ import { gradebookFacts, type TotalsQuestion } from "#contributions/gradebook.ts
 import { liveNow } from "#contributions/live-now.ts";
 import type { AttendedCourse, ClassQuestion } from "#contributions/membership.ts";
 import { type NewsQuestion, news, unansweredQuestions } from "#contributions/news.ts";
+import { waitingCards } from "#contributions/practice.ts";
 import {
   courseReading,
   type ReaderQuestion,
@@ -51,6 +52,11 @@ export async function waitingQuestions({ db, slices }: Sources, taught: readonly
   if (taught.length === 0) return [];
   const all = await gather(unansweredQuestions.of(slices), (waiting) => waiting(db, taught, limit));
   return all.sort((one, other) => one.waitingSince - other.waitingSince).slice(0, limit);
+}
+
+/** How many flashcards wait in each of the courses that someone teaches. */
+export async function cardsToReview({ db, slices }: Sources, taught: readonly string[]) {
+  return taught.length === 0 ? [] : gather(waitingCards.of(slices), (count) => count(db, taught));
 }
 
 /** Each student's total and grades. */

@@ -12,7 +12,8 @@ fresh water meets the tide.
 
 ### Inlets
 
-A **fjord** is a deep and narrow inlet that a glacier has carved between cliffs.`;
+A **fjord** is a deep and narrow inlet that a glacier has carved between cliffs. Sand that piles up where the current
+slows down is called a **spit**. A low island of sand on top of a coral reef is called a **cay**.`;
 
 let demo: Demo;
 before(async () => {
@@ -48,7 +49,13 @@ test("a report reaches the instructor, and their edits reach the student", async
   const page = await demo.openAs("ines", path);
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   await page.getByText("Reports: 1").waitFor();
+  await page.getByText("Review them").click();
+  await button("Cay").press("d");
+  await button("Cay").waitFor({ state: "hidden" });
   assert.deepEqual(await findings(page), []);
+  await page.getByText(/^Select these/).click();
+  await button("Keep selected").click();
+  await page.getByText("Review them").waitFor({ state: "detached" });
   await button("Coasts").press("ArrowDown");
   await page.keyboard.press("d");
   await button("Lagoon").waitFor({ state: "hidden" });
@@ -70,7 +77,7 @@ test("a report reaches the instructor, and their edits reach the student", async
   await student.goto(path);
   for (const topic of ["Coasts", "Inlets"]) await student.locator("summary", { hasText: topic }).click();
   await student.getByRole("term").filter({ hasText: "Fjord" }).waitFor();
-  assert.deepEqual(await student.getByRole("term").allTextContents(), ["Tidal estuary", "Fjord"]);
+  assert.deepEqual(await student.getByRole("term").allTextContents(), ["Tidal estuary", "Fjord", "Spit"]);
   assert.equal(await student.getByText("Made automatically").count(), 0);
   assert.deepEqual(await findings(student), []);
 });

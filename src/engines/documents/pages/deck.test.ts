@@ -55,6 +55,23 @@ test("the bar with a talk's sections is left out, and a small note stays", () =>
   );
 });
 
+test("a running header and the text of a logo are no titles", () => {
+  const logo = { ...line("ESPE mE", 10, 20), isRecognized: true } as const;
+  const soils = ["Peat", "Sand", "Clay"];
+  for (const size of [14, 16]) {
+    const deck = soils.map((soil) => [
+      line("Soil science", 15, size),
+      line(soil, 35, 14),
+      line(`${soil} covers a large part of the plain, from the coast to the hills.`, 90),
+      ...(soil === "Peat" ? [logo] : []),
+    ]);
+    assert.deepEqual(
+      passagesOfDeck(deck).map(([, heading]) => heading),
+      soils,
+    );
+  }
+});
+
 test("upright pages aren't slides", () => {
   assert.doesNotMatch(String(passagesOfDeck(slides, { width: 595, height: 842 })), /&slide/);
 });

@@ -76,6 +76,29 @@ eachCourse("the study guide", practiceSlices, (school) => {
     });
   });
 
+  onSqlite().test("unsure cards and questions wait in one list, and a kept card has its earlier reviews again", async () => {
+    const { courseId, call, add, idOf, review, replace, derive, setRule } = await buildGuide();
+    await add("A coast is **drowned** if the rising sea has flooded its valleys and lowlands.");
+    const waiting = async () =>
+      (await review()).waiting.map(({ term, status, question }) => [term, status, question !== null]);
+    assert.deepEqual(await waiting(), [
+      ["Spit", "suggested", true],
+      ["Drowned", "automatic", true],
+    ]);
+    await call("practice.reviewCard", { courseId, cardId: idOf("Fjord"), rating: "good" });
+    await replace(chapter.replace("A **fjord** is a deep", "**Fjord**, a deep"));
+    await derive();
+    const fjord = async () =>
+      (await call("practice.getGuide", { courseId })).topics
+        .flatMap(({ terms }) => terms)
+        .find(({ term }) => term === "Fjord");
+    assert.equal(await fjord(), undefined);
+    await call("practice.approveTerms", { courseId, termIds: [idOf("Fjord")] }, "instructor");
+    await setRule("extract", idOf("Spit"), "excluded");
+    assert.equal((await fjord())?.recall, "known");
+    assert.deepEqual(await waiting(), [["Drowned", "automatic", true]]);
+  });
+
   test("edits show at once and outlive a new version of the file, but a changed definition needs another look", async () => {
     const { courseId, call, idOf, setRule, replace, derive, shown, review } = await buildGuide();
     const save = (input: object) =>

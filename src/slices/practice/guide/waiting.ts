@@ -1,5 +1,6 @@
 /** The cards and questions that wait for an instructor, because their sign isn't reliable. Students get none of them. */
-import { type Database, tablesOf } from "#engines/store/port.ts";
+import { waitingCards } from "#contributions/practice.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import { listMaterialOutline } from "#slices/materials/api.ts";
 import { currentExtracts, type Extract } from "../extracts/extracts.ts";
 import { isExcluded } from "../questions/catalog.ts";
@@ -15,12 +16,8 @@ export function waitingAmong(cards: readonly Extract[], questions: readonly Extr
     .filter(({ card, question }) => isWaiting(card) || question !== undefined);
 }
 
-/** How many wait in each of these courses, drafts of models included. Courses without any are left out. */
-export async function countWaitingCards(
-  database: Database,
-  courseIds: readonly string[],
-): Promise<{ courseId: string; count: number }[]> {
-  if (courseIds.length === 0) return [];
+/** The same as the list has, with the drafts of models. */
+export const cardsToReview = waitingCards(async (database, courseIds) => {
   const db = tablesOf<PracticeTables>(database);
   const drafts = await db
     .selectFrom("practice_card_drafts")
@@ -44,6 +41,10 @@ export async function countWaitingCards(
     counts.set(courseId, (counts.get(courseId) ?? 0) + waitingAmong(cards, questions, rules).length);
   }
   return courseIds
-    .map((courseId) => ({ courseId, count: counts.get(courseId) ?? 0 }))
+    .map((courseId) => ({
+      courseId,
+      count: counts.get(courseId) ?? 0,
+      path: `/courses/${courseId}/guide#waiting`,
+    }))
     .filter(({ count }) => count > 0);
-}
+});

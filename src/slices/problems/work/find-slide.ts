@@ -12,8 +12,11 @@ import { requireOpenProblem } from "./open-problems.ts";
 
 const searchedLengthMax = 500;
 const passagesMax = 8;
-/** Without a score by meaning, such as outside English: the share of a problem's words that one passage must have. */
-const coverageMin = 0.3;
+/**
+ * Without a score by meaning, such as outside English: the share of a problem's words that one passage must have. Of 95
+ * problems in Spanish, French and German, 84 reached it in their own course. In another course, 3 of 145 did.
+ */
+const coverageMin = 0.2;
 
 /** A long problem names its subject first, and asks its question last. */
 export function searchedText(text: string): string {

@@ -1,6 +1,7 @@
-/** Wrong options are other key terms that are certain or reviewed: of the same kind as the answer, near in meaning, and never a synonym. */
+/** Wrong options are other key terms: of the same kind as the answer, near in meaning, and never a synonym. */
 
 import { cosine, type Embedder } from "#engines/embedder/port.ts";
+import { isLikely } from "#engines/guide/key-terms.ts";
 import { hasKey, termKey } from "#engines/guide/usage.ts";
 import { sharedCount, termsOf, wordsOf } from "#engines/text-analysis/wording.ts";
 import { plainInlineText } from "#shared/text/plain-text.ts";
@@ -17,7 +18,9 @@ const rivalsMax = 12;
 /** Returns a function that finds the rivals of a fact, the most plausible first. */
 export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embedder: Embedder) {
   const byAnswer = Map.groupBy(
-    facts.filter(({ term }) => term.isCertain).toSorted((a, b) => b.term.score - a.term.score),
+    facts.toSorted(
+      (a, b) => Number(b.term.isCertain) - Number(a.term.isCertain) || b.term.score - a.term.score,
+    ),
     ({ answer }) => termKey(answer),
   );
   const byKind = Map.groupBy(
@@ -52,6 +55,7 @@ export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embe
     const sentence = termKey(fact.sentence);
     const distance = (other: Fact) => Math.abs(other.position - fact.position) / comparedMax;
     const near = (byKind.get(fact.kind) ?? [])
+      .filter((other) => mayBeOption(other, fact))
       .toSorted((a, b) => distance(a) - distance(b))
       .slice(0, comparedMax)
       .filter(({ answer }) => !hasKey(sentence, termKey(answer)))
@@ -71,6 +75,7 @@ export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embe
       0.3 * Number(Math.abs(other.answer.length - fact.answer.length) < 6) +
       // If the sentence has a word of the answer, it should have one of a wrong option too.
       Number(isEchoed(fact) && isEchoed(other)) +
+      2 * Number(other.term.isCertain) +
       0.3 * Number(other.term.passage.sourceId === fact.term.passage.sourceId);
     const rivals: Fact[] = [];
     const scored = near.map((other) => ({ other, score: fit(other) }));
@@ -79,6 +84,15 @@ export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embe
         rivals.push(other);
     return rivals;
   };
+}
+
+/**
+ * A certain term only gets certain options. The question about another one is a draft that a person reviews. Even there, an
+ * entry can be a label such as "Proof", so it's only offered among entries.
+ */
+function mayBeOption({ term }: Fact, { term: asked }: Fact): boolean {
+  if (term.isCertain || asked.isCertain) return term.isCertain;
+  return term.sign === asked.sign || (isLikely(term) && term.sign !== "entry");
 }
 
 /** "Loss of memory" and "loss of memory through disease" would both fit either term. */

@@ -1,5 +1,6 @@
 /** Asks for a key term by its definition, in the words of the material. Practice and Generate both start here. */
 import { z } from "zod";
+import { isLikely } from "#engines/guide/key-terms.ts";
 import { capitalized } from "#engines/text-analysis/statements.ts";
 import { sharedCount, shareIn, termsOf } from "#engines/text-analysis/wording.ts";
 import { plainInlineText } from "#shared/text/plain-text.ts";
@@ -45,7 +46,7 @@ export async function termAsker(
     if (gap === null) return null;
     const answers = [fact.answer, ...(term.alias === null ? [] : [term.alias])];
     const canBeTyped =
-      (meaning !== null || (gap.before === "" && term.isCertain)) && /^[\p{L} '’-]{1,30}$/u.test(fact.answer);
+      (meaning !== null || (gap.before === "" && isLikely(term))) && /^[\p{L} '’-]{1,30}$/u.test(fact.answer);
     const typed = canBeTyped ? { text: gap.before + gapMark + gap.after, answers } : null;
     const isDescribed = meaning !== null && vocabulary.isEnglish;
     const inflects = fact.kind === "term" && vocabulary.isEnglish;
