@@ -6,7 +6,7 @@ import { evaluateStudy } from "./study.ts";
 const deckOf = (title: string, ...slides: (readonly [string, string])[]) => ({
   id: title,
   title,
-  entries: slides.map(([heading, body], at) => ({ place: `slide=${at + 1}`, heading, body })),
+  entries: slides.map(([heading, body], at) => ({ place: `slide=${at + 1}`, title, heading, body })),
 });
 
 test("the evaluation of Study has the terms of slides and none of the syllabus, as a school does", async () => {

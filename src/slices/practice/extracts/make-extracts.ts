@@ -9,13 +9,7 @@ import { type SlideTerm, withSlideTerms } from "#engines/guide/slide-terms.ts";
 import { hasKey, termKey } from "#engines/guide/usage.ts";
 import { capitalized } from "#engines/text-analysis/statements.ts";
 import { plainInlineText } from "#shared/text/plain-text.ts";
-import {
-  type CourseTerm,
-  contentOfQuestion,
-  excerptOf,
-  termAsker,
-  withOptions,
-} from "#slices/question-bank/api.ts";
+import { contentOfQuestion, excerptOf, termAsker, withOptions } from "#slices/question-bank/api.ts";
 import type { IndexedPassage } from "#slices/search/api.ts";
 import { type TermStatus, termsMax } from "../schema.ts";
 import type { PracticeExtractsTable, PracticeTermsTable } from "../tables.ts";

@@ -78,12 +78,14 @@ eachCourse("the study guide", practiceSlices, (school) => {
 
   onSqlite().test("unsure cards and questions wait in one list, and a kept card has its earlier reviews again", async () => {
     const { courseId, call, add, idOf, review, replace, derive, setRule } = await buildGuide();
-    await add("A coast is **drowned** if the rising sea has flooded its valleys and lowlands.");
+    await add(
+      "The **fetch** of a wave is the distance over which a steady breeze has blown across open ocean.",
+    );
     const waiting = async () =>
       (await review()).waiting.map(({ term, status, question }) => [term, status, question !== null]);
     assert.deepEqual(await waiting(), [
       ["Spit", "suggested", true],
-      ["Drowned", "automatic", true],
+      ["Fetch", "automatic", true],
     ]);
     await call("practice.reviewCard", { courseId, cardId: idOf("Fjord"), rating: "good" });
     await replace(chapter.replace("A **fjord** is a deep", "**Fjord**, a deep"));
@@ -96,7 +98,7 @@ eachCourse("the study guide", practiceSlices, (school) => {
     await call("practice.approveTerms", { courseId, termIds: [idOf("Fjord")] }, "instructor");
     await setRule("extract", idOf("Spit"), "excluded");
     assert.equal((await fjord())?.recall, "known");
-    assert.deepEqual(await waiting(), [["Drowned", "automatic", true]]);
+    assert.deepEqual(await waiting(), [["Fetch", "automatic", true]]);
   });
 
   test("edits show at once and outlive a new version of the file, but a changed definition needs another look", async () => {

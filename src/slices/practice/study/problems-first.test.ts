@@ -21,7 +21,7 @@ eachCourse("problems in practice", practiceSlices, (school) => {
       const own = { courseId, published: true };
       const { moduleId } = await call("courses.createModule", { ...own, title }, "instructor");
       const page = { ...own, moduleId, title: "scan0042", text: text.replaceAll(/\s+/g, " ") };
-      added.push({ moduleId, ...(await call("materials.createPage", page, "instructor")) });
+      added.push({ ...(await call("materials.createPage", page, "instructor")), moduleId });
     }
     const sheet = Buffer.from("## Problem 1\n\nHow much rain does a monsoon bring in three months?");
     const uploadId = await test.upload(`person:${people.instructor.id}`, "Sheet.md", sheet);
@@ -41,8 +41,7 @@ eachCourse("problems in practice", practiceSlices, (school) => {
     }
     assert.deepEqual(await topicsWithProblems(null), ["Weather"]);
     assert.deepEqual(await topicsWithProblems(added[0]?.moduleId ?? null), ["Coasts"]);
-    for (const { materialId } of added)
-      await call("materials.markMaterialRead", { materialId });
+    for (const { materialId } of added) await call("materials.markMaterialRead", { materialId });
     assert.equal((await call("practice.getStudy", { courseId })).next?.kind, "problem");
   });
 });
