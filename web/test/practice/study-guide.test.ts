@@ -49,13 +49,13 @@ test("a report reaches the instructor, and their edits reach the student", async
   const page = await demo.openAs("ines", path);
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   await page.getByText("Reports: 1").waitFor();
-  await page.getByText("Review them").click();
+  await page.locator("#waiting").click();
   await button("Cay").press("d");
   await button("Cay").waitFor({ state: "hidden" });
   assert.deepEqual(await findings(page), []);
   await page.getByText(/^Select these/).click();
   await button("Keep selected").click();
-  await page.getByText("Review them").waitFor({ state: "detached" });
+  await page.locator("#waiting").waitFor({ state: "detached" });
   await button("Coasts").press("ArrowDown");
   await page.keyboard.press("d");
   await button("Lagoon").waitFor({ state: "hidden" });
