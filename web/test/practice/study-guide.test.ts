@@ -46,6 +46,8 @@ test("a report reaches the instructor, and their edits reach the student", async
   await student.getByRole("button", { name: "Report a problem" }).click();
   await student.getByText("Reported.").waitFor();
 
+  const { cards } = await demo.call<{ cards: { path: string }[] }>("ines", "progress.getToday", { courseId });
+  assert.equal(cards[0]?.path, `/courses/${courseId}/guide#waiting`);
   const page = await demo.openAs("ines", path);
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   await page.getByText("Reports: 1").waitFor();
