@@ -60,8 +60,8 @@ test("the official MCP client signs in with OAuth, drafts a flashcard, and is re
   const { path } = await use<{ path: string }>("practice_draft_cards", { courseId, cards: [card] });
 
   const guide = await demo.openAs("ines", path);
-  await guide.getByRole("button", { name: say("guide.acceptDraft"), exact: true }).click();
-  await guide.getByText(say("guide.draftAccepted")).waitFor();
+  await guide.getByRole("button", { name: "Shadow rod", exact: true }).press("k");
+  await guide.getByText(say("guide.kept", { count: 1 })).waitFor();
 
   const account = await demo.openAs("ines", "/account");
   await account.getByRole("button", { name: say("tokens.revokeOf", { name: "Helper" }) }).click();

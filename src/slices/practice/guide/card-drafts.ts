@@ -129,7 +129,7 @@ export const draftCards = operation({
   },
   async handle({ input: { courseId }, facts, actor, tx }) {
     const refused = await addDrafts(tx, { courseId, assistant: authorOf(actor) }, facts);
-    return { saved: facts.length - refused.length, refused, path: `/courses/${courseId}/guide` };
+    return { saved: facts.length - refused.length, refused, path: `/courses/${courseId}/guide#waiting` };
   },
 });
 
