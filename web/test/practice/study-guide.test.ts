@@ -65,6 +65,7 @@ test("a report reaches the instructor, and their edits reach the student", async
   await page.getByRole("textbox", { name: "Term" }).fill("Tidal estuary");
   await page.keyboard.press("Enter");
   await button("Tidal estuary").waitFor();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
   await button("Coasts").press("p");
   await page.getByText("Pinned", { exact: true }).waitFor();
   await button("Undo").click();
