@@ -1,4 +1,5 @@
-/** Lets the tutor answer "Quiz me on loops" with a round of practice, and find the problems of a course. */
+/** Lets the tutor answer "Quiz me on loops" with a problem or a round of practice, and find the problems of a course. Tells instructors what waits. */
+import type { Database } from "#engines/store/port.ts";
 import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
 import type { Asking, Viewing } from "./subject.ts";
 
@@ -9,13 +10,14 @@ export interface PracticeWish {
 }
 
 export interface PracticeOffer {
-  /** Of the skill. Empty for a round on the whole course. */
+  readonly kind: "problem" | "round";
+  /** Of the problem or skill. Empty for a round on the whole course. */
   readonly title: string;
-  /** The page that starts the round. */
+  /** The page that starts it. */
   readonly path: string;
 }
 
-/** Offers a round, or null if there are no questions on the topic. */
+/** Offers an unsolved problem on the topic, or else a round. Null if there is neither. */
 export const practiceOffers =
   contributionPoint<
     (
@@ -38,3 +40,12 @@ export const practiceProblems = contributionPoint<{
   openTo(asking: Asking, courseId: string): Promise<readonly PracticeProblem[]>;
   path(problem: Readonly<Record<"courseId" | "id", string>>): string;
 }>();
+
+/** Counts the flashcards that wait for an instructor. Courses without any are left out. `courseIds` is never empty. */
+export const waitingCards =
+  contributionPoint<
+    (
+      database: Database,
+      courseIds: readonly string[],
+    ) => Promise<readonly { readonly courseId: string; readonly count: number; readonly path: string }[]>
+  >();

@@ -16,13 +16,20 @@ import { attendedCourses, courseIdField } from "#slices/courses/api.ts";
 import { timeZonesOf } from "#slices/identity/api.ts";
 import { type Courses, courseLabelOf, dueItems, newGrades, newsItemOf } from "./due-items.ts";
 import { type NewsItem, newsMax, recentMax, Today, waitingMax } from "./schema.ts";
-import { liveThings, newThings, type Sources, startedReading, waitingQuestions } from "./sources.ts";
+import {
+  cardsToReview,
+  liveThings,
+  newThings,
+  type Sources,
+  startedReading,
+  waitingQuestions,
+} from "./sources.ts";
 import { operation } from "./tables.ts";
 import { isNewVisit, newsSince } from "./visits.ts";
 
 /**
  * Returns the home page: what is due, what is new, where you left off, and what instructors have to do. Reads one
- * snapshot with a fixed number of queries . It changes nothing; `recordVisit` records the visit.
+ * snapshot with a fixed number of queries, and a few for each course with suggested cards. It changes nothing; `recordVisit` records the visit.
  * Archived courses are left out.
  */
 export const getToday = operation({
@@ -96,6 +103,10 @@ export const getToday = operation({
       threads: threads.map(({ id, ...one }) => ({
         ...one,
         threadId: id,
+        ...courseLabelOf(courses, one.courseId),
+      })),
+      cards: (await cardsToReview(sources, taught)).map((one) => ({
+        ...one,
         ...courseLabelOf(courses, one.courseId),
       })),
     };

@@ -12,7 +12,8 @@ fresh water meets the tide.
 
 ### Inlets
 
-A **fjord** is a deep and narrow inlet that a glacier has carved between cliffs.`;
+A **fjord** is a deep and narrow inlet that a glacier has carved between cliffs. Sand that piles up where the current
+slows down is called a **spit**. A low island of sand on top of a coral reef is called a **cay**.`;
 
 let demo: Demo;
 before(async () => {
@@ -45,10 +46,18 @@ test("a report reaches the instructor, and their edits reach the student", async
   await student.getByRole("button", { name: "Report a problem" }).click();
   await student.getByText("Reported.").waitFor();
 
+  const { cards } = await demo.call<{ cards: { path: string }[] }>("ines", "progress.getToday", { courseId });
+  assert.equal(cards[0]?.path, `/courses/${courseId}/guide#waiting`);
   const page = await demo.openAs("ines", path);
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   await page.getByText("Reports: 1").waitFor();
+  await page.locator("#waiting").click();
+  await button("Cay").press("d");
+  await button("Cay").waitFor({ state: "hidden" });
   assert.deepEqual(await findings(page), []);
+  await page.getByText(/^Select these/).click();
+  await button("Keep selected").click();
+  await page.locator("#waiting").waitFor({ state: "detached" });
   await button("Coasts").press("ArrowDown");
   await page.keyboard.press("d");
   await button("Lagoon").waitFor({ state: "hidden" });
@@ -56,6 +65,7 @@ test("a report reaches the instructor, and their edits reach the student", async
   await page.getByRole("textbox", { name: "Term" }).fill("Tidal estuary");
   await page.keyboard.press("Enter");
   await button("Tidal estuary").waitFor();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
   await button("Coasts").press("p");
   await page.getByText("Pinned", { exact: true }).waitFor();
   await button("Undo").click();
@@ -70,7 +80,7 @@ test("a report reaches the instructor, and their edits reach the student", async
   await student.goto(path);
   for (const topic of ["Coasts", "Inlets"]) await student.locator("summary", { hasText: topic }).click();
   await student.getByRole("term").filter({ hasText: "Fjord" }).waitFor();
-  assert.deepEqual(await student.getByRole("term").allTextContents(), ["Tidal estuary", "Fjord"]);
+  assert.deepEqual(await student.getByRole("term").allTextContents(), ["Tidal estuary", "Fjord", "Spit"]);
   assert.equal(await student.getByText("Made automatically").count(), 0);
   assert.deepEqual(await findings(student), []);
 });

@@ -13,6 +13,19 @@ import { requireOpenProblem } from "./open-problems.ts";
 
 const searchedLengthMax = 500;
 const passagesMax = 8;
+/**
+ * Without a score by meaning, such as outside English: the share of a problem's words that one passage must have. Of 95
+ * problems in Spanish, French and German, 84 reached it in their own course. In another course, 3 of 145 did.
+ */
+const coverageMin = 0.2;
+
+/** A long problem names its subject first, and asks its question last. */
+export function searchedText(text: string): string {
+  const half = searchedLengthMax / 2;
+  return (
+    text.length <= searchedLengthMax ? text : `${text.slice(0, half)} ${text.slice(-half)}`
+  ).toWellFormed();
+}
 
 export const TeachingPassage = z
   .object({
@@ -46,8 +59,8 @@ export const findSlide = operation({
     );
     const text = row.parts.find(({ partId }) => partId === input.partId)?.text ?? row.text;
     const { found, passages } = await searchTeaching(context, { courseId: input.courseId, text });
-    const { relevance, gate } = found;
-    const isSure = relevance !== null && gate !== null && relevance >= gate.answer;
+    const { relevance, gate, coverage } = found;
+    const isSure = relevance === null || gate === null ? coverage >= coverageMin : relevance >= gate.answer;
     return { passages: passages.slice(0, 3).map((each) => shownPassage(input.courseId, each)), isSure };
   },
   handle: async ({ facts }) => facts,
@@ -61,14 +74,9 @@ export async function searchTeaching(
   const sources = await search.read((database) =>
     sheetFiles.list(tablesOf<ProblemsTables>(database), { course_id: courseId, name: "source" }),
   );
-  // A long problem names its subject first, and asks its question last.
-  const question =
-    text.length <= searchedLengthMax
-      ? text
-      : `${text.slice(0, searchedLengthMax / 2)} ${text.slice(-searchedLengthMax / 2)}`;
   const found = await retrieve(search, {
     courseId,
-    question: question.toWellFormed(),
+    question: searchedText(text),
     kinds: [materialSubject.kind],
     limit: passagesMax,
   });
