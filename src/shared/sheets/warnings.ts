@@ -16,7 +16,7 @@ import type { PageArea, Strip } from "./strips.ts";
 
 export type SheetWarning = Pick<PlacedMark, "file" | "at"> &
   (
-    | { readonly kind: "leftOut" | "runningHeads"; readonly strips: readonly Strip[] }
+    | { readonly kind: "leftOut" | "repeats" | "runningHeads"; readonly strips: readonly Strip[] }
     | { readonly kind: "noSolution"; readonly markId: number }
     | { readonly kind: "cutFigure"; readonly markId: number; readonly figure: PageArea }
   );
@@ -59,6 +59,7 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
       );
       return lost.slice(0, 1).map(({ at }) => ({ kind: "leftOut", file, at, strips: lost }));
     });
+    const repeats = unused.flatMap((span) => contentOf(strips, span)).filter((piece) => !isBlank(piece) && isRepeat(piece));
     const isLostHead = (strip: Strip, at: number) =>
       strip.isRunningHead === true && !own.some((span) => span.at === at && span.kind !== "skip");
     const heads = strips.filter(isLostHead);
@@ -70,6 +71,7 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
     });
     return [
       ...leftOut,
+      ...repeats.slice(0, 1).map(({ at }) => ({ kind: "repeats" as const, file, at, strips: repeats })),
       ...(heads.length === 0
         ? []
         : [{ kind: "runningHeads" as const, file, at: strips.findIndex(isLostHead), strips: heads }]),

@@ -34,7 +34,7 @@ test("a confirmed sheet is checked by its final answer, or coached and rated aga
     .setInputFiles({ name: "Shadows.md", mimeType: "text/markdown", buffer: Buffer.from(sheet) });
   // No rule knows this way of numbering.
   await instructor.getByRole("button", { name: "Divide here" }).first().press("Enter");
-  await instructor.getByRole("button", { name: "Mark them" }).click();
+  await instructor.getByRole("button", { name: "Add them" }).click();
   await instructor.getByText("2 problems, 2 with a solution").waitFor();
   await instructor.getByRole("button", { name: "Add a final answer or a hint" }).first().click();
   await instructor.getByLabel("Final answer").first().fill("x^2+2x+1");

@@ -6,7 +6,7 @@ import type { Bitmap, Box } from "./bitmap.ts";
 export interface Drawings {
   /** With their labels. A frame around text is no figure. */
   readonly figures: readonly Box[];
-  /** In square points. Beside text, only figures count. Flat rules never do. */
+  /** In square points. Flat rules don't count, and next to text a frame doesn't. A circle around a word does. */
   inkIn(box: Box, hasText: boolean): number;
 }
 
@@ -32,10 +32,10 @@ export function drawingsOf(bitmap: Bitmap, fragments: readonly Fragment[]): Draw
     box: { left, right, top: baseline - size, bottom: baseline + size / 3 },
     isLong: right - left > bitmap.width / 4,
   }));
+  const linesIn = ({ box }: Blot) => texts.filter((text) => text.isLong && overlap(text.box, box, -cell));
+  const unframed = blots.filter((blot) => linesIn(blot).every(({ box }) => box.left < blot.box.left || box.right > blot.box.right));
   const figures = blots.filter(
-    ({ box }) =>
-      Math.min(box.right - box.left, box.bottom - box.top) >= figureSideMin &&
-      !texts.some((text) => text.isLong && overlap(text.box, box, -cell)),
+    (blot) => Math.min(blot.box.right - blot.box.left, blot.box.bottom - blot.box.top) >= figureSideMin && linesIn(blot).length === 0,
   );
   function withLabels({ box }: Blot): Box {
     const labels = texts.filter((text) => !text.isLong && overlap(text.box, box, labelDistanceMax));
@@ -44,7 +44,7 @@ export function drawingsOf(bitmap: Bitmap, fragments: readonly Fragment[]): Draw
   return {
     figures: joined(figures.map(withLabels)),
     inkIn({ left, top, right, bottom }, hasText) {
-      const points = (hasText ? figures : blots).flatMap((blot) =>
+      const points = (hasText ? unframed : blots).flatMap((blot) =>
         blot.box.top < bottom && blot.box.bottom > top ? blot.points : [],
       );
       return cell ** 2 * points.filter(([x, y]) => x >= left && x < right && y >= top && y < bottom).length;

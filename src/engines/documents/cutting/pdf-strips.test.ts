@@ -16,7 +16,7 @@ test("all ink is in a strip, a figure is found beside text, and no formula passe
       [120, 116, "2", 7],
       [130, 120, "wide"],
       zigzag(400, 700),
-      [295, 800, "1"],
+      [60, 300, "Ionic"], [200, 300, "Covalent"], "55 538 36 15 re S", [295, 800, "1"],
     ],
     // A scanned solution under one typed line.
     [[60, 60, "Problema 2"], zigzag(100, 600), zigzag(100, 400)],
@@ -33,8 +33,9 @@ test("all ink is in a strip, a figure is found beside text, and no formula passe
   const { strips, figures } = await readStrips(cutting, "application/pdf");
   assert.deepEqual(
     strips.map(({ prose, isRunningHead, drawing }) => (isRunningHead ? "head" : (prose ?? Boolean(drawing)))),
-    ["Find the area", "if it is […] wide", "head", "Problema 2", true, true],
+    ["Find the area", "if it is […] wide", "Ionic Covalent", "head", "Problema 2", true, true],
   );
+  assert(strips[2]?.drawing, "a circled word is more than its text");
   assert.deepEqual(
     figures.map(({ page, left }) => `${page} ${Math.round(left / 100)}`),
     ["1 4", "2 1", "2 1"],

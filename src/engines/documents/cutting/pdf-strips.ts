@@ -177,26 +177,25 @@ function withRunningHeads({ strips, pages }: StrippedFile): Strip[] {
     strips.filter(({ text, drawing }) => text !== "" || drawing),
     ({ area }) => area?.page,
   );
-  const atEdge = [...byPage.values()].flatMap((own) =>
-    [...new Set([own[0], own[1], own.at(-2), own.at(-1)])].flatMap((strip) => {
-      const share = (strip?.area?.top ?? 0) / (pages[(strip?.area?.page ?? 0) - 1]?.height ?? 1);
-      return strip === undefined || strip.text === "" || (share > edge && share < 1 - edge) ? [] : strip;
-    }),
-  );
+  const isAtEdge = ({ area }: Strip) => {
+    const share = (area?.top ?? 0) / (pages[(area?.page ?? 0) - 1]?.height ?? 1);
+    return share <= edge || share >= 1 - edge;
+  };
+  const atEdge = [...byPage.values()].flat().filter(isAtEdge);
   // Only a number at either end can differ, and not in bold: each page of an exam may begin with "Problem" and its number.
-  const keyOf = ({ text, style, area }: Strip) =>
-    `${Math.round((area?.top ?? 0) / 6)} ${style === "bold" || text.split(" ").length < 3 ? text : text.replace(/^\d+ | \d+(?:(?: \p{L}+ | ?\/ ?)\d+)?$/u, "")}`;
+  const keyOf = ({ text, style, area, drawing }: Strip) =>
+    `${Math.round((area?.top ?? 0) / 6)} ${text === "" && drawing} ${style === "bold" || text.split(" ").length < 3 ? text : text.replace(/^\d+ | \d+(?:(?: \p{L}+ | ?\/ ?)\d+)?$/u, "")}`;
   const copies = Map.groupBy(atEdge, keyOf);
   const isLastNumber = (strip: Strip) =>
     byPage.get(strip.area?.page)?.at(-1) === strip &&
     (strip.baseline ?? 0) > (pages[(strip.area?.page ?? 0) - 1]?.height ?? 0) / 2 &&
     /^(?:\p{L}+\.? )?[\d\s/–-]+$/u.test(strip.text) &&
     strip.style !== "bold";
-  const heads = new Set(
-    atEdge.filter(
-      (strip) =>
-        isLastNumber(strip) || (copies.get(keyOf(strip))?.length ?? 0) >= Math.max(2, pages.length / 3),
-    ),
-  );
+  const isHead = (strip: Strip) =>
+    isAtEdge(strip) && (isLastNumber(strip) || (copies.get(keyOf(strip))?.length ?? 0) >= Math.max(2, pages.length / 3));
+  /** A head can have several lines and a logo. Its first line can differ, such as by the page's number. */
+  const headsOf = (fromEdge: readonly Strip[]) =>
+    fromEdge.filter((strip, at) => isHead(strip) && fromEdge.slice(1, at).every(isHead));
+  const heads = new Set([...byPage.values()].flatMap((own) => [...headsOf(own), ...headsOf(own.toReversed())]));
   return strips.map((strip) => (heads.has(strip) ? { ...strip, isRunningHead: true } : strip));
 }

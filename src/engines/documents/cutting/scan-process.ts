@@ -27,7 +27,7 @@ await serveReader(async function* (bytes): AsyncGenerator<ScannedLine[]> {
     const points = (pixels: number) => Math.round((pixels * bitmap.width) / width);
     const rows = await recognizeRows(Buffer.concat([Buffer.from(`P5\n${width} ${height}\n255\n`), gray]));
     // A few words that were recognized in handwriting are mostly wrong.
-    illegible = rows.some(({ text }) => /(?:\p{L}{3,} ){3}/u.test(text)) ? 0 : illegible + 1;
+    illegible = rows.some(({ text }) => /(?:\p{L}{3,30} ){3}/u.test(text)) ? 0 : illegible + 1;
     if (illegible > 0) continue;
     yield rows.map(({ text, bbox, baseline, rowAttributes }) => ({
       page,

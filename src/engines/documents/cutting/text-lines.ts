@@ -18,6 +18,9 @@ export interface TextLine
   readonly lowest: number;
 }
 
+/** As in "(iii)". */
+const labelGlyphsMax = 5;
+
 /** Unicode keeps this character for a program's own use. Here it marks what may be misread. */
 const doubt = "\ue000";
 /** Words with a doubt, and the numbers and signs next to them. */
@@ -58,7 +61,7 @@ function textLineOf(unsorted: readonly Fragment[], direction: PageFacts): TextLi
   if (first === undefined || opening === undefined) return null;
   const { left, right, baseline, size } = first;
   const isSure = (glyph: PlacedText) =>
-    !isMath(glyph) && glyph.doubt === undefined && Math.abs(glyph.baseline - baseline) < 0.06 * size;
+    !isMath(glyph) && lookOf(glyph) !== "monospace" && glyph.doubt === undefined && Math.abs(glyph.baseline - baseline) < 0.06 * size;
   const textOf = (glyphs: readonly PlacedText[]) => lineOf(glyphs, direction).text;
   const marked = fragments.map(({ glyphs }) =>
     textOf(glyphs.map((glyph) => (isSure(glyph) ? glyph : { ...glyph, text: doubt }))),
@@ -67,7 +70,7 @@ function textLineOf(unsorted: readonly Fragment[], direction: PageFacts): TextLi
   return {
     text: fragments.map(({ glyphs }) => textOf(glyphs)).join(" "),
     // More than a label and its sentence are the cells of a table.
-    prose: withGaps(marked.join(fragments.length > 2 ? " | " : " ")),
+    prose: withGaps(marked.join(fragments.length > (first.glyphs.length <= labelGlyphsMax ? 2 : 1) ? " | " : " ")),
     style: lookOf(opening) === "bold" ? "bold" : "plain",
     start: { left, right, top: baseline - size, bottom: baseline },
     ...{ baseline, size, highest: Math.min(...baselines), lowest: Math.max(...baselines) },

@@ -73,7 +73,7 @@ export const GradeInput = z.strictObject({
     description:
       "With a rubric that leaves points to tests: what to count in place of their score, also after a rerun. Leave it out to keep what was given before.",
   }),
-  countsTestScore: z.boolean().default(false).meta({ description: "Takes back an earlier `testPointsByHand`." }),
+  countsTestScore: z.boolean().default(false).meta({ description: "Removes an earlier `testPointsByHand`." }),
 });
 export type GradeInput = z.output<typeof GradeInput>;
 

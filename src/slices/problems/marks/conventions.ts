@@ -1,5 +1,5 @@
 /** How a sheet begins its problems, parts and solutions. It's learned from marks, so each sheet teaches the next. Pure. */
-import { outlineOf } from "#shared/sheets/spans.ts";
+import { isBlank, outlineOf } from "#shared/sheets/spans.ts";
 import { type Mark, type SheetFiles, spansIn } from "./marks.ts";
 import { beginningOf, type Opening, openingOf } from "./openings.ts";
 
@@ -22,8 +22,10 @@ export function lessonOf(
   const { strips } = files[mark.file];
   const strip = strips[mark.at];
   if (strip === undefined || mark.offset > 0) return null;
-  const lesson = (convention: Convention, ways?: readonly Opening["by"][]) => {
-    const opening = openingOf(strip, strips, ways);
+  const lesson = (convention: Convention, ways: readonly Opening["by"][] = ["number", "word", "look"]) => {
+    const around = mark.kind === "solution" ? strips.slice(0, mark.at).toReversed() : strips.slice(mark.at + 1);
+    const others = around.filter((each) => !isBlank(each)).slice(0, 1);
+    const opening = openingOf(strip, strips, { ways, others });
     return opening && { convention, opening };
   };
   if (mark.kind === "problem") return lesson("problem");
@@ -37,7 +39,7 @@ export function lessonOf(
       kind === "solution" && file === mark.file && solves === mark.solves && at < mark.at,
   );
   if (isLaterStep) return null;
-  const byNumber = openingOf(strip, strips, ["number"]);
+  const byNumber = openingOf(strip, strips, { ways: ["number"], others: [] });
   const label = byNumber && beginningOf(strip, byNumber)?.label;
   if (target.kind === "part" && label === target.label) return lesson("partSolution", ["number"]);
   if (isUnderItsProblem(mark, marks, files)) return lesson("announcement", ["word", "look"]);

@@ -44,13 +44,16 @@ export function proposeMarks(
   };
   const solutions = marks.filter(({ kind, isProposed }) => kind === "solution" && !isProposed);
   const announcing = solutions.filter((mark) => isUnderItsProblem(mark, marks, files));
+  const keepsParts = example?.kind === "solution";
   const sourceOf = (file: FileRole): Source => ({
     file,
     strips: files[file].strips,
     conventions,
+    taught: lesson?.convention,
+    parts: file === "problems" && keepsParts ? new Map(marks.flatMap(({ kind, at, label }) => (kind === "part" ? [[at, label]] : []))) : null,
     announced: new Set(file === "problems" ? announcing.map(({ at }) => at) : []),
   });
-  const marker = createMarker(marks, ({ file }) => file !== (only ?? file));
+  const marker = createMarker(marks, ({ file, kind }) => file !== (only ?? file) || (keepsParts && kind === "part"));
   const { strips } = files.problems;
   const pairing = (from: number) => ({
     outline: outlineOf(spansIn(marker.marks(), files)),
@@ -60,8 +63,9 @@ export function proposeMarks(
   if (only === undefined) {
     const source = sourceOf("problems");
     const apart = solutions.filter((mark) => mark.file === "problems" && !announcing.includes(mark));
-    const lastProblemAt =
-      marks.findLast(({ kind, isProposed }) => kind === "problem" && !isProposed)?.at ?? -1;
+    // Only a numbered solution shows that what follows it isn't a problem after all.
+    const isSure = ({ kind, isProposed }: Mark) => kind === "problem" && (!isProposed || lesson?.convention !== "solution");
+    const lastProblemAt = marks.findLast(isSure)?.at ?? -1;
     const keyAts = [answerKeyAt(source), ...apart.map(({ at }) => at)].filter((at) => at > lastProblemAt);
     const end = Math.min(strips.length, ...keyAts);
     const taught = example?.kind === "problem" && lesson ? { opening: lesson.opening, at: example.at } : null;

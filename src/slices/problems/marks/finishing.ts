@@ -48,7 +48,8 @@ export function withProposedAnswers(marks: readonly Mark[], files: SheetFiles): 
 function resultOf(lines: readonly string[]): string {
   const last = (lines.at(-1) ?? "").slice(-300).replaceAll("$", "");
   // Two results, as in "x = 1, y = 2", are no single answer.
-  if (/[=≈].*(?:;|, | \p{L}{1,5} \p{L}\S{0,3} ?)[^=≈]*[=≈]/u.test(last)) return "";
+  const between = last.split(/[=≈]/).slice(1, -1);
+  if (between.some((each) => /;|, | \p{L}{1,5} \p{L}/u.test(each))) return "";
   const afterLabel =
     lines.length === 1 ? /^(?:\(?\w{1,3}\)|\p{L}+[^:]{0,12}:|\p{L}+\.) (.+)/u.exec(last)?.[1] : undefined;
   const result = (/[=≈]([^=≈]+)$/.exec(last)?.[1] ?? afterLabel ?? "").trim().replace(/ ?[.,]$/, "");

@@ -1,4 +1,4 @@
-/** Collects proposed marks around those of the instructor, which always win. Pure. */
+/** Collects proposed marks around those of the instructor, which always win, with the problems and parts that they solve. Pure. */
 import { inOrder } from "#shared/sheets/spans.ts";
 import { labelLengthMax, type Mark, marksMax, proposedMark } from "./marks.ts";
 
@@ -19,7 +19,8 @@ export function createMarker(
   earlier: readonly Mark[],
   isKept: (mark: Mark) => boolean = () => false,
 ): Marker {
-  const own = earlier.filter((mark) => !mark.isProposed || isKept(mark));
+  const solved = new Set(earlier.flatMap(({ isProposed, solves }) => (isProposed ? [] : solves)));
+  const own = earlier.filter((mark) => !mark.isProposed || solved.has(mark.markId) || isKept(mark));
   const replaced = new Set(earlier).difference(new Set(own));
   const marks = [...own];
   let lastId = Math.max(0, ...earlier.map(({ markId }) => markId));

@@ -104,7 +104,7 @@ export const SheetText = z
     end: z.int().min(1).meta({ description: "The index after its last strip." }),
     isFigure: z
       .boolean()
-      .meta({ description: "Whether it describes a figure. That can lie beside other text." }),
+      .meta({ description: "Whether it describes a figure. That can lie next to other text." }),
     markdown: z.string().max(pageTextCharactersMax),
   })
   .meta({

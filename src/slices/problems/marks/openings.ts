@@ -71,11 +71,17 @@ export function beginningOf(strip: Strip, opening: Opening): Beginning | null {
   return looksLike(strip, opening) ? beginningOfText(strip.text, opening) : null;
 }
 
+export interface Comparison {
+  readonly ways: readonly Opening["by"][];
+  /** Lines next to the example that are something else. A look that they all have says nothing. */
+  readonly others: readonly Strip[];
+}
+
 /** The most exact way, among `ways`, in which other strips begin like the example. Null if it looks like ordinary text. */
 export function openingOf(
   example: Strip,
   strips: readonly Strip[],
-  ways: readonly Opening["by"][] = ["number", "word", "look"],
+  { ways, others }: Comparison,
 ): Opening | null {
   const openings = ways.flatMap((by) => {
     const opening = { by, shape: shapeOf(example.text, by)?.shape ?? null, example };
@@ -84,8 +90,10 @@ export function openingOf(
   const countOf = (opening: Opening) => strips.filter((strip) => beginningOf(strip, opening) !== null).length;
   function standsOut(opening: Opening): boolean {
     if (opening.by === "word") return opening.shape.endsWith(":") || example.style !== "plain";
-    // Solutions in color can be most of a file.
-    return opening.by === "number" || Boolean(example.hue) || countOf(opening) < strips.length / 3;
+    if (opening.by === "number") return true;
+    // Among print, handwriting begins anywhere in its line.
+    if (example.text === "" && others.some(({ text }) => text !== "")) return false;
+    return others.some((other) => beginningOf(other, opening) === null);
   }
   const clear = openings.filter(standsOut);
   return clear.find((opening) => countOf(opening) > 1) ?? clear.find(({ by }) => by !== "look") ?? null;

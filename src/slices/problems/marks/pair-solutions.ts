@@ -14,7 +14,7 @@ type Problem = OutlinedProblem<Span<Mark>>;
 const openingLength = 40;
 
 /** "Solution 2" and "Solution to problem 2", or else the problems' own numbers again. */
-export function solutionStarts({ strips, conventions }: Source, from: number): Start[] {
+export function solutionStarts({ strips, conventions, taught }: Source, from: number): Start[] {
   const named = strips.flatMap((strip, at) => {
     const found = at >= from ? solutionIn(strip) : null;
     return found?.label ? { ...found, at } : [];
@@ -22,9 +22,10 @@ export function solutionStarts({ strips, conventions }: Source, from: number): S
   const { solution, problem } = conventions;
   const alike =
     solution?.by === "number" ? startsLike(solution, strips, strips.indexOf(solution.example), from) : [];
-  if (alike.length > 1) return alike;
+  if (taught === "solution" && alike.length > 1) return alike;
   const numbered = problemStarts(strips, Math.max(0, from), strips.length, problem);
-  return named.length > numbered.length ? named : numbered;
+  // A problem that is repeated before its solution ends the solution above it.
+  return [numbered, named, alike].reduce((best, starts) => (starts.length > best.length ? starts : best));
 }
 
 interface Pairing {

@@ -1,6 +1,6 @@
 /** Finds the parts and solutions inside one problem. Pure. */
 import type { Strip } from "#shared/sheets/strips.ts";
-import type { Conventions } from "./conventions.ts";
+import type { Convention, Conventions } from "./conventions.ts";
 import type { Mark } from "./marks.ts";
 import { firstPartLabels, nextPartLabel, partLabelIn, type Start, solutionIn } from "./numbering.ts";
 import { beginningOf, beginningOfText, type Opening } from "./openings.ts";
@@ -15,6 +15,10 @@ export interface Source {
   readonly conventions: Conventions;
   /** The strips at which the instructor says that a solution begins, under its problem. */
   readonly announced: ReadonlySet<number>;
+  /** The convention that the instructor has just shown. It wins over all others. */
+  readonly taught: Convention | undefined;
+  /** If the parts stay as they are: their labels, by their strips. */
+  readonly parts: ReadonlyMap<number, string> | null;
 }
 
 /** Null unless a solution is announced at this strip. */
@@ -82,7 +86,13 @@ function marksLabeledBy(
     const text = at === first ? rest : (announced?.rest ?? strip.text);
     const label =
       strip.style === "code" ? null : labelIn({ strip, text, parts, isSolution: solution !== null });
-    if (label === null) continue;
+    const kept = source.parts?.get(at);
+    if (kept !== undefined) {
+      parts.push(kept);
+      found.push({ at, kind: "part", label: kept });
+      solution = null;
+    }
+    if (label === null || kept !== undefined) continue;
     const isFirstSolution = found.filter(({ kind }) => kind === "solution").length === 1;
     if (
       solution !== null &&
@@ -92,10 +102,10 @@ function marksLabeledBy(
     ) {
       if (solved.push(label) === 1) solution.label = "";
       found.push({ at, kind: "solution", label });
-    } else if (
+    } else if (source.parts === null && (
       parts.length === 0
         ? solution === null && firstPartLabels.has(label)
-        : label === nextPartLabel(parts) && solved.length === 0
+        : label === nextPartLabel(parts) && solved.length === 0)
     ) {
       parts.push(label);
       found.push({ at, kind: "part", label });

@@ -98,9 +98,14 @@ export function createTexts(written: readonly SheetText[], { spans, figures, fil
 /** Without a model, only lines that have no formula, table or drawing are sure to be right. */
 function plainTextOf(pieces: readonly Piece[]): Text | null {
   const isPlain = ({ text, prose, drawing, isWhole }: Piece) => isWhole && prose === text && drawing === 0;
-  if (pieces.length === 0 || !pieces.every(isPlain)) return null;
+  // Code in an ordinary font, and nested lists, say something by their indents.
+  if (pieces.length === 0 || !pieces.every(isPlain) || new Set(pieces.map(({ indent }) => indent)).size > 2) return null;
   // A short line ends its paragraph or its item.
   const full = 0.8 * Math.max(...pieces.map(({ text }) => text.length));
-  const lines = pieces.map(({ text }) => `${asMarkdown(text)}${text.length < full ? "\n\n" : " "}`);
+  const lines = pieces.map(({ text }) => {
+    // Markdown would number a list by itself.
+    const line = asMarkdown(text).replace(/^(\d{1,9})([.)])/, "$1\\$2");
+    return line + (text.length < full ? "\n\n" : /\p{L}-$/u.test(text) ? "" : " ");
+  });
   return { markdown: lines.join("").trim(), isByModel: false, needsPicture: false };
 }

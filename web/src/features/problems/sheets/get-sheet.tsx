@@ -169,7 +169,7 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
         <IfOpen>
           <StartSheetModel sheetId={sheetId} save={async () => (isChanged ? save(false) : version)} />
         </IfOpen>
-        {isUntouched && <Proposal {...editing} sheetId={sheetId} />}
+        {isUntouched && strips.data && <Proposal {...editing} sheetId={sheetId} files={strips.data} />}
         {texts.length > 0 && <Notice>{text("sheet.byModel")}</Notice>}
       </div>
       <Loaded of={strips}>
@@ -189,7 +189,7 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
                       onCorrect={correct}
                       noteAt={({ markId, kind }) =>
                         markId === exampleId &&
-                        kind !== "skip" && <Proposal {...editing} {...{ sheetId, exampleId }} />
+                        kind !== "skip" && <Proposal {...editing} {...{ sheetId, files, exampleId }} />
                       }
                     />
                     {role === "solutions" && <IfOpen>{addSolutions}</IfOpen>}
@@ -201,7 +201,7 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
       </Loaded>
       <IfOpen>
         <div className="sheet-footer stack-tight">
-          <ErrorNotice error={saving.error} />
+          <ErrorNotice error={isChecking ? null : saving.error} />
           <div className="row">
             <p className="grow" aria-live="polite">
               {text("sheet.summary", { count, solved })}

@@ -6,10 +6,11 @@ import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { useSettled } from "../../../ui/settled.ts";
 import { text } from "../../../ui/text.ts";
-import { type Editing, type Mark, targetsOf } from "./marks.ts";
+import { type Editing, type Mark, type SheetFile, targetsOf } from "./marks.ts";
 
 interface ProposalProps extends Pick<Editing, "marks" | "onChange"> {
   readonly sheetId: string;
+  readonly files: Readonly<Record<Mark["file"], SheetFile>>;
   /** Without one, the whole sheet is marked again by the course's other sheets. */
   readonly exampleId?: number;
 }
@@ -17,10 +18,14 @@ interface ProposalProps extends Pick<Editing, "marks" | "onChange"> {
 type Outcome = { readonly for: readonly Mark[]; readonly marks?: readonly Mark[]; readonly error?: Error };
 
 const placeOf = ({ file, at, offset, kind }: Mark) => `${file} ${at} ${offset} ${kind}`;
-const placesOf = (marks: readonly Mark[]) =>
-  new Set(marks.filter(({ kind }) => kind !== "skip").map(placeOf));
 
-export function Proposal({ sheetId, exampleId, marks, onChange }: ProposalProps) {
+/** Those of `others` that `marks` lack. */
+function missingIn(marks: readonly Mark[], others: readonly Mark[]): Mark[] {
+  const places = new Set(marks.map(placeOf));
+  return others.filter((mark) => mark.kind !== "skip" && !places.has(placeOf(mark)));
+}
+
+export function Proposal({ sheetId, files, exampleId, marks, onChange }: ProposalProps) {
   const settled = useSettled(marks);
   const [outcome, setOutcome] = useState<Outcome | null>(null);
   useEffect(() => {
@@ -35,8 +40,10 @@ export function Proposal({ sheetId, exampleId, marks, onChange }: ProposalProps)
   }, [sheetId, exampleId, settled]);
 
   const proposed = (outcome?.for === marks && outcome.marks) || marks;
-  const added = placesOf(proposed).difference(placesOf(marks)).size;
-  const removed = placesOf(marks).difference(placesOf(proposed)).size;
+  const [additions, removals] = [missingIn(marks, proposed), missingIn(proposed, marks)];
+  const [added, removed] = [additions.length, removals.length];
+  const lineOf = (mark: Mark) => `${text(`sheet.kind.${mark.kind}`)} ${nameOf(mark)}: ${files[mark.file].strips[mark.at]?.text ?? ""}`;
+  const nameOf = ({ label, solves }: Mark) => targets.find(({ markId }) => markId === solves)?.name ?? label;
   const targets = targetsOf(proposed);
   const problems = new Set(targets.map(({ problem }) => problem)).size;
   const solutions = new Set(proposed.flatMap(({ kind, solves }) => (kind === "solution" ? solves : []))).size;
@@ -54,9 +61,13 @@ export function Proposal({ sheetId, exampleId, marks, onChange }: ProposalProps)
             {removed > 0 && `${text("sheet.replaces", { count: removed })} `}
             {text("sheet.wouldHave", { problems, parts: targets.length - problems, solutions })}
           </p>
-          <Button look="primary" onPress={() => onChange(proposed)}>
+          <Button look={removed > added ? "plain" : "primary"} onPress={() => onChange(proposed)}>
             {text("sheet.markAll")}
           </Button>
+          <details><summary>{text("sheet.preview")}</summary><ul className="bare">
+            {additions.map((mark) => (<li key={placeOf(mark)} dir="auto">{lineOf(mark)}</li>))}
+            {removals.map((mark) => (<li key={placeOf(mark)} dir="auto"><del>{lineOf(mark)}</del></li>))}
+          </ul></details>
         </div>
       )}
     </div>

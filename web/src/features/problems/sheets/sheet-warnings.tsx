@@ -25,6 +25,7 @@ export function Warnings({ warnings, files, marks, onChange, onLeave }: Warnings
       });
     const words = [...new Set(warning.strips.map((strip) => strip.text).filter(Boolean))].join(" · ");
     const excerpt = words.length > excerptLength ? `${words.slice(0, excerptLength).toWellFormed()}…` : words;
+    if (warning.kind === "repeats") return text("sheet.warning.repeats", { count: warning.strips.length });
     if (warning.kind === "runningHeads") return text("sheet.warning.runningHeads", { excerpt });
     const hasDrawing = warning.strips.some(({ drawing, markdown }) => drawing || markdown.includes("]("));
     if (words === "") return text("sheet.warning.inkLeftOut");
