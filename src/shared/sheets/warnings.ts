@@ -59,7 +59,9 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
       );
       return lost.slice(0, 1).map(({ at }) => ({ kind: "leftOut", file, at, strips: lost }));
     });
-    const repeats = unused.flatMap((span) => contentOf(strips, span)).filter((piece) => !isBlank(piece) && isRepeat(piece));
+    const repeats = unused
+      .flatMap((span) => contentOf(strips, span))
+      .filter((piece) => !isBlank(piece) && isRepeat(piece));
     const isLostHead = (strip: Strip, at: number) =>
       strip.isRunningHead === true && !own.some((span) => span.at === at && span.kind !== "skip");
     const heads = strips.filter(isLostHead);

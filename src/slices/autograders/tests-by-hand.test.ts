@@ -138,7 +138,10 @@ test("a grader's points for the tests stay when the tests are fixed, until the g
   assert.equal((await work.give({ testPointsByHand: 0 }))?.points, 3);
   // A script for 0.4 doesn't know the field.
   assert.equal((await work.give({ feedback: "Typo" }))?.points, 3);
-  assert.partialDeepStrictEqual(await work.give({ countsTestScore: true }), { points: 10, testsByHand: null });
+  assert.partialDeepStrictEqual(await work.give({ countsTestScore: true }), {
+    points: 10,
+    testsByHand: null,
+  });
 });
 
 test("they can't exceed what the rubric leaves to the tests, or come without its levels", async () => {
@@ -251,7 +254,10 @@ test("a group gets them, and a member keeps their own difference through a rerun
   assert.deepEqual(await members(), ["11.6 true", "15 false"]);
 
   // Before there are tests, a member's zero stays, and other points stay below the group's.
-  for (const [points, expected] of [[0, 0], [2, 9]] as const) {
+  for (const [points, expected] of [
+    [0, 0],
+    [2, 9],
+  ] as const) {
     const early = await rubricFirst({ groupSetId });
     await early.give({ adjustments: [{ studentId: classmate.id, points }] });
     await early.expect("typo", { applies: false });

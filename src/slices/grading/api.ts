@@ -140,7 +140,7 @@ export {
   selectRubrics,
   updateRubric,
 } from "./rubrics/versions.ts";
-export { scaledParts, scaledScore , scaledTestsByHand } from "./scaled-scores.ts";
+export { scaledParts, scaledScore, scaledTestsByHand } from "./scaled-scores.ts";
 export {
   dropScores,
   type ScoredAttempt,

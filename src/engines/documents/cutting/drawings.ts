@@ -33,9 +33,13 @@ export function drawingsOf(bitmap: Bitmap, fragments: readonly Fragment[]): Draw
     isLong: right - left > bitmap.width / 4,
   }));
   const linesIn = ({ box }: Blot) => texts.filter((text) => text.isLong && overlap(text.box, box, -cell));
-  const unframed = blots.filter((blot) => linesIn(blot).every(({ box }) => box.left < blot.box.left || box.right > blot.box.right));
+  const unframed = blots.filter((blot) =>
+    linesIn(blot).every(({ box }) => box.left < blot.box.left || box.right > blot.box.right),
+  );
   const figures = blots.filter(
-    (blot) => Math.min(blot.box.right - blot.box.left, blot.box.bottom - blot.box.top) >= figureSideMin && linesIn(blot).length === 0,
+    (blot) =>
+      Math.min(blot.box.right - blot.box.left, blot.box.bottom - blot.box.top) >= figureSideMin &&
+      linesIn(blot).length === 0,
   );
   function withLabels({ box }: Blot): Box {
     const labels = texts.filter((text) => !text.isLong && overlap(text.box, box, labelDistanceMax));

@@ -16,7 +16,10 @@ test("all ink is in a strip, a figure is found beside text, and no formula passe
       [120, 116, "2", 7],
       [130, 120, "wide"],
       zigzag(400, 700),
-      [60, 300, "Ionic"], [200, 300, "Covalent"], "55 538 36 15 re S", [295, 800, "1"],
+      [60, 300, "Ionic"],
+      [200, 300, "Covalent"],
+      "55 538 36 15 re S",
+      [295, 800, "1"],
     ],
     // A scanned solution under one typed line.
     [[60, 60, "Problema 2"], zigzag(100, 600), zigzag(100, 400)],

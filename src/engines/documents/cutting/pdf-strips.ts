@@ -192,10 +192,13 @@ function withRunningHeads({ strips, pages }: StrippedFile): Strip[] {
     /^(?:\p{L}+\.? )?[\d\s/–-]+$/u.test(strip.text) &&
     strip.style !== "bold";
   const isHead = (strip: Strip) =>
-    isAtEdge(strip) && (isLastNumber(strip) || (copies.get(keyOf(strip))?.length ?? 0) >= Math.max(2, pages.length / 3));
+    isAtEdge(strip) &&
+    (isLastNumber(strip) || (copies.get(keyOf(strip))?.length ?? 0) >= Math.max(2, pages.length / 3));
   /** A head can have several lines and a logo. Its first line can differ, such as by the page's number. */
   const headsOf = (fromEdge: readonly Strip[]) =>
     fromEdge.filter((strip, at) => isHead(strip) && fromEdge.slice(1, at).every(isHead));
-  const heads = new Set([...byPage.values()].flatMap((own) => [...headsOf(own), ...headsOf(own.toReversed())]));
+  const heads = new Set(
+    [...byPage.values()].flatMap((own) => [...headsOf(own), ...headsOf(own.toReversed())]),
+  );
   return strips.map((strip) => (heads.has(strip) ? { ...strip, isRunningHead: true } : strip));
 }

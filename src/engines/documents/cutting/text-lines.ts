@@ -61,7 +61,10 @@ function textLineOf(unsorted: readonly Fragment[], direction: PageFacts): TextLi
   if (first === undefined || opening === undefined) return null;
   const { left, right, baseline, size } = first;
   const isSure = (glyph: PlacedText) =>
-    !isMath(glyph) && lookOf(glyph) !== "monospace" && glyph.doubt === undefined && Math.abs(glyph.baseline - baseline) < 0.06 * size;
+    !isMath(glyph) &&
+    lookOf(glyph) !== "monospace" &&
+    glyph.doubt === undefined &&
+    Math.abs(glyph.baseline - baseline) < 0.06 * size;
   const textOf = (glyphs: readonly PlacedText[]) => lineOf(glyphs, direction).text;
   const marked = fragments.map(({ glyphs }) =>
     textOf(glyphs.map((glyph) => (isSure(glyph) ? glyph : { ...glyph, text: doubt }))),
@@ -70,7 +73,9 @@ function textLineOf(unsorted: readonly Fragment[], direction: PageFacts): TextLi
   return {
     text: fragments.map(({ glyphs }) => textOf(glyphs)).join(" "),
     // More than a label and its sentence are the cells of a table.
-    prose: withGaps(marked.join(fragments.length > (first.glyphs.length <= labelGlyphsMax ? 2 : 1) ? " | " : " ")),
+    prose: withGaps(
+      marked.join(fragments.length > (first.glyphs.length <= labelGlyphsMax ? 2 : 1) ? " | " : " "),
+    ),
     style: lookOf(opening) === "bold" ? "bold" : "plain",
     start: { left, right, top: baseline - size, bottom: baseline },
     ...{ baseline, size, highest: Math.min(...baselines), lowest: Math.max(...baselines) },

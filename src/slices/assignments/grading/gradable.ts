@@ -14,7 +14,16 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { refusalOfDecision } from "#kernel/declare/policy.ts";
 import { isVisibleToStudents } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
-import {currentRubric, detailsOf, fromHundredths, requireNoDetails, type ScoredAttempt, scoredAttempts, scoresOfWork, testsByHandOf } from "#slices/grading/api.ts";
+import {
+  currentRubric,
+  detailsOf,
+  fromHundredths,
+  requireNoDetails,
+  type ScoredAttempt,
+  scoredAttempts,
+  scoresOfWork,
+  testsByHandOf,
+} from "#slices/grading/api.ts";
 import { assignmentRows, mayGradeSubmission, submitsAssignment } from "../policy.ts";
 import { rubricOf } from "../rubrics/rubrics.ts";
 import { assignmentSubject, submissionSubject } from "../subjects.ts";

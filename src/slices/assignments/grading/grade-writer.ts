@@ -3,12 +3,13 @@
 import type { Kysely } from "kysely";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
-import {type Choice, type DeductedPoints, type Score, scaledTestsByHand } from "#slices/grading/api.ts";
 import {
   addsToTests,
   applyDeductions,
   bestOf,
+  type Choice,
   currentRubric,
+  type DeductedPoints,
   deduct,
   dropScores,
   fromHundredths,
@@ -17,7 +18,9 @@ import {
   type RubricRow,
   refuseWhileApplying,
   rubricsInForce,
+  type Score,
   saveScore,
+  scaledTestsByHand,
   scoredAttempts,
   scorePoints,
   scoresOfWork,
@@ -212,7 +215,10 @@ function graderPart(
       ? common
       : own - scorePoints(0, applied).hundredths;
   // A zero in spite of passed tests or the group's points is a verdict, and a member can get full points in spite of the group's deductions.
-  const isVerdict = (total === 0 && tests > 0) || (own === 0 && total !== common) || (own !== undefined && total > hundredthsMax);
+  const isVerdict =
+    (total === 0 && tests > 0) ||
+    (own === 0 && total !== common) ||
+    (own !== undefined && total > hundredthsMax);
   const replaces_tests =
     isVerdict || (!grade.addsToTests && (grade.levels !== null || testScore === undefined));
   return {

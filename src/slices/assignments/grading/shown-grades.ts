@@ -5,7 +5,7 @@ import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { Reader } from "#slices/activities/api.ts";
 import { shownDeduction } from "#slices/activities/api.ts";
-import {fromHundredths, shownDeductions, testsByHandOf } from "#slices/grading/api.ts";
+import { fromHundredths, shownDeductions, testsByHandOf } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { levelReader } from "../rubrics/rubrics.ts";
 import type { Grade } from "../submissions/grade-schema.ts";

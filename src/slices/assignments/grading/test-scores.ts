@@ -5,7 +5,7 @@ import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { contributionPoint, gather } from "#kernel/contributions/point.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
-import {type Score, type ScoredAttempt, testsByHandOf } from "#slices/grading/api.ts";
+import { type Score, type ScoredAttempt, testsByHandOf } from "#slices/grading/api.ts";
 import { loadParticipation } from "../submissions/own-attempts.ts";
 
 interface TestScore {
@@ -63,7 +63,8 @@ export function withTodaysScore(
   today: Awaited<ReturnType<typeof loadTestScore>>,
 ): number {
   const { hundredths, testHundredths: applied, byGrader } = scored;
-  if (today.hundredths === null || byGrader?.replaces_tests || testsByHandOf(scored) !== null) return hundredths;
+  if (today.hundredths === null || byGrader?.replaces_tests || testsByHandOf(scored) !== null)
+    return hundredths;
   return Math.min(Math.max(0, hundredths + today.hundredths - (applied ?? 0)), today.ceiling);
 }
 

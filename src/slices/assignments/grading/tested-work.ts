@@ -7,7 +7,7 @@ import type { Looking } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { changedBy } from "#slices/courses/api.ts";
-import {addsToTests, currentRubric, startOf, testsByHandOf } from "#slices/grading/api.ts";
+import { addsToTests, currentRubric, startOf, testsByHandOf } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { datesOfWork } from "../deadlines/extensions.ts";
 import { assignmentRows } from "../policy.ts";
@@ -123,7 +123,9 @@ export async function loadTestedWork(
       /** The same two after deductions. */
       hundredths: grade.shown?.hundredths ?? null,
       nextHundredths: isSame ? null : (withTests.shown?.hundredths ?? null),
-      isGradedByHand: byGrader?.replaces_tests === true || (grade.shown !== undefined && testsByHandOf(grade.shown) !== null),
+      isGradedByHand:
+        byGrader?.replaces_tests === true ||
+        (grade.shown !== undefined && testsByHandOf(grade.shown) !== null),
       /** Whether its grade has nothing for the points that the rubric leaves to tests. */
       lacksTestPoints:
         needsRubric && byGrader?.replaces_tests === false && grade.shown?.testHundredths === null,

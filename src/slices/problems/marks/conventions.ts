@@ -23,7 +23,8 @@ export function lessonOf(
   const strip = strips[mark.at];
   if (strip === undefined || mark.offset > 0) return null;
   const lesson = (convention: Convention, ways: readonly Opening["by"][] = ["number", "word", "look"]) => {
-    const around = mark.kind === "solution" ? strips.slice(0, mark.at).toReversed() : strips.slice(mark.at + 1);
+    const around =
+      mark.kind === "solution" ? strips.slice(0, mark.at).toReversed() : strips.slice(mark.at + 1);
     const others = around.filter((each) => !isBlank(each)).slice(0, 1);
     const opening = openingOf(strip, strips, { ways, others });
     return opening && { convention, opening };

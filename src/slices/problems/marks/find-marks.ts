@@ -50,10 +50,16 @@ export function proposeMarks(
     strips: files[file].strips,
     conventions,
     taught: lesson?.convention,
-    parts: file === "problems" && keepsParts ? new Map(marks.flatMap(({ kind, at, label }) => (kind === "part" ? [[at, label]] : []))) : null,
+    parts:
+      file === "problems" && keepsParts
+        ? new Map(marks.flatMap(({ kind, at, label }) => (kind === "part" ? [[at, label]] : [])))
+        : null,
     announced: new Set(file === "problems" ? announcing.map(({ at }) => at) : []),
   });
-  const marker = createMarker(marks, ({ file, kind }) => file !== (only ?? file) || (keepsParts && kind === "part"));
+  const marker = createMarker(
+    marks,
+    ({ file, kind }) => file !== (only ?? file) || (keepsParts && kind === "part"),
+  );
   const { strips } = files.problems;
   const pairing = (from: number) => ({
     outline: outlineOf(spansIn(marker.marks(), files)),
@@ -64,7 +70,8 @@ export function proposeMarks(
     const source = sourceOf("problems");
     const apart = solutions.filter((mark) => mark.file === "problems" && !announcing.includes(mark));
     // Only a numbered solution shows that what follows it isn't a problem after all.
-    const isSure = ({ kind, isProposed }: Mark) => kind === "problem" && (!isProposed || lesson?.convention !== "solution");
+    const isSure = ({ kind, isProposed }: Mark) =>
+      kind === "problem" && (!isProposed || lesson?.convention !== "solution");
     const lastProblemAt = marks.findLast(isSure)?.at ?? -1;
     const keyAts = [answerKeyAt(source), ...apart.map(({ at }) => at)].filter((at) => at > lastProblemAt);
     const end = Math.min(strips.length, ...keyAts);

@@ -72,7 +72,10 @@ test("answers in indented boxes are found even if they fill the sheet, but ordin
   const answer = Array.from({ length: 4 }, () => ({ text: "Because it floats", indent: 92 }));
   const files = pdfFiles([1, 2].flatMap((n) => [`Problem ${n}: Say why.`, "Use your own words", ...answer]));
   const found = proposeMarks(files, {});
-  assert.equal(outlineText(teach(files, found, "Because", { kind: "solution", solves: idOf(found, "1") })), "1 =1 2 =2");
+  assert.equal(
+    outlineText(teach(files, found, "Because", { kind: "solution", solves: idOf(found, "1") })),
+    "1 =1 2 =2",
+  );
   const plain = pdfFiles(["Bring a pen", "Then find the mass", "and the volume", "Problem 1", "Problem 2"]);
   assert.equal(outlineText(teach(plain, proposeMarks(plain, {}), "Then", { label: "0" })), "0 1 2");
 });
@@ -81,7 +84,10 @@ test("a marked solution changes no problem or part, even if it's misplaced, and 
   const files = pdfFiles([1, 2, 3].flatMap((n) => [`Problem ${n}`, "(a) Add.", "Two", "(b) Halve.", "One"]));
   const found = proposeMarks(files, {});
   const marks = teach(files, found, "Two", { kind: "solution", solves: idOf(found, "3") });
-  assert.deepEqual(marks.filter(({ kind }) => kind === "problem" || kind === "part"), found);
+  assert.deepEqual(
+    marks.filter(({ kind }) => kind === "problem" || kind === "part"),
+    found,
+  );
   const other = pdfFiles(["Problem 1", "1- Add.", "Two", "Problem 2", "2- Halve."]);
   const first = proposeMarks(other, {});
   const solved = teach(other, first, "Two", { kind: "solution", solves: idOf(first, "1") });
@@ -90,7 +96,10 @@ test("a marked solution changes no problem or part, even if it's misplaced, and 
 
 test("a file that repeats each problem before its answer is paired the same way a second time", () => {
   const problem = (n: number) => [`Exercise ${n}`, `Find the mass of cube number ${n}.`];
-  const files = pdfFiles([1, 2, 3].flatMap(problem), [1, 2, 3].flatMap((n) => [...problem(n), `Answer of exercise ${n}`, "Weigh it."]));
+  const files = pdfFiles(
+    [1, 2, 3].flatMap(problem),
+    [1, 2, 3].flatMap((n) => [...problem(n), `Answer of exercise ${n}`, "Weigh it."]),
+  );
   const marks = proposeMarks(files, {});
   assert.deepEqual(proposeMarks(files, { marks }), marks);
 });

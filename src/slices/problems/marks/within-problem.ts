@@ -102,8 +102,9 @@ function marksLabeledBy(
     ) {
       if (solved.push(label) === 1) solution.label = "";
       found.push({ at, kind: "solution", label });
-    } else if (source.parts === null && (
-      parts.length === 0
+    } else if (
+      source.parts === null &&
+      (parts.length === 0
         ? solution === null && firstPartLabels.has(label)
         : label === nextPartLabel(parts) && solved.length === 0)
     ) {

@@ -99,7 +99,8 @@ export function createTexts(written: readonly SheetText[], { spans, figures, fil
 function plainTextOf(pieces: readonly Piece[]): Text | null {
   const isPlain = ({ text, prose, drawing, isWhole }: Piece) => isWhole && prose === text && drawing === 0;
   // Code in an ordinary font, and nested lists, say something by their indents.
-  if (pieces.length === 0 || !pieces.every(isPlain) || new Set(pieces.map(({ indent }) => indent)).size > 2) return null;
+  if (pieces.length === 0 || !pieces.every(isPlain) || new Set(pieces.map(({ indent }) => indent)).size > 2)
+    return null;
   // A short line ends its paragraph or its item.
   const full = 0.8 * Math.max(...pieces.map(({ text }) => text.length));
   const lines = pieces.map(({ text }) => {

@@ -154,8 +154,12 @@ export function GradeForm({
       ...(adjustments.length === 0 ? {} : { adjustments }),
       version: isDirty ? shown.version : work.version,
       // Levels can be left from a rubric that was removed.
-      ...(rubric === null ? { points: points ?? 0, replacesLevels: true } : { levels: levelsInput(rubric.criteria, shown.levels) }),
-      ...(byHand.points === undefined ? { countsTestScore: byHand.isOffered } : { testPointsByHand: byHand.points }),
+      ...(rubric === null
+        ? { points: points ?? 0, replacesLevels: true }
+        : { levels: levelsInput(rubric.criteria, shown.levels) }),
+      ...(byHand.points === undefined
+        ? { countsTestScore: byHand.isOffered }
+        : { testPointsByHand: byHand.points }),
       deductionIds,
       ...reply.accepts,
     };

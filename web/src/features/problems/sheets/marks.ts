@@ -53,7 +53,9 @@ export function asKind(marks: readonly Mark[], mark: Mark, kind: Mark["kind"], f
   );
   const last = before.findLast((each) => each.kind === "problem" || each.kind === "part");
   const problem = before.findLast((each) => each.kind === "problem");
-  const printed = /^\(?(\d{1,3}(?:\.\d{1,3})?|[a-z]|[ivx]{2,4})[.)-]/.exec(file.strips[mark.at]?.text ?? "")?.[1];
+  const printed = /^\(?(\d{1,3}(?:\.\d{1,3})?|[a-z]|[ivx]{2,4})[.)-]/.exec(
+    file.strips[mark.at]?.text ?? "",
+  )?.[1];
   const labels: Partial<Record<Mark["kind"], string>> = {
     problem: printed ?? following(problem?.label ?? "0"),
     part: printed ?? (last?.kind === "part" ? following(last.label) : "a"),

@@ -42,7 +42,8 @@ export function Proposal({ sheetId, files, exampleId, marks, onChange }: Proposa
   const proposed = (outcome?.for === marks && outcome.marks) || marks;
   const [additions, removals] = [missingIn(marks, proposed), missingIn(proposed, marks)];
   const [added, removed] = [additions.length, removals.length];
-  const lineOf = (mark: Mark) => `${text(`sheet.kind.${mark.kind}`)} ${nameOf(mark)}: ${files[mark.file].strips[mark.at]?.text ?? ""}`;
+  const lineOf = (mark: Mark) =>
+    `${text(`sheet.kind.${mark.kind}`)} ${nameOf(mark)}: ${files[mark.file].strips[mark.at]?.text ?? ""}`;
   const nameOf = ({ label, solves }: Mark) => targets.find(({ markId }) => markId === solves)?.name ?? label;
   const targets = targetsOf(proposed);
   const problems = new Set(targets.map(({ problem }) => problem)).size;
@@ -64,10 +65,21 @@ export function Proposal({ sheetId, files, exampleId, marks, onChange }: Proposa
           <Button look={removed > added ? "plain" : "primary"} onPress={() => onChange(proposed)}>
             {text("sheet.markAll")}
           </Button>
-          <details><summary>{text("sheet.preview")}</summary><ul className="bare">
-            {additions.map((mark) => (<li key={placeOf(mark)} dir="auto">{lineOf(mark)}</li>))}
-            {removals.map((mark) => (<li key={placeOf(mark)} dir="auto"><del>{lineOf(mark)}</del></li>))}
-          </ul></details>
+          <details>
+            <summary>{text("sheet.preview")}</summary>
+            <ul className="bare">
+              {additions.map((mark) => (
+                <li key={placeOf(mark)} dir="auto">
+                  {lineOf(mark)}
+                </li>
+              ))}
+              {removals.map((mark) => (
+                <li key={placeOf(mark)} dir="auto">
+                  <del>{lineOf(mark)}</del>
+                </li>
+              ))}
+            </ul>
+          </details>
         </div>
       )}
     </div>
