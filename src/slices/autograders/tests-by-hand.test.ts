@@ -17,6 +17,7 @@ import { scriptedRunner } from "./fixtures.ts";
 import { autogradersSlice } from "./slice.ts";
 
 let built: BuiltCourse;
+let groupSets = 0;
 before(async () => {
   const slices = [
     identitySlice({ coursesTaughtBy }),
@@ -105,6 +106,20 @@ async function rubricFirst(settings: Partial<InputOf<"assignments.updateAssignme
       await settle();
     },
   };
+}
+
+/** The same for a group of the student and their classmate. */
+async function groupWork(settings: Parameters<typeof rubricFirst>[0] = {}) {
+  const { courseId } = built.course;
+  const name = `Teams ${++groupSets}`;
+  const { groupSetId } = await send("courses.createGroupSet", { courseId, name, groupCount: 1 });
+  const [{ groupId = "" } = {}] = (await send("courses.listGroups", { groupSetId })).items;
+  for (const { id } of [built.people.student, built.people.classmate])
+    await send("courses.setGroupOfPerson", { groupSetId, personId: id, groupId });
+  const work = await rubricFirst({ groupSetId, ...settings });
+  const memberPoints = async () =>
+    (await work.open()).memberPoints.map(({ points }) => points ?? -1).sort((one, other) => one - other);
+  return { ...work, memberPoints };
 }
 
 test("a rubric can come before its tests, and grades without their points are counted until then", async () => {
@@ -236,13 +251,8 @@ test("they can accept a regrade request, and the history has the change", async 
 });
 
 test("a group gets them, and a member keeps their own difference through a rerun and a new rubric", async () => {
-  const { courseId } = built.course;
-  const { student, classmate } = built.people;
-  const { groupSetId } = await send("courses.createGroupSet", { courseId, name: "Team", groupCount: 1 });
-  const [{ groupId = "" } = {}] = (await send("courses.listGroups", { groupSetId })).items;
-  for (const { id } of [student, classmate])
-    await send("courses.setGroupOfPerson", { groupSetId, personId: id, groupId });
-  const work = await rubricFirst({ groupSetId });
+  const { classmate } = built.people;
+  const work = await groupWork();
   await work.expect("right");
   await work.give({ testPointsByHand: 6, adjustments: [{ studentId: classmate.id, points: 7 }] });
   const members = async () =>
@@ -252,19 +262,46 @@ test("a group gets them, and a member keeps their own difference through a rerun
   await work.changeRubric(work.criteria, 14);
   // The difference of 2 is scaled from 10 to 17 points.
   assert.deepEqual(await members(), ["11.6 true", "15 false"]);
+});
 
-  // Before there are tests, a member's zero stays, and other points stay below the group's.
-  for (const [points, expected] of [
-    [0, 0],
-    [2, 9],
+test("before there are tests, a member's zero stays theirs alone, and other points stay below the group's", async () => {
+  const { student, classmate } = built.people;
+  for (const [{ id }, points, expected] of [
+    [classmate, 0, [0, 10]],
+    [student, 0, [0, 10]],
+    [classmate, 2, [9, 10]],
   ] as const) {
-    const early = await rubricFirst({ groupSetId });
-    await early.give({ adjustments: [{ studentId: classmate.id, points }] });
-    await early.expect("typo", { applies: false });
-    assert.equal((await early.open()).memberPoints.find(({ isOwn }) => isOwn)?.points, expected);
-    await early.expect("typo");
-    assert.equal((await early.open()).memberPoints.find(({ isOwn }) => isOwn)?.points, expected);
+    const work = await groupWork();
+    await work.give({ adjustments: [{ studentId: id, points }] });
+    await work.expect("typo", { applies: false });
+    assert.equal((await work.open()).memberPoints.find(({ isOwn }) => isOwn)?.points, expected[0]);
+    await work.expect("typo");
+    assert.deepEqual(await work.memberPoints(), expected);
   }
+});
+
+test("a member who has 0 only because the tests are broken gets their points back, also after a save", async () => {
+  const work = await groupWork();
+  const studentId = built.people.classmate.id;
+  await work.expect("typo");
+  await work.give({ adjustments: [{ studentId, points: 5 }] });
+  await work.expect("right", { applies: false });
+  assert.equal((await work.memberPoints())[0], 0);
+  await work.give({ adjustments: [{ studentId, points: 0 }], feedback: "Good style" });
+  await work.expect("typo");
+  assert.deepEqual(await work.memberPoints(), [5, 10]);
+});
+
+test("on a later attempt, a member's field has their difference on top of that attempt's score", async () => {
+  const work = await groupWork({ countedAttempt: "latest", resubmission: "after_release" });
+  await work.expect("right");
+  await work.give({
+    testPointsByHand: 6,
+    adjustments: [{ studentId: built.people.classmate.id, points: 7 }],
+  });
+  await send("assignments.releaseGrades", { assignmentId: work.assignmentId });
+  await work.submit("still wrong");
+  assert.equal((await work.open()).memberPoints.find(({ isOwn }) => isOwn)?.points, 1);
 });
 
 test("of two graders, only the final grade can have them", async () => {

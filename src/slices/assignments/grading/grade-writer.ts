@@ -13,6 +13,7 @@ import {
   deduct,
   dropScores,
   fromHundredths,
+  loadAdjustments,
   type NameView,
   pointsOfChoices,
   type RubricRow,
@@ -84,7 +85,9 @@ export async function givenGrade(
   if (input.countsTestScore && input.testPointsByHand !== undefined)
     throw invalidField("testPointsByHand", "Send either your own points for the tests, or countsTestScore.");
   const earlier = (await scoresOfWork(tx, [work.id])).filter((each) => each.attempt === attempt);
-  const kept = input.countsTestScore ? undefined : earlier.find((each) => each.tests_by_hand !== null);
+  const isWholeGrade = levels !== undefined && !addsToTests(rubrics.current);
+  const kept =
+    input.countsTestScore || isWholeGrade ? undefined : earlier.find((each) => each.tests_by_hand !== null);
   const testsByHand =
     checkedTestsByHand(input.testPointsByHand, levels === undefined ? null : rubrics.current) ??
     keptTestsByHand(kept, rubrics.current);
@@ -200,25 +203,35 @@ export interface GraderDecision {
   readonly adjusted: ReadonlyMap<string, number>;
 }
 
+interface PartFacts {
+  readonly testScore: number | undefined;
+  readonly hundredthsMax: number;
+  /** A member's stored difference from the group, if it's only because of today's low score that they have 0. */
+  readonly belowZero: number | null;
+}
+
 /** The grader's part of one student's attempt. Graders enter a total, and what the tests gave is taken out of it. */
 function graderPart(
   { grade, waivesLateness, adjusted }: GraderDecision,
   studentId: string,
-  { testScore, hundredthsMax }: { readonly testScore: number | undefined; readonly hundredthsMax: number },
+  { testScore, hundredthsMax, belowZero }: PartFacts,
 ) {
   const applied = grade.deductions?.applied ?? [];
   const tests = grade.testsByHand?.hundredths ?? Math.min(Math.max(0, testScore ?? 0), hundredthsMax);
   const own = adjusted.get(studentId);
   const common = startOf(grade) + (grade.addsToTests ? tests : 0);
-  const total =
+  // The form sends back the 0 that it showed, which no one has decided.
+  const keptDifference = own === 0 ? belowZero : null;
+  const typed =
     own === undefined || own === deduct(common, applied).hundredths
       ? common
       : own - scorePoints(0, applied).hundredths;
+  const total = keptDifference === null ? typed : common + keptDifference;
+  const isOwnZero = own === 0 && (total !== common || (grade.addsToTests && testScore === undefined));
   // A zero in spite of passed tests or the group's points is a verdict, and a member can get full points in spite of the group's deductions.
   const isVerdict =
-    (total === 0 && tests > 0) ||
-    (own === 0 && total !== common) ||
-    (own !== undefined && total > hundredthsMax);
+    keptDifference === null &&
+    ((total === 0 && tests > 0) || isOwnZero || (own !== undefined && total > hundredthsMax));
   const replaces_tests =
     isVerdict || (!grade.addsToTests && (grade.levels !== null || testScore === undefined));
   return {
@@ -226,7 +239,7 @@ function graderPart(
     replaces_tests,
     tests_by_hand: grade.testsByHand,
     extra_hundredths: null,
-    is_adjusted: total !== common,
+    is_adjusted: total !== common || isOwnZero,
     waives_lateness: waivesLateness,
     levels: grade.levels,
     chosen_levels: null,
@@ -261,6 +274,11 @@ export async function putGrades(
     if (!members.has(id) && !grades.has(id)) await dropScores(tx, submissionId, id);
   const newTestParts = await loadNewTestParts({ database: tx, slices }, assignment, [submissionId]);
   const rubric = await currentRubric(tx, assignmentId);
+  const adjustmentOf = await loadAdjustments(
+    tx,
+    assignment,
+    decision?.adjusted.size ? [...scores.values()].flat() : [],
+  );
   const graded = { graded_by: by, graded_at: now };
   for (const studentId of members) {
     const before = scores.get(studentId) ?? [];
@@ -271,12 +289,18 @@ export async function putGrades(
     const tests = withScores(before, parts).find(
       (each) => each.attempt === attempt && each.source === "tests",
     );
+    const today = scoredAttempts(withScores(before, parts), hundredthsMax).find(
+      (each) => each.attempt === attempt,
+    );
+    const isAtZero = today?.hundredths === 0 && today.testHundredths !== null && today.byGrader?.is_adjusted;
     if (decision !== null && authors.has(studentId))
       parts.push({
         ...{ work_id: submissionId, student_id: studentId, attempt, part_id: "", source: "grader" },
         ...{ activity_id: assignmentId, course_id: courseId, hundredths_max: hundredthsMax, ...graded },
         ...graderPart(decision, studentId, {
           testScore: tests?.hundredths,
+          belowZero:
+            (isAtZero && today.byGrader && Math.min(0, adjustmentOf(today.byGrader).difference)) || null,
           hundredthsMax: hundredthsMax + (tests?.extra_hundredths ?? 0),
         }),
         // The grader can't see a waiver while names are hidden, so they must not remove it.

@@ -5,7 +5,7 @@ import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { contributionPoint, gather } from "#kernel/contributions/point.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
-import { type Score, type ScoredAttempt, testsByHandOf } from "#slices/grading/api.ts";
+import type { Score } from "#slices/grading/api.ts";
 import { loadParticipation } from "../submissions/own-attempts.ts";
 
 interface TestScore {
@@ -55,17 +55,6 @@ export async function loadTestScore(
     hundredths: score === undefined ? null : Math.min(Math.max(0, score.hundredths), ceiling),
     ceiling,
   };
-}
-
-/** An attempt's points once today's score has replaced the one in them. What a grader added stays on top. */
-export function withTodaysScore(
-  scored: ScoredAttempt,
-  today: Awaited<ReturnType<typeof loadTestScore>>,
-): number {
-  const { hundredths, testHundredths: applied, byGrader } = scored;
-  if (today.hundredths === null || byGrader?.replaces_tests || testsByHandOf(scored) !== null)
-    return hundredths;
-  return Math.min(Math.max(0, hundredths + today.hundredths - (applied ?? 0)), today.ceiling);
 }
 
 /** Returns a function that gives the parts which are new or different in one student's scores if today's test scores are applied. */

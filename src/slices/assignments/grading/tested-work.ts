@@ -7,14 +7,14 @@ import type { Looking } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { changedBy } from "#slices/courses/api.ts";
-import { addsToTests, currentRubric, startOf, testsByHandOf } from "#slices/grading/api.ts";
+import { addsToTests, currentRubric, scoresOfWork, startOf, testsByHandOf } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { datesOfWork } from "../deadlines/extensions.ts";
 import { assignmentRows } from "../policy.ts";
 import { loadParticipation } from "../submissions/own-attempts.ts";
 import { hadPartIn } from "../submissions/owners.ts";
 import { countsForAnyone } from "../submissions/take-part.ts";
-import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
+import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "../tables.ts";
 import { type CountedGrade, loadWorkToCount } from "./counted-grades.ts";
 import { allowedWork, latestAttempts } from "./gradable.ts";
 import { markAsChanged } from "./grade-work.ts";
@@ -87,7 +87,20 @@ export async function loadTestedWork(
     .where(countsForAnyone(db, assignment.id, "work"))
     .selectAll("work")
     .execute();
-  const toCount = await loadWorkToCount(looking, assignment, works);
+  const groupScores = await scoresOfWork(
+    db,
+    works.flatMap((work) => (work.group_id === null ? [] : work.id)),
+  );
+  const scoresByWork = Map.groupBy(groupScores, (each) => each.work_id);
+  /** The submission as each member's, starting with the one who submitted it. */
+  const asMembers = (work: SubmissionsTable) => {
+    const ids = new Set([
+      work.student_id,
+      ...(scoresByWork.get(work.id) ?? []).map((each) => each.student_id),
+    ]);
+    return [...ids].map((student_id) => ({ ...work, student_id }));
+  };
+  const toCount = await loadWorkToCount(looking, assignment, works.flatMap(asMembers));
   const names = await nameView(
     db,
     assignment.id,
@@ -107,7 +120,14 @@ export async function loadTestedWork(
   const pointsIn = ({ scored }: CountedGrade) =>
     scored.map(({ attempt, hundredths }) => [attempt, hundredths]);
   const tested = works.map((work) => {
-    const { grade, withTests, attempt } = toCount(work);
+    const members = asMembers(work).map(toCount);
+    const changes = (member: (typeof members)[number]) =>
+      !isSameJson(pointsIn(member.grade), pointsIn(member.withTests));
+    // A member's own points, such as a zero, must not keep the tests' score from the others.
+    const submitter = toCount(work);
+    const { grade, withTests, attempt } = changes(submitter)
+      ? submitter
+      : (members.find(changes) ?? submitter);
     const byGrader = grade.shown?.byGrader ?? null;
     const end = grade.standing?.closesAt ?? grade.standing?.dueAt ?? null;
     const waitsForGrader = workflow !== "single" || (needsRubric && grade.scores.length === 0);

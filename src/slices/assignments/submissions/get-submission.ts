@@ -11,7 +11,13 @@ import {
   startedDaysLate,
 } from "#slices/activities/api.ts";
 import { courseTimeZone } from "#slices/courses/api.ts";
-import { currentRubric, fromHundredths, requestsAbout, shownDeductions } from "#slices/grading/api.ts";
+import {
+  currentRubric,
+  fromHundredths,
+  requestsAbout,
+  shownDeductions,
+  withScores,
+} from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { assignmentOf, assignmentRow } from "../assignment/assignments.ts";
 import {
@@ -33,7 +39,7 @@ import {
 import { gradingRow, gradingSettingsOf } from "../grading/grading-settings.ts";
 import { loadWhosePoints } from "../grading/own-points.ts";
 import { nameView } from "../grading/pseudonyms.ts";
-import { loadTestScore, withTodaysScore } from "../grading/test-scores.ts";
+import { loadNewTestParts } from "../grading/test-scores.ts";
 import { placesSeenBy } from "../grading/two-graders.ts";
 import { gradesSubmission } from "../policy.ts";
 import { regradeRequestsForGraders } from "../regrade-requests/regrade-request.ts";
@@ -153,7 +159,7 @@ export const getSubmission = operation({
     const memberGrades = places.map(await loadCountedGrades(school, places, "staff"));
     const grades = await gradesOf(db, row.id);
     const whosePoints = await loadWhosePoints(db, assignment, [row]);
-    const testScore = row.group_id === null ? null : await loadTestScore(school, assignment, row.id, attempt);
+    const newTestParts = await loadNewTestParts(school, assignment, row.group_id === null ? [] : [row.id]);
     const regradeRequests = await requestsAbout(db, { work_id: row.id });
     const [work] = await workOf(school, assignment, [row], attempt);
     const timeZone = await courseTimeZone(db, assignment.course_id);
@@ -190,12 +196,15 @@ export const getSubmission = operation({
         row.group_id === null || names.hidesNames
           ? []
           : members.map((studentId, at) => {
-              const { scored = [], shown, countedAttempt = null } = memberGrades[at] ?? {};
+              const grade = memberGrades[at];
+              const { scores = [], scored = [], shown, countedAttempt = null } = grade ?? {};
               const own = scored.find((each) => each.attempt === attempt) ?? shown;
               const isOwn = whosePoints(row, studentId, attempt) === "own";
               // Saving applies today's test score, and a member's own points must stay on top of that.
-              const raw =
-                own && isOwn && testScore ? withTodaysScore(own, testScore) : (own?.hundredths ?? null);
+              const today = isOwn
+                ? grade?.recount(withScores(scores, newTestParts(row.id, studentId, scores)))
+                : undefined;
+              const raw = (today?.scored.find((each) => each.attempt === attempt) ?? own)?.hundredths ?? null;
               return {
                 studentId: names.idOf(studentId),
                 name: names.nameOf(studentId),

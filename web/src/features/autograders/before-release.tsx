@@ -11,7 +11,7 @@ export function BeforeRelease({ assignmentId }: { readonly assignmentId: string 
     hasTwoGraders,
   } = useRead("autograders.listTestScores", { assignmentId }).data ?? {};
   const graded = scores.filter(({ grade, isGradedByHand }) => grade !== null && !isGradedByHand);
-  const unapplied = graded.filter(({ newGrade }) => newGrade !== null).length;
+  const unapplied = scores.filter(({ grade, newGrade }) => grade !== null && newGrade !== null).length;
   const unscored = graded.filter(({ score, isDone }) => score === null || !isDone).length;
   const outdated = graded.filter(({ isOutdated }) => isOutdated).length;
   return (
