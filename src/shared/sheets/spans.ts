@@ -97,6 +97,18 @@ export function overlap(one: PageArea, other: PageArea): boolean {
   );
 }
 
+/** Whether a figure reaches into a solution. It may then show the answer, and students would get it with the problem. */
+export function reachesSolution(
+  { file, at, area }: Pick<PlacedMark, "file" | "at" | "area">,
+  spans: readonly Span<PlacedMark>[],
+  strips: readonly Strip[],
+): boolean {
+  return spans
+    .filter((span) => span.kind === "solution" && span.file === file)
+    .flatMap((span) => contentOf(strips, span))
+    .some((piece) => (area && piece.area ? overlap(piece.area, area) : piece.at === at));
+}
+
 /** The figure that a mark cuts in two, if there is one. */
 export function figureCutBy(
   { at, offset }: Place,

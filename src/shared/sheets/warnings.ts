@@ -10,6 +10,7 @@ import {
   overlap,
   type Piece,
   type PlacedMark,
+  reachesSolution,
   spansOf,
 } from "./spans.ts";
 import type { PageArea, Strip } from "./strips.ts";
@@ -18,6 +19,7 @@ export type SheetWarning = Pick<PlacedMark, "file" | "at"> &
   (
     | { readonly kind: "leftOut" | "repeats" | "runningHeads"; readonly strips: readonly Strip[] }
     | { readonly kind: "noSolution"; readonly markId: number }
+    | { readonly kind: "figureInSolution"; readonly markId: number }
     | { readonly kind: "cutFigure"; readonly markId: number; readonly figure: PageArea }
   );
 
@@ -73,6 +75,11 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
     });
     return [
       ...leftOut,
+      ...taken.flatMap((mark) =>
+        reachesSolution(mark, spans, strips)
+          ? { kind: "figureInSolution" as const, file, at: mark.at, markId: mark.markId }
+          : [],
+      ),
       ...repeats.slice(0, 1).map(({ at }) => ({ kind: "repeats" as const, file, at, strips: repeats })),
       ...(heads.length === 0
         ? []

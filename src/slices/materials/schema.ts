@@ -160,12 +160,9 @@ export const Material = z
     url: z.string().nullable().meta({ description: "The address of a link. Otherwise null." }),
     pages: z.int().nullable().meta({ description: "The number of pages of a PDF. Null for other files." }),
     revision: z.int().meta({ description: "The revision of this material in the response." }),
-    hasPageTexts: z
-      .boolean()
-      .optional()
-      .meta({
-        description: "Only from `getMaterial`: true if pages of this PDF have a text in `getPdfText`.",
-      }),
+    hasPageTexts: z.boolean().optional().meta({
+      description: "Only from `getMaterial`: true if pages of this PDF have a text in `getPdfText`.",
+    }),
     latestRevision: z.int(),
     captions: z.array(Caption),
     locks: z.array(MaterialLock).meta({ description: "Why you can't open it. Empty if you can." }),

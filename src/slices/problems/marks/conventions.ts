@@ -1,6 +1,6 @@
 /** How a sheet begins its problems, parts and solutions. It's learned from marks, so each sheet teaches the next. Pure. */
 import { isBlank, outlineOf } from "#shared/sheets/spans.ts";
-import { type Mark, type SheetFiles, spansIn } from "./marks.ts";
+import { firstStripOf, type Mark, type SheetFiles, spansIn } from "./marks.ts";
 import { beginningOf, type Opening, openingOf } from "./openings.ts";
 
 /**
@@ -50,7 +50,9 @@ export function lessonOf(
 
 /** Whether no other problem lies between a solution and the one that it solves. */
 export function isUnderItsProblem(solution: Mark, marks: readonly Mark[], files: SheetFiles): boolean {
-  const last = outlineOf(spansIn(marks, files)).findLast(({ problem }) => problem.at <= solution.at);
+  const last = outlineOf(spansIn(marks, files)).findLast(
+    ({ problem }) => firstStripOf(problem) <= firstStripOf(solution),
+  );
   return (
     solution.file === "problems" &&
     last !== undefined &&

@@ -7,7 +7,7 @@ import type { Strip } from "#shared/sheets/strips.ts";
 import { type Conventions, conventionsOf, isUnderItsProblem, lessonOf } from "./conventions.ts";
 import { addFigures, withProposedAnswers } from "./finishing.ts";
 import { createMarker, type Marker } from "./marker.ts";
-import { type FileRole, type Mark, type SheetFiles, spansIn } from "./marks.ts";
+import { type FileRole, firstStripOf, type Mark, type SheetFiles, spansIn } from "./marks.ts";
 import { problemStarts, type Start, startsLike } from "./numbering.ts";
 import { beginningOf, type Opening } from "./openings.ts";
 import { addSolutions, solutionStarts } from "./pair-solutions.ts";
@@ -128,8 +128,11 @@ function startsOf({ strips, conventions }: Source, { marks, end, taught }: Probl
   const isLike = (strip: Strip | undefined) => strip && taught && beginningOf(strip, taught.opening);
   const kept = problems.filter(({ at, isProposed }) => !isProposed || !replaces || isLike(strips[at]));
   const restAt = (at: number) => [...alike, ...found].find((start) => start.at === at)?.rest ?? "";
-  const added = alike.filter((start) => !kept.some(({ at }) => at === start.at));
-  return [...kept.map(({ at, label }) => ({ at, label, rest: restAt(at) })), ...added]
+  const added = alike.filter((start) => !kept.some((mark) => firstStripOf(mark) === start.at));
+  return [
+    ...kept.map((mark) => ({ at: firstStripOf(mark), label: mark.label, rest: restAt(firstStripOf(mark)) })),
+    ...added,
+  ]
     .sort((one, other) => one.at - other.at)
     .map((start, place) =>
       taught !== null && taught.opening.by !== "number" ? { ...start, label: String(place + 1) } : start,

@@ -1,6 +1,13 @@
 /** What is proposed once the problems and solutions are marked: figures for whole problems, and final answers. Pure. */
 import { readResultKey } from "#shared/quantities/result-key.ts";
-import { contentOf, figureCutBy, isBlank, outlineOf, overlap } from "#shared/sheets/spans.ts";
+import {
+  contentOf,
+  figureCutBy,
+  isBlank,
+  outlineOf,
+  overlap,
+  reachesSolution,
+} from "#shared/sheets/spans.ts";
 import type { Marker } from "./marker.ts";
 import { type Mark, type SheetFiles, spansIn } from "./marks.ts";
 
@@ -18,8 +25,9 @@ export function addFigures(marker: Marker, files: SheetFiles): void {
     const beside = spans.findLast((span) => span.at <= at);
     const owner = outline.find(({ problem, parts }) => [problem, ...parts].some((span) => span === beside));
     const isMarked = marks.some((mark) => mark.file === "problems" && mark.area && overlap(mark.area, area));
-    if (owner !== undefined && !isMarked)
-      marker.add({ file: "problems", at, kind: "figure", area, solves: owner.problem.markId });
+    const figure = { file: "problems", at, kind: "figure", area } as const;
+    if (owner !== undefined && !isMarked && !reachesSolution(figure, spans, strips))
+      marker.add({ ...figure, solves: owner.problem.markId });
   }
 }
 

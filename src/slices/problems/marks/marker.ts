@@ -19,8 +19,10 @@ export function createMarker(
   earlier: readonly Mark[],
   isKept: (mark: Mark) => boolean = () => false,
 ): Marker {
-  const solved = new Set(earlier.flatMap(({ isProposed, solves }) => (isProposed ? [] : solves)));
-  const own = earlier.filter((mark) => !mark.isProposed || solved.has(mark.markId) || isKept(mark));
+  // A script that sets a key doesn't know `isProposed`.
+  const isOwn = ({ isProposed, answer, isDropped }: Mark) => !isProposed || answer !== "" || isDropped;
+  const solved = new Set(earlier.flatMap((mark) => (isOwn(mark) ? mark.solves : [])));
+  const own = earlier.filter((mark) => isOwn(mark) || solved.has(mark.markId) || isKept(mark));
   const replaced = new Set(earlier).difference(new Set(own));
   const marks = [...own];
   let lastId = Math.max(0, ...earlier.map(({ markId }) => markId));
@@ -30,17 +32,30 @@ export function createMarker(
     const inFile = own.filter(
       (mark) => mark.file === file && (mark.kind === "figure") === (kind === "figure"),
     );
-    const before = [...replaced].find((mark) => mark.file === file && mark.at === at && mark.kind === kind);
-    const same = inFile.find((mark) => {
-      const isMoved = before === undefined && mark.solves === solves && mark.label === label;
-      return mark.kind === kind && (mark.at === at || (isMoved && Math.abs(mark.at - at) <= movedLinesMax));
-    });
-    if (same !== undefined) return same.markId;
-    // Only a problem and its first part can begin in the same line.
-    const isTaken = inFile.some(
-      (mark) => mark.at === at && [mark.kind, kind].sort().join() !== "part,problem",
+    const isHere = (mark: Mark) => mark.file === file && mark.at === at && mark.offset === 0;
+    const isNear = (mark: Mark) =>
+      mark.file === file &&
+      mark.solves === solves &&
+      mark.label === label &&
+      Math.abs(mark.at - at) <= movedLinesMax;
+    const proposals = [...replaced].filter((mark) => mark.kind === kind);
+    const here = proposals.find(isHere);
+    const same = inFile.find(
+      (mark) => mark.kind === kind && (isHere(mark) || (here === undefined && isNear(mark))),
     );
-    if (isTaken || marks.length >= marksMax) return 0;
+    if (same !== undefined) {
+      // What the instructor has left empty can still be proposed.
+      const hint = same.hint || (proposal.hint ?? "");
+      const proposedAnswer = same.proposedAnswer || (proposal.proposedAnswer ?? "");
+      marks[marks.findIndex(({ markId }) => markId === same.markId)] = { ...same, hint, proposedAnswer };
+      return same.markId;
+    }
+    // A problem's first part can begin in its line. But a line that the instructor has made a part is no new problem.
+    const shares = ({ kind: other }: Mark) =>
+      (other === "problem" && kind === "part") ||
+      (other === "part" && kind === "problem" && here !== undefined);
+    if (inFile.some((mark) => isHere(mark) && !shares(mark)) || marks.length >= marksMax) return 0;
+    const before = here ?? proposals.find((mark) => label !== "" && isNear(mark));
     if (before !== undefined) replaced.delete(before);
     const markId = before?.markId ?? ++lastId;
     marks.push(

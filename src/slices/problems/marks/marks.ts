@@ -83,6 +83,9 @@ export function proposedMark(fields: Pick<Mark, "markId" | "file" | "at" | "kind
 export const storedMarks = ({ marks }: { readonly marks: readonly Mark[] }): Mark[] =>
   z.array(Mark).parse(marks);
 
+/** The first strip that a mark has whole. */
+export const firstStripOf = ({ at, offset }: Mark) => (offset > 0 ? at + 1 : at);
+
 export type SheetFiles = ByFile<StrippedFile>;
 
 /** The spans of a sheet's marks, in reading order. */

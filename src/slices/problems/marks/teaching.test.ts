@@ -186,8 +186,37 @@ test("a figure beside the parts goes to the whole problem, and out of their pict
   assert(warningsOf(marks, files).every(({ kind }) => kind !== "cutFigure"));
 });
 
+test("a figure that reaches into a solution is never proposed, and one that is marked gets a warning", () => {
+  const area = { page: 1, left: 300, top: 22, right: 480, bottom: 78 };
+  const { problems, solutions } = pdfFiles(["Problem 1", "Sketch it.", "Solution:", "A line.", "Problem 2"]);
+  const files = { problems: { ...problems, figures: [area] }, solutions };
+  const marks = proposeMarks(files, {});
+  assert.equal(outlineText(marks), "1 =1 2");
+  const figure = Mark.parse({ markId: 9, file: "problems", at: 1, kind: "figure", area, solves: 1 });
+  assert(warningsOf([...marks, figure], files).some(({ kind }) => kind === "figureInSolution"));
+});
+
+test("a bar that was moved a little, a key from a script, and a problem that became a part all survive a proposal", () => {
+  const files = pdfFiles([
+    "Problem 1",
+    "Weigh it.",
+    "Answer: 3 kg",
+    "Problem 2",
+    "Halve it.",
+    "Problem 3",
+    "Add.",
+  ]);
+  const after = (changes: Partial<Mark>) =>
+    proposeMarks(files, {
+      marks: proposeMarks(files, {}).map((mark) => (mark.label === "2" ? { ...mark, ...changes } : mark)),
+    });
+  assert.equal(outlineText(after({ at: 2, offset: 16, isProposed: false })), "1 =1 2 3");
+  assert.equal(outlineText(after({ kind: "part", label: "b", isProposed: false })), "1 =1 b 3");
+  assert(after({ answer: "7" }).some(({ answer }) => answer === "7"));
+});
+
 test("a cut can be at any height, and no text is shown that reaches beyond its picture", () => {
-  const files = pdfFiles(["Problem 1: Weigh it.", "Use the scale.", "It weighs twelve grams."]);
+  const files = pdfFiles(["Problem 1: Weigh it.", "Use the scale.", "m = 12"]);
   function cut(
     solution: Partial<Mark>,
     ...paragraphs: (readonly [at: number, end: number, markdown: string])[]
@@ -208,8 +237,5 @@ test("a cut can be at any height, and no text is shown that reaches beyond its p
   ]);
   assert.deepEqual(cut({ at: 2 }, [0, 2, "Weigh $m$."]), ["![Weigh \\$m\\$.](image:0-40)", true]);
   for (const end of [2, 3])
-    assert.doesNotMatch(
-      String(cut({ at: 2 }, [0, end, "Weigh $m$. It weighs twelve grams."])),
-      /twelve|true/,
-    );
+    assert.doesNotMatch(String(cut({ at: 2 }, [0, end, "Weigh $m$. $m = 12$"])), /12|true/);
 });

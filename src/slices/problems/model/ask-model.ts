@@ -3,6 +3,7 @@
 import { z } from "zod";
 import { exactTime } from "#base/time.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { withdrawJob } from "#kernel/jobs/job-admin.ts";
 import { jobAbout } from "#kernel/jobs/progress.ts";
 import { changedBy, versionField } from "#slices/courses/api.ts";
 import { PageReadingOffer, pageReadingOffer } from "#slices/materials/api.ts";
@@ -82,9 +83,11 @@ export const stopSheetModel = operation({
   input: z.strictObject({ sheetId: sheetIdField }),
   output: z.object({}),
   policy: editsSheet,
-  async handle({ tx, found: { row } }) {
-    if (row.job_token !== null && (await jobAbout(tx, [readWithModel], row.job_token)) !== null)
-      await release(tx, row, {});
+  async handle({ tx, now, found: { row } }) {
+    const job = row.job_token === null ? null : await jobAbout(tx, [readWithModel], row.job_token);
+    if (job === null) return {};
+    await withdrawJob(tx, job.id, now);
+    await release(tx, row, {});
     return {};
   },
 });

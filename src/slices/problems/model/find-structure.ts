@@ -7,7 +7,7 @@ import { loadPrompt } from "#engines/language-models/prompts.ts";
 import { tagged } from "#engines/language-models/untrusted.ts";
 import { hasPhrase } from "#engines/text-analysis/wording.ts";
 import { readResultKey } from "#shared/quantities/result-key.ts";
-import { isBlank, overlap } from "#shared/sheets/spans.ts";
+import { isBlank, overlap, reachesSolution } from "#shared/sheets/spans.ts";
 import { safePageText } from "#slices/materials/api.ts";
 import { addFigures } from "../marks/finishing.ts";
 import { createMarker, type Marker } from "../marks/marker.ts";
@@ -20,6 +20,7 @@ import {
   marksMax,
   type SheetFiles,
   type SheetText,
+  spansIn,
 } from "../marks/marks.ts";
 import { partsMax, problemsMax } from "../schema.ts";
 
@@ -67,10 +68,14 @@ export async function findStructure(
   });
   const marker = createMarker(sheet.marks);
   const placed = { ...sheet, marker, paragraphs };
-  if (problems.filter((problem) => addProblem(problem, placed)).length === 0) return null;
+  const ids = problems.map((problem) => addProblem(problem, placed));
+  if (ids.every((id) => id === 0)) return null;
   for (const { file, at } of leftOut.flatMap((id) => paragraphs.get(id) ?? []))
     if (!marker.marks().some((mark) => mark.file === file && mark.at === at))
       marker.add({ file, at, kind: "skip" });
+  for (const [at, id] of ids.entries())
+    for (const figure of problems[at]?.figures.flatMap((each) => paragraphs.get(each) ?? []) ?? [])
+      if (id !== 0) addFigure(figure, id, placed);
   addFigures(marker, sheet.files);
   return marker.marks();
 }
@@ -97,9 +102,9 @@ interface Placed extends Sheet {
   readonly paragraphs: ReadonlyMap<string, SheetText>;
 }
 
-/** False if it doesn't begin in the file with the problems. */
-function addProblem(problem: z.output<typeof Reply>["problems"][number], placed: Placed): boolean {
-  const { marker, paragraphs, files } = placed;
+/** Returns its id, or 0 if it doesn't begin in the file with the problems. */
+function addProblem(problem: z.output<typeof Reply>["problems"][number], placed: Placed): number {
+  const { marker, paragraphs } = placed;
   const startOf = ({ begins }: Asked) => (begins.startsWith("P") ? paragraphs.get(begins)?.at : undefined);
   function add(kind: "problem" | "part", asked: Asked, hasAnswer: boolean): number {
     const at = startOf(asked);
@@ -111,7 +116,13 @@ function addProblem(problem: z.output<typeof Reply>["problems"][number], placed:
       hint: givesAway ? "" : safePageText(asked.hint).slice(0, hintLengthMax),
       proposedAnswer: isKey ? answer : "",
     };
-    return marker.add({ file: "problems", at, kind, label: safePageText(asked.label), ...help });
+    return marker.add({
+      file: "problems",
+      at,
+      kind,
+      label: safePageText(asked.label).replace(/^\(|[.):]$/g, ""),
+      ...help,
+    });
   }
   function addSteps({ steps }: Asked, solves: number): void {
     for (const { file, at } of new Set(steps.flatMap((id) => paragraphs.get(id) ?? [])))
@@ -121,15 +132,32 @@ function addProblem(problem: z.output<typeof Reply>["problems"][number], placed:
   const isDivided =
     problem.parts.length > 1 && new Set(problem.parts.map(startOf)).size === problem.parts.length;
   const problemId = add("problem", problem, problem.parts.length === 0);
-  if (problemId === 0) return false;
+  if (problemId === 0) return 0;
   addSteps(problem, problemId);
   for (const part of problem.parts) addSteps(part, (isDivided && add("part", part, true)) || problemId);
-  for (const { file, at, end } of problem.figures.flatMap((id) => paragraphs.get(id) ?? [])) {
-    const { strips, figures } = files[file];
-    const [lines] = areasOf(strips.slice(at, end));
-    const areas = lines === undefined ? [null] : figures.filter((figure) => overlap(figure, lines));
-    for (const area of file === "problems" ? areas : [])
-      marker.add({ file, at, kind: "figure", area, solves: problemId });
-  }
-  return true;
+  return problemId;
+}
+
+/** Never one that reaches into a solution, so this comes after all solutions are marked. */
+function addFigure(figure: SheetText, solves: number, { marker, paragraphs, files }: Placed): void {
+  const { file, at, end } = figure;
+  const { strips, figures } = files[file];
+  const [lines = null] = areasOf(strips.slice(at, end));
+  const hasTextBeside = paragraphs
+    .values()
+    .some((text) => !text.isFigure && text.file === file && text.at < end && text.end > at);
+  // A graph is often found in several pieces.
+  const pieces = figures.filter((each) => lines !== null && overlap(each, lines));
+  const sides = {
+    left: Math.min(...pieces.map(({ left }) => left)),
+    right: Math.max(...pieces.map(({ right }) => right)),
+  };
+  if (file !== "problems" || (lines !== null && hasTextBeside && pieces.length === 0)) return;
+  const mark = {
+    file,
+    at,
+    kind: "figure",
+    area: lines && hasTextBeside ? { ...lines, ...sides } : lines,
+  } as const;
+  if (!reachesSolution(mark, spansIn(marker.marks(), files), strips)) marker.add({ ...mark, solves });
 }

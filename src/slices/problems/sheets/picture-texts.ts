@@ -19,7 +19,7 @@ interface Sheet {
   readonly files: SheetFiles;
 }
 
-/** A shorter line can be in a problem by chance. */
+/** A shorter line can be in a problem by chance, so it only counts at the end. */
 const tellingLettersMin = 6;
 
 export function createTexts(written: readonly SheetText[], { spans, figures, files }: Sheet): Texts {
@@ -32,7 +32,7 @@ export function createTexts(written: readonly SheetText[], { spans, figures, fil
         letters: lettersOf(text),
       })),
     )
-    .filter(({ letters }) => letters.length >= tellingLettersMin);
+    .filter(({ letters }) => letters !== "");
 
   /** A model can miscount lines, and write the solution that follows into a problem's paragraph. */
   function tellsMore({ file, at, end, markdown }: SheetText): boolean {
@@ -47,7 +47,9 @@ export function createTexts(written: readonly SheetText[], { spans, figures, fil
       (line) =>
         line.file === file &&
         Math.abs(line.at - end) < 3 &&
-        letters.includes(line.letters) &&
+        (line.letters.length < tellingLettersMin
+          ? letters.endsWith(line.letters)
+          : letters.includes(line.letters)) &&
         !own.includes(line.letters),
     );
   }
@@ -55,7 +57,7 @@ export function createTexts(written: readonly SheetText[], { spans, figures, fil
   function describes({ file, at, end, isFigure }: SheetText, { file: own, area }: Mark): boolean {
     const strips = files[file].strips.slice(at, end);
     const inside = strips.filter((strip) => area && strip.area && overlap(strip.area, area));
-    return isFigure && file === own && 2 * inside.length > strips.length;
+    return isFigure && file === own && inside.length === strips.length;
   }
 
   function ofPieces(file: FileRole, pieces: readonly Piece[]): Text | null {

@@ -94,7 +94,12 @@ export const saveSheet = operation({
       module_id: moduleId ?? "",
       activity_id: activityId,
       is_released: isReleased,
-      marks,
+      // Students work on these now, so no proposal may replace them.
+      marks: marks.map((mark) =>
+        isConfirmed && (mark.kind === "problem" || mark.kind === "part")
+          ? { ...mark, isProposed: false }
+          : mark,
+      ),
       ...(input.corrections.length > 0 && { texts: corrected(row.texts ?? [], input.corrections) }),
       failure: "",
       state: isConfirmed ? "cutting" : "draft",

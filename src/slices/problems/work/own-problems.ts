@@ -5,6 +5,7 @@ import type { Asking } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { isToldToOthers } from "#kernel/access/view.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import { formulaPattern, plainInlineText } from "#shared/text/plain-text.ts";
 import { skillByTask } from "#slices/skills/api.ts";
 import type { ListedProblem } from "../schema.ts";
 import type { ProblemsTable, ProblemsTables } from "../tables.ts";
@@ -12,6 +13,8 @@ import { stateOf } from "./attempts.ts";
 import { openProblems } from "./open-problems.ts";
 
 const excerptLength = 140;
+/** A list shows plain text, and a model writes formulas in TeX. */
+const formulas = new RegExp(formulaPattern, "g");
 
 export interface OwnProblem extends z.output<typeof ListedProblem> {
   /** Empty if it fits no skill. */
@@ -25,7 +28,7 @@ export interface OwnProblem extends z.output<typeof ListedProblem> {
 
 /** What follows the problem's own number and points. */
 export function excerptOfProblem({ text, label }: Pick<ProblemsTable, "text" | "label">): string {
-  const [first = "", ...others] = text.split("\n");
+  const [first = "", ...others] = text.replaceAll(formulas, "…").split("\n").map(plainInlineText);
   const rest = first
     .slice(first.indexOf(label) + label.length)
     .replace(/^[\s.:)–—-]*(?:[([][^)\]]{0,30}[)\]])?[\s.:]*/, "");

@@ -18,7 +18,8 @@ export function Warnings({ warnings, files, marks, onChange, onLeave }: Warnings
   const targets = targetsOf(marks);
 
   function sentenceOf(warning: SheetWarning): string {
-    if (warning.kind === "cutFigure") return text("sheet.warning.cutFigure");
+    if (warning.kind === "cutFigure" || warning.kind === "figureInSolution")
+      return text(`sheet.warning.${warning.kind}`);
     if (warning.kind === "noSolution")
       return text("sheet.warning.noSolution", {
         name: targets.find(({ markId }) => markId === warning.markId)?.name ?? "",
