@@ -40,6 +40,7 @@ export function targetsOf(
     fromId: [people.student.id],
     intoId: [people.classmate.id],
     sourceId: cells("id", "materials", "assignments", "course_answers"),
+    page: [1],
     // The last is a typo, which search would correct if it knew the word.
     text: [commonWord, secretWord, secretWord.replace("h", "")],
     from: [now - 50 * dayMs],

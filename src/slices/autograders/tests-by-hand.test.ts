@@ -292,6 +292,37 @@ test("a member who has 0 only because the tests are broken gets their points bac
   assert.deepEqual(await work.memberPoints(), [5, 10]);
 });
 
+test("a member's field that says 0 gives 0, also if the group gets more or has 0 itself", async () => {
+  const studentId = built.people.classmate.id;
+  const raised = await groupWork();
+  await raised.expect("typo");
+  await raised.give({ adjustments: [{ studentId, points: 5 }] });
+  await raised.expect("right");
+  await raised.give({ testPointsByHand: 7, adjustments: [{ studentId, points: 0 }] });
+  assert.deepEqual(await raised.memberPoints(), [0, 10]);
+
+  const failed = await groupWork();
+  await failed.expect("right");
+  const levels = failed.criteria.map(({ criterionId, levels }) => ({
+    criterionId,
+    levelId: levels[1]?.levelId ?? "",
+  }));
+  await failed.give({ levels, adjustments: [{ studentId, points: 0 }] });
+  await failed.expect("typo");
+  assert.deepEqual(await failed.memberPoints(), [0, 7]);
+});
+
+test("after a rerun, the grading page is offered the group's points, not those of the member who submitted", async () => {
+  const work = await groupWork();
+  await work.expect("right");
+  await work.give({ adjustments: [{ studentId: built.people.student.id, points: 1 }] });
+  await work.expect("typo", { applies: false });
+  assert.partialDeepStrictEqual(
+    await send("autograders.getTestResults", { submissionId: work.submissionId }),
+    { newGrade: 10 },
+  );
+});
+
 test("on a later attempt, a member's field has their difference on top of that attempt's score", async () => {
   const work = await groupWork({ countedAttempt: "latest", resubmission: "after_release" });
   await work.expect("right");

@@ -220,17 +220,17 @@ function graderPart(
   const tests = grade.testsByHand?.hundredths ?? Math.min(Math.max(0, testScore ?? 0), hundredthsMax);
   const own = adjusted.get(studentId);
   const common = startOf(grade) + (grade.addsToTests ? tests : 0);
-  // The form sends back the 0 that it showed, which no one has decided.
-  const keptDifference = own === 0 ? belowZero : null;
   const typed =
     own === undefined || own === deduct(common, applied).hundredths
       ? common
       : own - scorePoints(0, applied).hundredths;
-  const total = keptDifference === null ? typed : common + keptDifference;
-  const isOwnZero = own === 0 && (total !== common || (grade.addsToTests && testScore === undefined));
+  // The form sends back the 0 that it showed. While the member's difference from the group still gives 0, that stays.
+  const keepsDifference = own === 0 && belowZero !== null && common + belowZero <= typed;
+  const total = keepsDifference ? common + belowZero : typed;
+  const isOwnZero = own === 0 && (total !== common || grade.addsToTests || testScore !== undefined);
   // A zero in spite of passed tests or the group's points is a verdict, and a member can get full points in spite of the group's deductions.
   const isVerdict =
-    keptDifference === null &&
+    !keepsDifference &&
     ((total === 0 && tests > 0) || isOwnZero || (own !== undefined && total > hundredthsMax));
   const replaces_tests =
     isVerdict || (!grade.addsToTests && (grade.levels !== null || testScore === undefined));

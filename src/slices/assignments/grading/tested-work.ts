@@ -104,7 +104,7 @@ export async function loadTestedWork(
   const names = await nameView(
     db,
     assignment.id,
-    works.map((work) => work.student_id),
+    works.flatMap(asMembers).map((work) => work.student_id),
   );
   const { workflow } = await gradingRow(db, assignment);
   const needsRubric = addsToTests(await currentRubric(db, assignment.id));
@@ -120,22 +120,19 @@ export async function loadTestedWork(
   const pointsIn = ({ scored }: CountedGrade) =>
     scored.map(({ attempt, hundredths }) => [attempt, hundredths]);
   const tested = works.map((work) => {
-    const members = asMembers(work).map(toCount);
-    const changes = (member: (typeof members)[number]) =>
-      !isSameJson(pointsIn(member.grade), pointsIn(member.withTests));
+    const members = asMembers(work).map((each) => ({ ...toCount(each), id: each.student_id }));
     // A member's own points, such as a zero, must not keep the tests' score from the others.
-    const submitter = toCount(work);
-    const { grade, withTests, attempt } = changes(submitter)
-      ? submitter
-      : (members.find(changes) ?? submitter);
+    const changed = members.find((each) => !isSameJson(pointsIn(each.grade), pointsIn(each.withTests)));
+    const { grade, withTests, attempt } = changed ?? toCount(work);
+    const studentId = (!names.hidesNames && changed?.id) || work.student_id;
     const byGrader = grade.shown?.byGrader ?? null;
     const end = grade.standing?.closesAt ?? grade.standing?.dueAt ?? null;
     const waitsForGrader = workflow !== "single" || (needsRubric && grade.scores.length === 0);
     const isSame = waitsForGrader || isSameJson(pointsIn(grade), pointsIn(withTests));
     return {
       submissionId: work.id,
-      name: names.nameOf(work.student_id),
-      studentId: names.hidesNames ? null : work.student_id,
+      name: names.nameOf(studentId),
+      studentId: names.hidesNames ? null : studentId,
       attempt,
       /** Before deductions. `next` is null if no attempt's points would change. */
       start: startOfGrade(grade),
@@ -153,7 +150,11 @@ export async function loadTestedWork(
       // An extension has a name, so it would tell whose pseudonym this is.
       hasMoreTime: !names.hidesNames && end !== null && end !== usualEnd && !hasPassed(end, looking.now),
       startOf: (asked: number) => {
-        const scored = withTests.scored.find((each) => each.attempt === asked);
+        // The grading page offers it as the group's points.
+        const all = members.flatMap((member) =>
+          member.withTests.scored.filter((each) => each.attempt === asked),
+        );
+        const scored = all.find((each) => !each.byGrader?.is_adjusted) ?? all[0];
         return scored === undefined ? null : startOf(scored);
       },
     };
