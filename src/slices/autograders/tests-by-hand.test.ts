@@ -308,8 +308,31 @@ test("a member's field that says 0 gives 0, also if the group gets more or has 0
     levelId: levels[1]?.levelId ?? "",
   }));
   await failed.give({ levels, adjustments: [{ studentId, points: 0 }] });
+  await failed.changeRubric(failed.criteria, 14);
   await failed.expect("typo");
   assert.deepEqual(await failed.memberPoints(), [0, 7]);
+});
+
+test("without a rubric, saving the 0 that a low score has caused freezes neither the group nor a member", async () => {
+  const work = await groupWork();
+  const studentId = built.people.classmate.id;
+  await send("assignments.setRubric", { assignmentId: work.assignmentId, version: 1, criteria: [] });
+  async function save(points: number, own: number) {
+    const { submissionId, version } = (await work.open()).work;
+    await send("assignments.gradeSubmission", {
+      submissionId,
+      version,
+      points,
+      adjustments: [{ studentId, points: own }],
+    });
+  }
+  await work.expect("typo");
+  await save(3, 4);
+  await work.expect("right", { applies: false });
+  await save(0, 0);
+  assert.deepEqual(await work.memberPoints(), [0, 0]);
+  await work.expect("typo");
+  assert.deepEqual(await work.memberPoints(), [3, 4]);
 });
 
 test("after a rerun, the grading page is offered the group's points, not those of the member who submitted", async () => {

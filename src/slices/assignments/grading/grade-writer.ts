@@ -13,7 +13,6 @@ import {
   deduct,
   dropScores,
   fromHundredths,
-  loadAdjustments,
   type NameView,
   pointsOfChoices,
   type RubricRow,
@@ -206,15 +205,15 @@ export interface GraderDecision {
 interface PartFacts {
   readonly testScore: number | undefined;
   readonly hundredthsMax: number;
-  /** A member's stored difference from the group, if it's only because of today's low score that they have 0. */
-  readonly belowZero: number | null;
+  /** The grader's earlier part, if it gives 0 on top of today's score. */
+  readonly partAtZero: Score | null;
 }
 
 /** The grader's part of one student's attempt. Graders enter a total, and what the tests gave is taken out of it. */
 function graderPart(
   { grade, waivesLateness, adjusted }: GraderDecision,
   studentId: string,
-  { testScore, hundredthsMax, belowZero }: PartFacts,
+  { testScore, hundredthsMax, partAtZero }: PartFacts,
 ) {
   const applied = grade.deductions?.applied ?? [];
   const tests = grade.testsByHand?.hundredths ?? Math.min(Math.max(0, testScore ?? 0), hundredthsMax);
@@ -224,14 +223,16 @@ function graderPart(
     own === undefined || own === deduct(common, applied).hundredths
       ? common
       : own - scorePoints(0, applied).hundredths;
-  // The form sends back the 0 that it showed. While the member's difference from the group still gives 0, that stays.
-  const keepsDifference = own === 0 && belowZero !== null && common + belowZero <= typed;
-  const total = keepsDifference ? common + belowZero : typed;
+  // After a low score, the form shows 0 and sends it back. No one has decided that, so the earlier part stays.
+  const kept = partAtZero === null ? Infinity : tests + startOf(partAtZero);
+  const keepsPart = partAtZero?.is_adjusted
+    ? own === 0 && kept + scorePoints(0, applied).hundredths <= 0
+    : own === undefined && grade.levels === null && common === 0 && kept <= 0;
+  const total = keepsPart ? kept : typed;
   const isOwnZero = own === 0 && (total !== common || grade.addsToTests || testScore !== undefined);
   // A zero in spite of passed tests or the group's points is a verdict, and a member can get full points in spite of the group's deductions.
   const isVerdict =
-    !keepsDifference &&
-    ((total === 0 && tests > 0) || isOwnZero || (own !== undefined && total > hundredthsMax));
+    !keepsPart && ((total === 0 && tests > 0) || isOwnZero || (own !== undefined && total > hundredthsMax));
   const replaces_tests =
     isVerdict || (!grade.addsToTests && (grade.levels !== null || testScore === undefined));
   return {
@@ -239,7 +240,7 @@ function graderPart(
     replaces_tests,
     tests_by_hand: grade.testsByHand,
     extra_hundredths: null,
-    is_adjusted: total !== common || isOwnZero,
+    is_adjusted: own !== undefined && (total !== common || isOwnZero),
     waives_lateness: waivesLateness,
     levels: grade.levels,
     chosen_levels: null,
@@ -274,11 +275,6 @@ export async function putGrades(
     if (!members.has(id) && !grades.has(id)) await dropScores(tx, submissionId, id);
   const newTestParts = await loadNewTestParts({ database: tx, slices }, assignment, [submissionId]);
   const rubric = await currentRubric(tx, assignmentId);
-  const adjustmentOf = await loadAdjustments(
-    tx,
-    assignment,
-    decision?.adjusted.size ? [...scores.values()].flat() : [],
-  );
   const graded = { graded_by: by, graded_at: now };
   for (const studentId of members) {
     const before = scores.get(studentId) ?? [];
@@ -292,15 +288,14 @@ export async function putGrades(
     const today = scoredAttempts(withScores(before, parts), hundredthsMax).find(
       (each) => each.attempt === attempt,
     );
-    const isAtZero = today?.hundredths === 0 && today.testHundredths !== null && today.byGrader?.is_adjusted;
+    const isAtZero = today?.hundredths === 0 && today.testHundredths !== null;
     if (decision !== null && authors.has(studentId))
       parts.push({
         ...{ work_id: submissionId, student_id: studentId, attempt, part_id: "", source: "grader" },
         ...{ activity_id: assignmentId, course_id: courseId, hundredths_max: hundredthsMax, ...graded },
         ...graderPart(decision, studentId, {
           testScore: tests?.hundredths,
-          belowZero:
-            (isAtZero && today.byGrader && Math.min(0, adjustmentOf(today.byGrader).difference)) || null,
+          partAtZero: isAtZero ? today.byGrader : null,
           hundredthsMax: hundredthsMax + (tests?.extra_hundredths ?? 0),
         }),
         // The grader can't see a waiver while names are hidden, so they must not remove it.

@@ -81,7 +81,7 @@ export async function loadScoreMover(
     const deducted = sumOf(applied);
     const { difference, total } = adjustmentOf(score);
     // A zero in spite of the levels or the tests is a verdict.
-    if (difference < 0 && total <= deducted) return moved;
+    if ((difference < 0 || (score.is_adjusted && score.replaces_tests)) && total <= deducted) return moved;
     const whole = (start: number) => ({
       ...moved,
       ...scorePoints(Math.min(Math.max(0, start), max + deducted), applied),
