@@ -313,26 +313,68 @@ test("a member's field that says 0 gives 0, also if the group gets more or has 0
   assert.deepEqual(await failed.memberPoints(), [0, 7]);
 });
 
-test("without a rubric, saving the 0 that a low score has caused freezes neither the group nor a member", async () => {
+/** `save` sends the group's points, and the classmate's own if there are any. The tests score 7 at first. */
+async function groupWithoutRubric() {
   const work = await groupWork();
-  const studentId = built.people.classmate.id;
   await send("assignments.setRubric", { assignmentId: work.assignmentId, version: 1, criteria: [] });
-  async function save(points: number, own: number) {
+  await work.expect("typo");
+  async function save(points: number, ...own: number[]) {
     const { submissionId, version } = (await work.open()).work;
-    await send("assignments.gradeSubmission", {
-      submissionId,
-      version,
-      points,
-      adjustments: [{ studentId, points: own }],
-    });
+    const adjustments = own.map((each) => ({ studentId: built.people.classmate.id, points: each }));
+    await send("assignments.gradeSubmission", { submissionId, version, points, adjustments });
   }
-  await work.expect("typo");
-  await save(3, 4);
-  await work.expect("right", { applies: false });
-  await save(0, 0);
-  assert.deepEqual(await work.memberPoints(), [0, 0]);
-  await work.expect("typo");
-  assert.deepEqual(await work.memberPoints(), [3, 4]);
+  return { ...work, save };
+}
+
+test("without a rubric, saving while the score is 0 changes nothing that comes back with the score", async () => {
+  const cases = [
+    { first: [3, 4], again: [0, 0], expected: [3, 4] },
+    // The member's own field is emptied.
+    { first: [3, 4], again: [0], expected: [3, 3] },
+    { first: [0], again: [0], expected: [0, 0] },
+  ];
+  for (const {
+    first: [points = 0, ...own],
+    again: [zero = 0, ...ownZero],
+    expected,
+  } of cases) {
+    const work = await groupWithoutRubric();
+    await work.save(points, ...own);
+    await work.expect("right", { applies: false });
+    await work.save(zero, ...ownZero);
+    assert.deepEqual(await work.memberPoints(), [0, 0]);
+    await work.expect("typo");
+    assert.deepEqual(await work.memberPoints(), expected);
+  }
+});
+
+test("a member who has 0 only through a deduction follows a change of the rubric", async () => {
+  const work = await groupWork();
+  const { assignmentId } = work;
+  const withLevel = (points: number) =>
+    work.criteria.map((each) => ({
+      ...each,
+      levels: each.levels.map((level, at) => ({ ...level, points: at === 0 ? 10 : points })),
+    }));
+  const [{ criterionId = "", levels = [] } = {}] = work.criteria;
+  await send("assignments.setRubric", { assignmentId, version: 1, criteria: withLevel(3) });
+  const { deductionId, version } = await send("assignments.addDeduction", {
+    activityId: assignmentId,
+    title: "Late",
+    points: 1,
+  });
+  await work.give({
+    levels: [{ criterionId, levelId: levels[1]?.levelId ?? "" }],
+    deductionIds: [deductionId],
+    adjustments: [{ studentId: built.people.classmate.id, points: 3 }],
+  });
+  const { uses } = await send("assignments.previewDeduction", { deductionId, points: 4 });
+  await send("assignments.updateDeduction", { deductionId, version, uses, title: "Late", points: 4 });
+  await settle();
+  const rubric = await send("assignments.setRubric", { assignmentId, version: 2, criteria: withLevel(8) });
+  await send("assignments.applyRubric", { assignmentId, version: rubric.version });
+  await settle();
+  assert.deepEqual(await work.memberPoints(), [4, 5]);
 });
 
 test("after a rerun, the grading page is offered the group's points, not those of the member who submitted", async () => {

@@ -207,13 +207,15 @@ interface PartFacts {
   readonly hundredthsMax: number;
   /** The grader's earlier part, if it gives 0 on top of today's score. */
   readonly partAtZero: Score | null;
+  /** Whether the earlier grade was a 0 that replaces the tests. */
+  readonly wasFinalZero: boolean;
 }
 
 /** The grader's part of one student's attempt. Graders enter a total, and what the tests gave is taken out of it. */
 function graderPart(
   { grade, waivesLateness, adjusted }: GraderDecision,
   studentId: string,
-  { testScore, hundredthsMax, partAtZero }: PartFacts,
+  { testScore, hundredthsMax, partAtZero, wasFinalZero }: PartFacts,
 ) {
   const applied = grade.deductions?.applied ?? [];
   const tests = grade.testsByHand?.hundredths ?? Math.min(Math.max(0, testScore ?? 0), hundredthsMax);
@@ -231,8 +233,8 @@ function graderPart(
   const total = keepsPart ? kept : typed;
   const isOwnZero = own === 0 && (total !== common || grade.addsToTests || testScore !== undefined);
   // A zero in spite of passed tests or the group's points is a verdict, and a member can get full points in spite of the group's deductions.
-  const isVerdict =
-    !keepsPart && ((total === 0 && tests > 0) || isOwnZero || (own !== undefined && total > hundredthsMax));
+  const isFinalZero = total === 0 && (tests > 0 || (wasFinalZero && grade.levels === null));
+  const isVerdict = !keepsPart && (isFinalZero || isOwnZero || (own !== undefined && total > hundredthsMax));
   const replaces_tests =
     isVerdict || (!grade.addsToTests && (grade.levels !== null || testScore === undefined));
   return {
@@ -276,6 +278,12 @@ export async function putGrades(
   const newTestParts = await loadNewTestParts({ database: tx, slices }, assignment, [submissionId]);
   const rubric = await currentRubric(tx, assignmentId);
   const graded = { graded_by: by, graded_at: now };
+  // A member whose own points are removed starts from this.
+  const groupPart = [...authors]
+    .flatMap(
+      (id) => scores.get(id)?.findLast((each) => each.source === "grader" && each.attempt <= attempt) ?? [],
+    )
+    .find((each) => !each.is_adjusted && !each.replaces_tests);
   for (const studentId of members) {
     const before = scores.get(studentId) ?? [];
     const parts: Score[] = newTestParts(submissionId, studentId, before).map((part) => ({
@@ -289,13 +297,19 @@ export async function putGrades(
       (each) => each.attempt === attempt,
     );
     const isAtZero = today?.hundredths === 0 && today.testHundredths !== null;
+    const joinsGroup =
+      tests !== undefined && !decision?.adjusted.has(studentId) && today?.byGrader?.is_adjusted !== false;
     if (decision !== null && authors.has(studentId))
       parts.push({
         ...{ work_id: submissionId, student_id: studentId, attempt, part_id: "", source: "grader" },
         ...{ activity_id: assignmentId, course_id: courseId, hundredths_max: hundredthsMax, ...graded },
         ...graderPart(decision, studentId, {
           testScore: tests?.hundredths,
-          partAtZero: isAtZero ? today.byGrader : null,
+          wasFinalZero:
+            today?.byGrader?.replaces_tests === true &&
+            !today.byGrader.is_adjusted &&
+            startOf(today.byGrader) === 0,
+          partAtZero: joinsGroup ? (groupPart ?? null) : isAtZero ? today.byGrader : null,
           hundredthsMax: hundredthsMax + (tests?.extra_hundredths ?? 0),
         }),
         // The grader can't see a waiver while names are hidden, so they must not remove it.

@@ -12,7 +12,7 @@ import { scaledTestsByHand } from "../scaled-scores.ts";
 import { scorePoints } from "../scores.ts";
 import type { RubricRow, Score } from "../tables.ts";
 import type { CriterionInput } from "./schema.ts";
-import { currentRubric } from "./versions.ts";
+import { addsToTests, currentRubric } from "./versions.ts";
 
 /** The given criteria, with ids for new ones. Refuses ids that aren't in `present`, which can have several versions of a criterion. */
 export function criteriaOf(
@@ -81,7 +81,8 @@ export async function loadScoreMover(
     const deducted = sumOf(applied);
     const { difference, total } = adjustmentOf(score);
     // A zero in spite of the levels or the tests is a verdict.
-    if ((difference < 0 || (score.is_adjusted && score.replaces_tests)) && total <= deducted) return moved;
+    const isOwnZero = score.is_adjusted && score.replaces_tests && (difference === 0 || addsToTests(current));
+    if ((difference < 0 || isOwnZero) && total <= deducted) return moved;
     const whole = (start: number) => ({
       ...moved,
       ...scorePoints(Math.min(Math.max(0, start), max + deducted), applied),
