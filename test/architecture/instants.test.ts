@@ -31,7 +31,7 @@ const fields = slices.flatMap((slice) =>
 );
 const instants = fields.filter(({ day }) => day !== null);
 /** These are minutes of a day and the place of a mark in a sheet, not moments. */
-const others = ["quietFrom", "quietUntil", "problems.saveSheet.at"];
+const others = ["quietFrom", "quietUntil", "problems.saveSheet.at", "problems.proposeMarks.at"];
 
 test("what is named like a moment is declared as one", () => {
   const undeclared = fields.filter(

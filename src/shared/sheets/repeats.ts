@@ -1,7 +1,7 @@
 /** Recognizes where a file with solutions only repeats the problems, so that leaving it out loses nothing. */
 
+import type { Strip } from "#engines/documents/cutting/strips.ts";
 import { isBlank } from "./spans.ts";
-import type { Strip } from "./strips.ts";
 
 /** The letters and digits of a line, without its label. */
 export const lettersOf = (text: string) =>

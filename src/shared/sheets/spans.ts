@@ -1,5 +1,5 @@
 /** Which part of a sheet's files each mark holds. The editor shows the same parts that the server cuts. */
-import type { PageArea, Strip } from "./strips.ts";
+import type { PageArea, Strip } from "#engines/documents/cutting/strips.ts";
 
 /** A height in a file: `offset` points below the top of the strip with the index `at`. */
 export type Place = Readonly<Record<"at" | "offset", number>>;

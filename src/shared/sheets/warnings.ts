@@ -1,5 +1,6 @@
 /** What an instructor should look at before they confirm a sheet: all that students wouldn't get, or would get in pieces. */
 
+import type { PageArea, Strip } from "#engines/documents/cutting/strips.ts";
 import { repeatOf } from "./repeats.ts";
 import {
   type ByFile,
@@ -13,7 +14,6 @@ import {
   reachesSolution,
   spansOf,
 } from "./spans.ts";
-import type { PageArea, Strip } from "./strips.ts";
 
 export type SheetWarning = Pick<PlacedMark, "file" | "at"> &
   (

@@ -2,6 +2,7 @@
 
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { PageArea } from "#engines/documents/cutting/strips.ts";
 import { Affine, Box } from "#engines/documents/scans/geometry.ts";
 import { BlankPage, NumberGrid } from "#engines/documents/scans/sheet.ts";
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
@@ -11,7 +12,6 @@ import { operationFor } from "#kernel/declare/operation.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { RowsOf } from "#kernel/declare/table.ts";
 import { declareTables, table } from "#kernel/declare/table.ts";
-import { PageArea } from "#shared/sheets/strips.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
 import { Criterion } from "#slices/grading/api.ts";
 import type { PageState, UnplacedReason } from "./schema.ts";

@@ -3,7 +3,7 @@
  * every school, so Lyceum recognizes the pages by their look.
  */
 import { present } from "#base/assert.ts";
-import type { PageArea } from "#shared/sheets/strips.ts";
+import type { PageArea } from "#engines/documents/cutting/strips.ts";
 import type { Instructor } from "./instructor.ts";
 import { deductions, papers, rightChoice } from "./papers.ts";
 

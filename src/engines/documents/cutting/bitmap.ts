@@ -2,8 +2,8 @@
 import { hash } from "node:crypto";
 import type { PDFiumDocument } from "@hyzyla/pdfium";
 import { encode } from "fast-png";
-import type { PageArea } from "#shared/sheets/strips.ts";
 import type { Picture } from "./cut.ts";
+import type { PageArea } from "./strips.ts";
 
 /** A poster is drawn smaller. */
 const sideMaxDefault = 3_200;

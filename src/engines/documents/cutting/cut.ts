@@ -2,8 +2,9 @@
  * Reads a file into strips that can be shown as their author made them, and cuts parts out of the pages of a PDF. Both run in
  * a process of the reader, under its limits.
  */
-import type { PageArea, Strip, StrippedFile } from "#shared/sheets/strips.ts";
+
 import { type DocumentReader, UnreadableFile } from "../port.ts";
+import type { PageArea, Strip, StrippedFile } from "./strips.ts";
 
 /** Its id is the start of its SHA-256. */
 export interface Picture {

@@ -1,7 +1,6 @@
 /** Divides the pages of a PDF into strips. Text says where lines are, and pixels say where a cut goes through no ink. */
 import { PDFiumLibrary } from "@hyzyla/pdfium";
 import { legibleToStudents } from "#shared/html/legibility.ts";
-import type { Strip, StrippedFile } from "#shared/sheets/strips.ts";
 import { type Fragment, fragmentsOf } from "../pages/fragments.ts";
 import { charactersOf } from "../pages/glyphs.ts";
 import { openPdf } from "../pages/open-pdf.ts";
@@ -12,6 +11,7 @@ import { sortedGlyphs } from "../visible/pdf-page.ts";
 import { type Bitmap, type Box, drawPage, pngOf } from "./bitmap.ts";
 import { type Picture, stripLimits } from "./cut.ts";
 import { type Drawings, drawingsOf } from "./drawings.ts";
+import type { Strip, StrippedFile } from "./strips.ts";
 import { linesOf, type TextLine } from "./text-lines.ts";
 
 const pixelsPerPoint = 1.6;

@@ -1,7 +1,8 @@
 /** Gives the strips of scanned pages their printed text, so that their numbers can be found like any others. */
-import type { Strip, StrippedFile } from "#shared/sheets/strips.ts";
+
 import { UnreadableFile } from "../port.ts";
 import { type Cutting, stripLimits } from "./cut.ts";
+import type { Strip, StrippedFile } from "./strips.ts";
 
 /** In points. */
 export interface ScannedLine extends Readonly<Record<"page" | "indent" | "baseline" | "size", number>> {

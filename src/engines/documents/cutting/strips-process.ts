@@ -1,8 +1,8 @@
 /** The process behind `readStrips`. It only loads the libraries for its kind of file. */
 
-import type { StrippedFile } from "#shared/sheets/strips.ts";
 import { readerArguments, serveReader } from "../far-side.ts";
 import { type Picture, type StripChunk, stripLimits } from "./cut.ts";
+import type { StrippedFile } from "./strips.ts";
 
 await serveReader(async function* (bytes): AsyncGenerator<StripChunk> {
   const [type = ""] = readerArguments();

@@ -1,11 +1,11 @@
 /** The lines of text on a page, and which of their words can be trusted. */
 
-import type { Strip } from "#shared/sheets/strips.ts";
 import { isMath } from "../pages/formulas.ts";
 import type { Fragment } from "../pages/fragments.ts";
 import type { PlacedText } from "../pages/glyphs.ts";
 import { lineOf, lookOf, type PageFacts } from "../pages/line-text.ts";
 import type { Box } from "./bitmap.ts";
+import type { Strip } from "./strips.ts";
 
 export interface TextLine
   extends Pick<Strip, "text" | "style">,

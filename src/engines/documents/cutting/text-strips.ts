@@ -2,7 +2,6 @@
 import { DomUtils, parseDocument } from "htmlparser2";
 import { z } from "zod";
 import { tableMarkdown } from "#shared/html/tables.ts";
-import type { Strip, StrippedFile } from "#shared/sheets/strips.ts";
 import { closesFence, fenceLine, headingLine } from "#shared/text/markdown-blocks.ts";
 import { shownMarkdown } from "#shared/text/markdown-file.ts";
 import { plainText } from "#shared/text/plain-text.ts";
@@ -12,6 +11,7 @@ import { decodeFile } from "../passages/decode.ts";
 import { blocksOfHtml } from "../passages/html.ts";
 import { pictureOf } from "./bitmap.ts";
 import type { Picture } from "./cut.ts";
+import type { Strip, StrippedFile } from "./strips.ts";
 
 const solution = inAnyLanguage("solutions");
 /** How generators fold a solution away: Hugo's and Liquid's tags, `<details>`, and the fences of Pandoc and MyST. */

@@ -44,12 +44,10 @@ export async function handwritingOffer(
   if (handwriting === undefined) return null;
   const { hasWholePages, unmatched } = handwriting;
   const toRead = entries.filter(awaitsReading).length;
-  // The model in a node's own settings sees no images.
   const asked = {
     ...asking,
     courseId: row.course_id,
     ability: handwritingTrial.trial.ability,
-    defaultModel: null,
   };
   const read = await jobOffer(db, { ...asked, usage: reading });
   if (!read?.seesImages) return { hasWholePages, unmatched, toRead, model: null };

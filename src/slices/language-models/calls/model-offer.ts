@@ -40,10 +40,13 @@ export async function modelOffer(database: Database, asked: Asked) {
   return chat && { host: hostOf(chat), photos: await photosFor(db, chat, asked.personId) };
 }
 
-/** The same for a job, with what `usage` would cost in the school's currency. */
-export async function jobOffer(database: Database, { usage, ...asked }: Asked & { readonly usage: Usage }) {
+/** The same for a job with pictures, with what `usage` would cost in the school's currency. The model in a node's own settings sees none. */
+export async function jobOffer(
+  database: Database,
+  { usage, ...asked }: Omit<Asked, "defaultModel"> & { readonly usage: Usage },
+) {
   const db = tablesOf<LanguageModelsTables>(evenInView(database));
-  const chat = await usableModel(db, asked, { isBatch: true });
+  const chat = await usableModel(db, { ...asked, defaultModel: null }, { isBatch: true });
   if (chat === null) return null;
   const { currency } = await rulesOf(db);
   return { host: hostOf(chat), seesImages: chat.seesImages, cost: costOf(chat, usage) / million, currency };

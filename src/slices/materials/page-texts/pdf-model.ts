@@ -29,13 +29,11 @@ export const getPdfModel = operation({
     job: jobField,
   }),
   policy: changesMaterial,
-  prepare: async ({ defaultModel }) => defaultModel,
-  async handle({ db, actor, now, found: { row }, facts: defaultModel }) {
+  async handle({ db, actor, now, found: { row } }) {
     const pages = (await unreadPagesOf(db, row)).length;
     const asked = {
       personId: changedBy(actor),
       courseId: row.course_id,
-      defaultModel,
       now: exactTime(now),
       pages,
     };
@@ -58,11 +56,10 @@ export const startPdfModel = operation({
   output: z.object({}),
   policy: changesMaterial,
   refusals: { ...pdfRefusals, no_model: "failed_precondition" },
-  prepare: async ({ services }) => services.languageModels.defaultName,
-  async handle({ tx, actor, now, enqueue, found: { row }, facts: defaultModel }) {
+  async handle({ tx, actor, now, enqueue, found: { row } }) {
     requirePdf(row);
     const use = { personId: changedBy(actor), courseId: row.course_id };
-    if ((await pageReadingOffer(tx, { ...use, defaultModel, now, pages: 1 })) === null)
+    if ((await pageReadingOffer(tx, { ...use, now, pages: 1 })) === null)
       throw new Refusal("no_model", "No model can read pages for this course right now.");
     const earlier = await jobAbout(tx, [readPdfWithModel], row.id);
     if (!hasStopped(earlier)) return {};

@@ -1,10 +1,10 @@
 /** The blank exam with its questions and regions, for the editor. */
 
 import { z } from "zod";
+import { PageArea } from "#engines/documents/cutting/strips.ts";
 import { Box } from "#engines/documents/scans/geometry.ts";
 import { NumberGrid } from "#engines/documents/scans/sheet.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { PageArea } from "#shared/sheets/strips.ts";
 import { fromHundredths, RubricCriterion, shownCriteria } from "#slices/grading/api.ts";
 import { fileReader } from "../files.ts";
 import { gradedQuestionIds } from "../grading/scores.ts";

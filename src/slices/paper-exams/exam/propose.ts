@@ -1,9 +1,9 @@
 /** Proposes the questions of a blank exam, with the marks that Study finds for problems. An instructor corrects them. Pure. */
 
+import type { PageArea, Strip } from "#engines/documents/cutting/strips.ts";
 import type { Box } from "#engines/documents/scans/geometry.ts";
 import { wholePage } from "#engines/documents/scans/sheet.ts";
 import { outlineOf, spansOf } from "#shared/sheets/spans.ts";
-import type { PageArea, Strip } from "#shared/sheets/strips.ts";
 import { toHundredths } from "#slices/grading/api.ts";
 import { findMarks } from "#slices/problems/api.ts";
 import { areasMax, boxesMax, questionsMax } from "../schema.ts";

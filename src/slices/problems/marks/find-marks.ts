@@ -2,8 +2,9 @@
  * Proposes the marks of a sheet: by the usual ways of numbering, by the course's earlier sheets, and by what the instructor
  * has marked. An instructor confirms them, so this only has to be right most of the time. Pure.
  */
+
+import type { Strip } from "#engines/documents/cutting/strips.ts";
 import { outlineOf } from "#shared/sheets/spans.ts";
-import type { Strip } from "#shared/sheets/strips.ts";
 import { type Conventions, conventionsOf, isUnderItsProblem, lessonOf } from "./conventions.ts";
 import { addFigures, withProposedAnswers } from "./finishing.ts";
 import { createMarker, type Marker } from "./marker.ts";

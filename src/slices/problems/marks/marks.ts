@@ -1,7 +1,7 @@
 /** Marks say where the problems, parts and solutions of a sheet begin. Each holds until the next one in its file. */
 import { z } from "zod";
+import { PageArea, type StrippedFile } from "#engines/documents/cutting/strips.ts";
 import { type ByFile, type Span, spansOf } from "#shared/sheets/spans.ts";
-import { PageArea, type StrippedFile } from "#shared/sheets/strips.ts";
 import { pageTextCharactersMax } from "#slices/materials/api.ts";
 
 export const FileRole = z

@@ -1,7 +1,7 @@
 /** Finds the strips at which numbered problems begin. It goes by counting: the look that counts upward most plainly wins. */
 
+import type { Strip } from "#engines/documents/cutting/strips.ts";
 import { inAnyLanguage } from "#engines/text-analysis/languages.ts";
-import type { Strip } from "#shared/sheets/strips.ts";
 import { beginningOf, type Opening } from "./openings.ts";
 
 /** A strip that begins with a number. */

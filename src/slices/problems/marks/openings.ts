@@ -3,7 +3,7 @@
  * paragraph are all only compared with the example. Pure.
  */
 import { foldText } from "#base/folding.ts";
-import type { Strip } from "#shared/sheets/strips.ts";
+import type { Strip } from "#engines/documents/cutting/strips.ts";
 
 /** What lines that begin alike have in common. */
 export interface Opening {

@@ -1,7 +1,8 @@
 /** Finds solutions that are elsewhere: in their own file, or after all problems. Pure. */
+
+import type { Strip } from "#engines/documents/cutting/strips.ts";
 import { lettersOf, repeatOf } from "#shared/sheets/repeats.ts";
 import { contentOf, isBlank, type OutlinedProblem, type Span } from "#shared/sheets/spans.ts";
-import type { Strip } from "#shared/sheets/strips.ts";
 import type { Marker } from "./marker.ts";
 import type { Mark } from "./marks.ts";
 import { numbersOf, problemStarts, type Start, solutionIn, startsLike } from "./numbering.ts";

@@ -1,5 +1,5 @@
 /** Sheets for tests, without reading a file. */
-import type { Strip } from "#shared/sheets/strips.ts";
+import type { Strip } from "#engines/documents/cutting/strips.ts";
 import type { Mark, SheetFiles } from "./marks.ts";
 
 export type Line = string | Partial<Strip>;

@@ -1,5 +1,5 @@
 /** Finds the parts and solutions inside one problem. Pure. */
-import type { Strip } from "#shared/sheets/strips.ts";
+import type { Strip } from "#engines/documents/cutting/strips.ts";
 import type { Convention, Conventions } from "./conventions.ts";
 import type { Mark } from "./marks.ts";
 import { firstPartLabels, nextPartLabel, partLabelIn, type Start, solutionIn } from "./numbering.ts";

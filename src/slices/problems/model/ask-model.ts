@@ -34,15 +34,14 @@ export const getSheetModel = operation({
   async prepare(context) {
     const { row } = context.found;
     const files = await loadStrips(context, context.files, row);
-    return { unread: unreadPages(files, row.texts ?? []).length, defaultModel: context.defaultModel };
+    return unreadPages(files, row.texts ?? []).length;
   },
-  async handle({ db, actor, now, found: { row }, facts: { unread, defaultModel } }) {
+  async handle({ db, actor, now, found: { row }, facts: unread }) {
     // Finding the structure costs about as much as reading the pages.
     const pages = unread + Math.ceil((row.problem_strips + row.solution_strips) / stripsPerPage);
     const asked = {
       personId: changedBy(actor),
       courseId: row.course_id,
-      defaultModel,
       now: exactTime(now),
       pages,
     };
@@ -60,14 +59,13 @@ export const startSheetModel = operation({
   output: z.object({}),
   policy: editsSheet,
   refusals: { sheet_busy: "failed_precondition", no_model: "failed_precondition" },
-  prepare: async ({ services }) => services.languageModels.defaultName,
   async handle(context) {
-    const { tx, input, actor, now, newId, enqueue, facts: defaultModel } = context;
+    const { tx, input, actor, now, newId, enqueue } = context;
     const { row } = context.found;
     requireIdle(row);
     await sheetRows.requireVersion(tx, row, input.version);
     const use = { personId: changedBy(actor), courseId: row.course_id };
-    if ((await pageReadingOffer(tx, { ...use, defaultModel, now, pages: 1 })) === null)
+    if ((await pageReadingOffer(tx, { ...use, now, pages: 1 })) === null)
       throw new Refusal("no_model", "No model can read pages for this course right now.");
     const token = newId();
     await sheetRows.update(context, row, { state: "reading", failure: "", job_token: token });

@@ -2,10 +2,10 @@
 
 import { z } from "zod";
 import { areasOf, type Cut } from "#engines/documents/cutting/cut.ts";
+import type { Strip } from "#engines/documents/cutting/strips.ts";
 import type { ChatModel } from "#engines/language-models/port.ts";
 import { loadPrompt } from "#engines/language-models/prompts.ts";
 import { isBlank, overlap } from "#shared/sheets/spans.ts";
-import type { Strip } from "#shared/sheets/strips.ts";
 import {
   pageImage,
   pageRules,

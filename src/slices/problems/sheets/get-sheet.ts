@@ -1,9 +1,9 @@
 /** What instructors see of sheets. */
 
 import { z } from "zod";
+import { StrippedFile } from "#engines/documents/cutting/strips.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { JobProgress, jobAbout } from "#kernel/jobs/progress.ts";
-import { StrippedFile } from "#shared/sheets/strips.ts";
 import { workInCourse } from "#slices/activities/api.ts";
 import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { moduleTitles } from "#slices/skills/api.ts";

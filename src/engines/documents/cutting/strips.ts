@@ -1,4 +1,4 @@
-/** A file as the strips between which it's usually cut. `engines/documents/cutting` reads it. */
+/** A file as the strips between which it's usually cut. */
 import { z } from "zod";
 
 /** A rectangle on a page, in points from its top left. Pages count from 1. */
