@@ -42,7 +42,7 @@ const cases: Case[] = [
 export const handwritingTrial = modelTrial({
   ability: "read_handwriting",
   title: "Read handwriting",
-  version: 1,
+  version: 2,
   needs: ["resist"],
   cases,
   mistakesMax: 0,
