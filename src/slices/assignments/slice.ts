@@ -22,6 +22,9 @@ import { downloadAssignmentAttachment } from "./attachments/download-assignment-
 import { removeAssignmentAttachment } from "./attachments/remove-assignment-attachment.ts";
 import { replaceAssignmentAttachment } from "./attachments/replace-assignment-attachment.ts";
 import { dropUnsentAttachments } from "./attachments/unsent-attachments.ts";
+import { listGradingComments } from "./comments/list-grading-comments.ts";
+import { removeGradingComment } from "./comments/remove-grading-comment.ts";
+import { saveGradingComment } from "./comments/save-grading-comment.ts";
 import { assignmentsLife } from "./course-life.ts";
 import { grantExtension } from "./deadlines/grant-extension.ts";
 import {
@@ -53,10 +56,7 @@ import { getGradeHistory } from "./grading/get-grade-history.ts";
 import { getGrades } from "./grading/get-grades.ts";
 import { getGrading } from "./grading/get-grading.ts";
 import { gradeSubmission } from "./grading/grade-submission.ts";
-import { listGradingComments } from "./grading/list-grading-comments.ts";
 import { removeFeedbackFile } from "./grading/remove-feedback-file.ts";
-import { removeGradingComment } from "./grading/remove-grading-comment.ts";
-import { saveGradingComment } from "./grading/save-grading-comment.ts";
 import { showNames } from "./grading/show-names.ts";
 import { submissionPapers } from "./grading/submission-papers.ts";
 import { updateGrading } from "./grading/update-grading.ts";

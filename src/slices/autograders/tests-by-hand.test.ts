@@ -348,6 +348,66 @@ test("without a rubric, saving while the score is 0 changes nothing that comes b
   }
 });
 
+test("saving while a score lifts the grade to the maximum takes nothing from the grader's part", async () => {
+  for (const [first, again, expected] of [
+    [
+      [5, 6],
+      [10, 10],
+      [5, 6],
+    ],
+    [
+      [5, 1],
+      [10, 8],
+      [5, 1],
+    ],
+    // The member's own field is emptied.
+    [[5, 6], [10], [5, 5]],
+    // A lower total is a new decision.
+    [
+      [5, 6],
+      [9, 10],
+      [2, 6],
+    ],
+  ] as const) {
+    const work = await groupWithoutRubric();
+    const save = ([points, ...own]: readonly [number, ...number[]]) => work.save(points, ...own);
+    await work.expect("right");
+    await save(first);
+    await work.expect("typo");
+    await save(again);
+    await work.expect("right");
+    assert.deepEqual(await work.memberPoints(), expected.toSorted());
+  }
+});
+
+test("a member who goes back to a group's final 0 gets no points from a later score", async () => {
+  const work = await groupWithoutRubric();
+  await work.save(0, 4);
+  await work.expect("right");
+  await work.save(0);
+  await work.expect("typo");
+  assert.deepEqual(await work.memberPoints(), [0, 0]);
+});
+
+test("the list of scores names the member whose grade would change", async () => {
+  const { student, classmate } = built.people;
+  const work = await groupWork();
+  await work.expect("right");
+  await work.give({ adjustments: [{ studentId: student.id, points: 0 }] });
+  await work.expect("typo", { applies: false });
+  assert.partialDeepStrictEqual((await work.scores()).scores, [{ studentId: classmate.id, newGrade: 10 }]);
+});
+
+test("points for the tests don't come back after a rubric that was worth all points", async () => {
+  const work = await rubricFirst();
+  await work.expect("right");
+  await work.give({ testPointsByHand: 6 });
+  await work.changeRubric(work.criteria, 0);
+  await work.give();
+  await work.changeRubric(work.criteria, 7);
+  assert.partialDeepStrictEqual(await work.give(), { points: 3, testsByHand: null });
+});
+
 test("a member who has 0 only through a deduction follows a change of the rubric", async () => {
   const work = await groupWork();
   const { assignmentId } = work;

@@ -169,3 +169,36 @@ test("Release warns of a grade without tests, without their score, or with an ol
   await setTests(2, "3");
   await warning("outdated");
 });
+
+test("points typed after a rubric was removed are saved, and Release warns of a later attempt's score", async () => {
+  const { assignmentId, path } = await assignmentWithRubric(6);
+  const call = (name: string, input: object) =>
+    demo.call<{ version: number }>("ines", name, { assignmentId, ...input });
+  const program = { language: "python", tests: [{ name: "One", expected: "right", points: 6 }] };
+  await call("autograders.setTests", { version: 0, program });
+  async function submit(prints: string) {
+    const uploadId = await uploadAs(demo, "lena", "main.py", Buffer.from(`<<<${prints}>>>`));
+    const { version } = await demo.call<{ version: number }>("lena", "assignments.addDraftFile", {
+      assignmentId,
+      uploadId,
+    });
+    await demo.call("lena", "assignments.submitDraft", { assignmentId, version });
+  }
+  await call("assignments.updateAssignment", { version: 1, resubmission: "after_release" });
+  await submit("wrong");
+  const ines = await demo.openAs("ines", `${path}/grade`);
+  await ines.getByText(say("grading.rubricWithTests", { points: 0 })).waitFor();
+  await ines.keyboard.press("1");
+  await ines.getByLabel(say("grading.testsByHand")).fill("1");
+  await saveGrade(ines);
+  const { version } = await call("assignments.setRubric", { version: 1, criteria: [] });
+  await call("assignments.applyRubric", { version });
+  await ines.reload();
+  await ines.getByRole("textbox", { name: say("grading.points") }).fill("3");
+  await saveGrade(ines);
+
+  await submit("right");
+  await ines.goto(path);
+  await button(ines, say("work.step.release", { count: 1 })).click();
+  await ines.getByText(say("scores.unapplied", { count: 1 })).waitFor();
+});

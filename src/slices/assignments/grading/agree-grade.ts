@@ -4,6 +4,7 @@ import { gradesSubmission } from "../policy.ts";
 import { gradesMovedByGrading } from "../release/changed-grades.ts";
 import { SubmittedWork } from "../submissions/submission-schema.ts";
 import { operation } from "../tables.ts";
+import { givenGrade } from "./given-grade.ts";
 import {
   GradeInput,
   gradeRefusals,
@@ -13,7 +14,6 @@ import {
   workAfterGrading,
   workToGrade,
 } from "./grade-work.ts";
-import { givenGrade } from "./grade-writer.ts";
 import { requireBothGrades } from "./two-graders.ts";
 
 /** Turns two different grades into one, or changes the final grade. Either grader or an instructor can do it. */

@@ -30,8 +30,8 @@ import { assignmentSubject, submissionSubject } from "../subjects.ts";
 import { filesOfAttempts } from "../submissions/attempts.ts";
 import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "../tables.ts";
 import { changeScores } from "./change-scores.ts";
+import { givenGrade } from "./given-grade.ts";
 import { gradeWork, markAsChanged, workToGrade } from "./grade-work.ts";
-import { givenGrade } from "./grade-writer.ts";
 import { gradingRow } from "./grading-settings.ts";
 import { nameView } from "./pseudonyms.ts";
 

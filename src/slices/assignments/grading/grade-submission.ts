@@ -7,6 +7,7 @@ import { gradesMovedByGrading } from "../release/changed-grades.ts";
 import { alreadyAgreed } from "../submissions/submission.ts";
 import { SubmittedWork } from "../submissions/submission-schema.ts";
 import { type AssignmentsTables, operation } from "../tables.ts";
+import { givenGrade } from "./given-grade.ts";
 import {
   GradeInput,
   gradeRefusals,
@@ -16,7 +17,8 @@ import {
   workAfterGrading,
   workToGrade,
 } from "./grade-work.ts";
-import { type AttemptOfWork, type GivenGrade, givenGrade } from "./grade-writer.ts";
+import type { AttemptOfWork } from "./grade-writer.ts";
+import type { GivenGrade } from "./grader-part.ts";
 import { gradersOf } from "./grading-settings.ts";
 import { placeFor } from "./two-graders.ts";
 

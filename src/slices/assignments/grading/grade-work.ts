@@ -29,14 +29,9 @@ import {
 import { workOf } from "../submissions/work.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
 import { attemptForGraders, hasScores } from "./counted-grades.ts";
-import {
-  type AttemptOfWork,
-  adjustedBy,
-  type GivenGrade,
-  type Grading,
-  putGrades,
-  requireGradable,
-} from "./grade-writer.ts";
+import { adjustedBy } from "./given-grade.ts";
+import { type AttemptOfWork, type Grading, putGrades, requireGradable } from "./grade-writer.ts";
+import type { GivenGrade } from "./grader-part.ts";
 import { adjustmentsMax, type GradingWorkflow } from "./grading-schema.ts";
 import { gradingRow } from "./grading-settings.ts";
 import { nameView } from "./pseudonyms.ts";

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
+import { GradingComment } from "../grading/grading-schema.ts";
 import { operation } from "../tables.ts";
-import { GradingComment } from "./grading-schema.ts";
 
 /** Lists your own saved comments, newest first. */
 export const listGradingComments = operation({

@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf, signedIn } from "#kernel/declare/policy.ts";
+import { commentLengthMax, commentsMax, GradingComment } from "../grading/grading-schema.ts";
 import { operation } from "../tables.ts";
-import { commentLengthMax, commentsMax, GradingComment } from "./grading-schema.ts";
 
 /** Saves a comment to use again in any course. */
 export const saveGradingComment = operation({

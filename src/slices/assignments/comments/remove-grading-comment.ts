@@ -2,8 +2,8 @@ import { z } from "zod";
 import { tablesOf } from "#engines/store/port.ts";
 import { allow, denyNotFound, denyUnauthenticated, type Policy } from "#kernel/declare/policy.ts";
 import { idField } from "#slices/courses/api.ts";
+import { GradingComment } from "../grading/grading-schema.ts";
 import { type AssignmentsTables, operation } from "../tables.ts";
-import { GradingComment } from "./grading-schema.ts";
 
 const ownsComment: Policy<{ readonly commentId: string }> = {
   claim: "saved the comment",

@@ -1,0 +1,104 @@
+/** Graders enter a total. What is stored is their part of it, so that the tests' score can change without them. */
+
+import {
+  type Choice,
+  type DeductedPoints,
+  deduct,
+  type Score,
+  scorePoints,
+  startOf,
+} from "#slices/grading/api.ts";
+
+/** The grade as the grader gives it. */
+export interface GivenGrade extends DeductedPoints {
+  readonly levels: readonly Choice[] | null;
+  readonly rubricVersion: number | null;
+  readonly feedback: string;
+  /** Whether it's from a rubric that leaves some of the points to tests. Otherwise it's the attempt's total. */
+  readonly addsToTests: boolean;
+  /** With such a rubric: what the grader gives in place of the tests' score, or null. */
+  readonly testsByHand: Score["tests_by_hand"];
+}
+
+/** What a grader has decided about an attempt. */
+export interface GraderDecision {
+  readonly grade: GivenGrade;
+  readonly waivesLateness: boolean;
+  /** Points of group members that differ from the group's, after deductions, by the student's id. */
+  readonly adjusted: ReadonlyMap<string, number>;
+}
+
+type StoredPart = Pick<Score, "attempt" | "hundredths" | "deductions" | "replaces_tests">;
+
+/** How one student's attempt stands before the save. */
+interface PartFacts {
+  readonly attempt: number;
+  /** Today's score of its tests, if it has one. */
+  readonly testScore: number | undefined;
+  /** The assignment's points, and any extra credit from the tests. */
+  readonly hundredthsMax: number;
+  /** The part that was last stored for the student or their group, up to this attempt. */
+  readonly groupPart: StoredPart | undefined;
+  /** The same for a member who has points of their own. */
+  readonly ownPart: StoredPart | undefined;
+}
+
+/** The columns of the grader's score for one student. docs/teach/programming.md has the rules. */
+export function graderPart(
+  { grade, waivesLateness, adjusted }: GraderDecision,
+  studentId: string,
+  facts: PartFacts,
+) {
+  const { start, replacesTests, isOwn } = partOf(grade, adjusted.get(studentId), facts);
+  return {
+    ...scorePoints(start, grade.deductions?.applied ?? []),
+    replaces_tests: replacesTests,
+    tests_by_hand: grade.testsByHand,
+    extra_hundredths: null,
+    is_adjusted: isOwn,
+    waives_lateness: waivesLateness,
+    levels: grade.levels,
+    chosen_levels: null,
+    exact_shares: null,
+    rubric_version: grade.rubricVersion,
+    feedback: grade.feedback,
+  };
+}
+
+/** `own` is what was entered for this member, after deductions. `start` is the part before deductions. */
+function partOf(
+  grade: GivenGrade,
+  own: number | undefined,
+  { attempt, testScore, hundredthsMax, groupPart, ownPart }: PartFacts,
+) {
+  const applied = grade.deductions?.applied ?? [];
+  const afterDeductions = (start: number) => deduct(start, applied).hundredths;
+  const within = (hundredths: number) => Math.min(Math.max(0, hundredths), hundredthsMax);
+  const tests = grade.testsByHand?.hundredths ?? within(testScore ?? 0);
+  const hasPoints = grade.levels === null;
+  const isOnTop = grade.addsToTests || (hasPoints && testScore !== undefined);
+
+  const groupTotal = startOf(grade) + (grade.addsToTests ? tests : 0);
+  const isLikeGroup = own === undefined || own === afterDeductions(groupTotal);
+  const total = isLikeGroup ? groupTotal : own - scorePoints(0, applied).hundredths;
+  // Where tests can still raise the group's grade, a member's 0 is their own even if the group has 0 too.
+  const isOwn = !isLikeGroup || (own === 0 && (grade.addsToTests || testScore !== undefined));
+
+  // A total that is the same as before keeps its part. The sum stops at 0 and at the maximum, so the part can't always be calculated from it.
+  const canStay = (part: StoredPart | undefined): part is StoredPart =>
+    isOnTop && part?.replaces_tests === false;
+  const totalWith = (part: StoredPart) => within(tests + startOf(part));
+  if (canStay(ownPart) && own === afterDeductions(totalWith(ownPart)))
+    return { start: startOf(ownPart), replacesTests: false, isOwn: true };
+  if (!isOwn && hasPoints && canStay(groupPart) && total === totalWith(groupPart))
+    return { start: startOf(groupPart), replacesTests: false, isOwn };
+
+  // No score changes a 0 that was given in spite of passed tests, a member's 0, or their full points in spite of the group's deductions.
+  const wasFinalZero = groupPart?.attempt === attempt && groupPart.replaces_tests && startOf(groupPart) === 0;
+  const isFinal =
+    (total === 0 && (tests > 0 || (hasPoints && wasFinalZero))) ||
+    (isOwn && own === 0) ||
+    (own !== undefined && total > hundredthsMax);
+  const replacesTests = isFinal || !isOnTop;
+  return { start: replacesTests ? total : total - tests, replacesTests, isOwn };
+}
