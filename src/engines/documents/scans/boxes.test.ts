@@ -26,7 +26,15 @@ const cross =
   (x, y) =>
     within(reach, x, y) && Math.abs(Math.abs(x) - Math.abs(y)) < 0.8 && shade;
 const tick: Mark = (x, y) => x > -4 && x < 11 && Math.abs(y - 4 + Math.abs(x + 1)) < 0.8 && 40;
-const line: Mark = (x, y) => Math.abs(x) < 11 && Math.abs(y) < 0.6 && 40;
+const line =
+  (reach = 11): Mark =>
+  (x, y) =>
+    Math.abs(x) < reach && Math.abs(y) < 0.6 && 40;
+/** Parallel strokes, 4 points apart. With a `slant` of 0, they're level. */
+const hatching =
+  (slant: number): Mark =>
+  (x, y) =>
+    within(6, x, y) && (y + slant * x + 42) % 4 < 0.9 && 40;
 const slash: Mark = (x, y) => within(11, x, y) && Math.abs(x + y) < 0.8 && 40;
 const both =
   (one: Mark, other: Mark): Mark =>
@@ -67,12 +75,29 @@ test("a box that is crossed out goes to a person, alone or among several", () =>
   for (const [mark, over] of [
     [filled(), cross(11)],
     [filled(), slash],
-    [filled(), line],
-    [cross(), line],
+    [filled(), line()],
+    [filled(), line(8.5)],
+    [filled(), cross(8)],
+    [cross(), line()],
+    [cross(), line(8.5)],
+    [cross(), hatching(0)],
+    [cross(), hatching(0.3)],
+    [cross(), hatching(1)],
+    [tick, line(8.5)],
+    [tick, hatching(-1)],
   ] as const) {
     assert.equal(read(both(mark, over)), null);
     assert.equal(read(mark, none, both(mark, over)), null);
   }
+  // Alone, this one looks like a cross.
+  assert.equal(
+    read(
+      tick,
+      none,
+      both(tick, (x, y) => slash(-x, y)),
+    ),
+    null,
+  );
 });
 
 test("a box that was erased goes to a person", () => {

@@ -93,8 +93,59 @@ export interface Marked {
 /** A cross with a thick pen covers about half of its box. */
 const filledAbove = 0.7;
 
+/** Shades of a pen's stroke, and of any trace, as a share of the paper's lightness. */
+const [darkBelow, faintBelow] = [0.72, 0.86];
+
 const isOutside = (boxes: readonly Box[]) => (x: number, y: number) =>
-  boxes.every((box) => x < box.left || x > box.right || y < box.top || y > box.bottom);
+  boxes.every((box) => x < box.left || x >= box.right || y < box.top || y >= box.bottom);
+
+/** The pairs of places in `around` that face each other across `box`: left and right, above and below, and the two diagonals. */
+function oppositeCells(box: Box, around: Box): Box[][] {
+  const middle = grow(box, -0.2 * (box.right - box.left));
+  const [left, right] = [
+    { left: around.left, right: middle.left },
+    { left: middle.right, right: around.right },
+  ];
+  const [above, below] = [
+    { top: around.top, bottom: middle.top },
+    { top: middle.bottom, bottom: around.bottom },
+  ];
+  return [
+    [
+      { ...middle, ...left },
+      { ...middle, ...right },
+    ],
+    [
+      { ...middle, ...above },
+      { ...middle, ...below },
+    ],
+    [
+      { ...left, ...above },
+      { ...right, ...below },
+    ],
+    [
+      { ...right, ...above },
+      { ...left, ...below },
+    ],
+  ];
+}
+
+/** A row or column of pixels meets a cross or a tick twice at most. If several meet more strokes, something is drawn over it. */
+function hasThirdStroke(page: Pixels, box: Box, shadeAt: (x: number, y: number) => number | null): boolean {
+  const directions = [(_: number, y: number) => y, (x: number) => x];
+  return directions.some((lineOf) => {
+    const lines = new Map<number, { strokes: number; isInStroke: boolean }>();
+    eachPixel(page, box, (_, x, y) => {
+      const shade = shadeAt(x, y);
+      if (shade === null) return;
+      const { strokes = 0, isInStroke = false } = lines.get(lineOf(x, y)) ?? {};
+      // A pencil's stroke is grainy, so only clean paper ends it.
+      const isInk = shade < (isInStroke ? faintBelow : darkBelow);
+      lines.set(lineOf(x, y), { strokes: strokes + Number(isInk && !isInStroke), isInStroke: isInk });
+    });
+    return [...lines.values()].filter(({ strokes }) => strokes > 2).length > 0.12 * lines.size;
+  });
+}
 
 /** `region` is the whole question. */
 export function readBoxes(overlay: Overlay, boxes: readonly Box[], region: Box): Marked {
@@ -102,14 +153,19 @@ export function readBoxes(overlay: Overlay, boxes: readonly Box[], region: Box):
   const { top, bottom } = grow(boxAround(boxes.flatMap(cornersOf)), 6 * point);
   const rows = { ...region, top, bottom };
   const [paper, shift] = [paperLevel(scan, rows), shiftIn(overlay, rows)];
+  /** How light the scan is compared with its paper, or null where something is printed. */
+  const shadeAt = (x: number, y: number) =>
+    (blurred.data[y * blurred.width + x] ?? 0) < 232
+      ? null
+      : (scan.data[y * scan.width + x + shift] ?? 255) / paper;
   function added(box: Box, counts: (x: number, y: number) => boolean = () => true) {
     const sums = { free: 0, dark: 0, faint: 0 };
-    eachPixel(blurred, box, (printed, x, y) => {
-      if (printed < 232 || !counts(x, y)) return;
-      const value = (scan.data[y * scan.width + x + shift] ?? 255) / paper;
+    eachPixel(blurred, box, (_, x, y) => {
+      const shade = shadeAt(x, y);
+      if (shade === null || !counts(x, y)) return;
       sums.free++;
-      if (value < 0.72) sums.dark++;
-      if (value < 0.86) sums.faint++;
+      if (shade < darkBelow) sums.dark++;
+      if (shade < faintBelow) sums.faint++;
     });
     return sums;
   }
@@ -123,32 +179,27 @@ export function readBoxes(overlay: Overlay, boxes: readonly Box[], region: Box):
   // A tick runs out of its box. Ink around an empty box may be a circle that chooses it.
   const near = marked.flatMap((at) => (boxes[at] ? grow(boxes[at], 7 * point) : []));
   const elsewhere = added(rows, isOutside(near));
-  const outlines = boxes.map((box) => grow(box, 2 * point));
-  /** In square points. The pen often slips a little over the edge of a box. */
-  const inkOutside = (box: Box) => added(box, isOutside(outlines)).dark / point ** 2;
+  /** In square points, further than `margin` points from any box. */
+  const inkOutside = (box: Box, margin: number) =>
+    added(box, isOutside(boxes.map((each) => grow(each, margin * point)))).dark / point ** 2;
   function isCrossedOut(box: Box, at: number): boolean {
     const around = grow(box, 7 * point);
-    if ((shares[at]?.faint ?? 0) > filledAbove) return inkOutside(around) > 4;
+    const [across = false, upright = false, ...diagonals] = oppositeCells(box, around).map((cells) =>
+      cells.every((cell) => inkOutside(cell, 1) > 1),
+    );
+    // The pen often slips a little over the edge of a filled box, but not in two corners alone.
+    if ((shares[at]?.faint ?? 0) > filledAbove)
+      return inkOutside(around, 2) > 4 || across !== upright || (!across && diagonals.includes(true));
     // A cross leaves its box at the corners, and a tick on one side. Only a line through it leaves on two opposite sides.
-    const { left, top, right, bottom } = grow(box, -0.2 * (box.right - box.left));
-    return [
-      [
-        { left: around.left, right: left, top, bottom },
-        { left: right, right: around.right, top, bottom },
-      ],
-      [
-        { left, right, top: around.top, bottom: top },
-        { left, right, top: bottom, bottom: around.bottom },
-      ],
-    ].some((sides) => sides.every((side) => inkOutside(side) > 1));
+    return across || upright || hasThirdStroke(blurred, grow(box, 2 * point), shadeAt);
   }
   const isSure =
     marked.length > 0 &&
     !boxes.some((box, at) => marked.includes(at) && isCrossedOut(box, at)) &&
     shares.every(({ faint }, at) => marked.includes(at) || faint < 0.05) &&
-    // Students fill a box in to take its cross back, and erasing leaves a smudge.
+    // A mark that is canceled has more ink than the others, and erasing leaves a smudge.
     Math.max(...faints) - Math.min(...faints) < 0.35 &&
-    Math.max(...darks) < 3 * Math.min(...darks) + 0.1 &&
+    Math.max(...darks) < 1.4 * Math.min(...darks) + 0.05 &&
     marks.every(({ dark, faint }) => faint < 0.5 || dark > 0.1) &&
     // A faint mark could be a streak, which goes on outside its box.
     (Math.min(...darks) < 0.14 ? elsewhere.faint : elsewhere.dark) <
