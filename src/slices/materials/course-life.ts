@@ -248,6 +248,20 @@ export const materialsLife = courseLifeFor<MaterialsTables>()({
       .limit(1)
       .executeTakeFirst();
     if (row === undefined) return false;
+    // Each revision can have hundreds of texts, so each gets a step of its own.
+    const texts = await tx
+      .selectFrom("material_pdf_texts")
+      .select(["material_id", "file_hash"])
+      .where("material_id", "=", row.id)
+      .limit(1)
+      .executeTakeFirst();
+    if (texts !== undefined) {
+      await tx
+        .deleteFrom("material_pdf_texts")
+        .where((each) => each.and(texts))
+        .execute();
+      return true;
+    }
     // Revisions, images, captions and rules have limits, so one material has a few hundred rows at most.
     await releaseFiles({ tx, blobs }, row.id);
     for (const table of [
@@ -256,7 +270,6 @@ export const materialsLife = courseLifeFor<MaterialsTables>()({
       "material_page_drafts",
       "material_page_images",
       "material_captions",
-      "material_pdf_texts",
     ] as const)
       await tx.deleteFrom(table).where("material_id", "=", row.id).execute();
     await dropTranscript(tx, row.id);

@@ -295,7 +295,7 @@ export const migrations = [
         is_by_model: "flag not null",
         version: "integer not null",
       },
-      key: ["material_id", "page"],
+      key: ["material_id", "file_hash", "page"],
     },
   ]),
 ];

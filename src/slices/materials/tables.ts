@@ -183,14 +183,14 @@ export const materialsTables = declareTables({
       material_id: text,
       /** From 1. */
       page: integer,
-      /** The PDF. Once the material has another file, the text no longer counts. */
+      /** The PDF. The text only counts while the material has this file, and is kept in case its revision is restored. */
       file_hash: text,
       markdown: text,
       /** False if an instructor wrote it from the start. */
       is_by_model: flag,
       version: integer,
     },
-    key: ["material_id", "page"],
+    key: ["material_id", "file_hash", "page"],
     personal: [],
   }),
 

@@ -27,6 +27,15 @@ eachCourse("texts of pages", used, (built) => {
     return (await send<{ materialId: string }>("instructor", "materials.courseMaterialUpload", input))
       .materialId;
   }
+  async function startSeeingModel() {
+    const server = await startModelServer(
+      () => "The filter passes low tones. [A diagram with a resistor] ![](https://evil.example/a.png)",
+    );
+    const model = { url: server.url, name: "seeing-model" };
+    await passTrials(built().test.kernel, model);
+    await send("admin", "language-models.setServer", { kind: "chat", ...model, seesImages: true });
+    return { requests: server.requests, [Symbol.asyncDispose]: server.close };
+  }
   async function found(as: Persona, text: string) {
     await settle();
     const results = await send(as, "search.search", { courseId: built().course.courseId, text });
@@ -36,13 +45,7 @@ eachCourse("texts of pages", used, (built) => {
   onSqlite().test("a page is read once, search uses its text and corrections, and a draft's text stays closed", async () => {
     const [materialId, draftId] = [await upload("Filters", true), await upload("Draft", false)];
     await assert.rejects(send("instructor", "materials.startPdfModel", { materialId }), { code: "no_model" });
-    const server = await startModelServer(
-      () => "The filter passes low tones. [A diagram with a resistor] ![](https://evil.example/a.png)",
-    );
-    await using _closing = { [Symbol.asyncDispose]: server.close };
-    const model = { url: server.url, name: "seeing-model" };
-    await passTrials(built().test.kernel, model);
-    await send("admin", "language-models.setServer", { kind: "chat", ...model, seesImages: true });
+    await using server = await startSeeingModel();
     for (let times = 0; times < 2; times++) {
       await send("instructor", "materials.startPdfModel", { materialId });
       await settle();
@@ -75,5 +78,44 @@ eachCourse("texts of pages", used, (built) => {
       code: "not_found",
     });
     assert.deepEqual(await found("student", "zebra"), []);
+  });
+
+  onSqlite().test("a page's text comes back with its revision", async () => {
+    const materialId = await upload("Revised", true);
+    await settle();
+    const page = { materialId, page: 1 };
+    const current = () => send<{ version: number }>("instructor", "materials.getMaterial", { materialId });
+    const write = (revision: number, markdown: string) =>
+      send("instructor", "materials.savePdfText", { ...page, revision, version: 0, markdown });
+    await write(1, "First");
+    const pdf = printedPdf([[[60, 100, "The filter passes high tones."]]]);
+    const uploadId = await built().test.upload(`person:${built().people.instructor.id}`, "new.pdf", pdf);
+    await send("instructor", "materials.replaceMaterialFile", {
+      materialId,
+      uploadId,
+      version: (await current()).version,
+    });
+    await settle();
+    await write(2, "Second");
+    await send("instructor", "materials.restoreMaterialRevision", {
+      materialId,
+      revision: 1,
+      version: (await current()).version,
+    });
+    assert.partialDeepStrictEqual(await send("student", "materials.getPdfText", page), { markdown: "First" });
+  });
+
+  onSqlite().test("a model that is stopped reads nothing", async () => {
+    const materialId = await upload("Stopped", true);
+    await settle();
+    await using server = await startSeeingModel();
+    await send("instructor", "materials.startPdfModel", { materialId });
+    await send("instructor", "materials.stopPdfModel", { materialId });
+    await settle();
+    assert.partialDeepStrictEqual(await send("instructor", "materials.getPdfModel", { materialId }), {
+      unreadPages: 1,
+      job: null,
+    });
+    assert.equal(server.requests.length, 0);
   });
 });

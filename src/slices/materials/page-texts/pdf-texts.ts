@@ -21,12 +21,12 @@ export async function unreadPagesOf(db: Db, material: MaterialsTable): Promise<n
   return Array.from({ length: count }, (_, at) => at + 1).filter((page) => !read.has(page));
 }
 
-/** Replaces what the page had, also from an earlier file. */
+/** Replaces the text that this page of the file had. */
 export async function putText(tx: Db, row: PdfTextsTable): Promise<void> {
   await tx
     .insertInto("material_pdf_texts")
     .values(row)
-    .onConflict((conflict) => conflict.columns(["material_id", "page"]).doUpdateSet(row))
+    .onConflict((conflict) => conflict.columns(["material_id", "file_hash", "page"]).doUpdateSet(row))
     .execute();
 }
 
