@@ -57,6 +57,12 @@ eachCourse("problems", used, (built) => {
     assert.deepEqual(await offered(), []);
     await assert.rejects(send("student", "problems.getSheetStrips", { sheetId: sheet.sheetId }));
     await confirm(sheet);
+    // No later proposal may replace them, because students' work belongs to their ids.
+    const { marks } = await send("instructor", "problems.getSheet", { sheetId: sheet.sheetId });
+    assert.deepEqual(
+      marks.flatMap(({ kind, isProposed }) => (kind === "problem" ? isProposed : [])),
+      [false, false],
+    );
     const [first, second] = await offered();
     assert.doesNotMatch(
       JSON.stringify(await send("student", "problems.getProblem", present(first, "a problem"))),
@@ -145,6 +151,10 @@ eachCourse("problems", used, (built) => {
     });
     const { offer, unreadPages } = await send("instructor", "problems.getSheetModel", { sheetId });
     assert.deepEqual([unreadPages, offer?.cost], [1, 0.014]);
+    await send("instructor", "problems.startSheetModel", { sheetId, version });
+    await send("instructor", "problems.stopSheetModel", { sheetId });
+    await settle();
+    assert.equal(server.requests.length, 0);
     let sheet = await send("instructor", "problems.getSheet", { sheetId });
     for (let times = 0; times < 2; times++) {
       await send("instructor", "problems.startSheetModel", { sheetId, version: sheet.version });

@@ -18,9 +18,9 @@ const digits = [
   "### #.# ### ..# ###",
 ].map((rows) => rows.split(" "));
 
-/** In pixels. */
-const dot = 4;
-const marginWidth = 15 * dot;
+/** The size of a dot in pixels. Where lines are close together, it's smaller, so that their numbers don't touch. */
+const [dotMin, dotMax] = [2, 4];
+const marginWidth = 15 * dotMax;
 const red = [210, 0, 0];
 const paleRed = [255, 185, 185];
 
@@ -40,6 +40,8 @@ export function withLineNumbers(picture: Pixels, tops: readonly number[]): Pixel
   }
   for (const [line, share] of tops.entries()) {
     const top = Math.round(share * height);
+    const room = Math.round((tops[line + 1] ?? 1) * height) - top - 3;
+    const dot = Math.min(dotMax, Math.max(dotMin, Math.floor(room / 5)));
     for (let x = 0; x < width; x++) paint(x, top, paleRed);
     for (const [place, digit] of [...String(line + 1)].entries())
       for (let y = 0; y < 5 * dot; y++)

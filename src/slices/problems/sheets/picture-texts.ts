@@ -26,13 +26,14 @@ export function createTexts(written: readonly SheetText[], { spans, figures, fil
   const solutionLines = spans
     .filter(({ kind }) => kind === "solution")
     .flatMap((span) =>
-      contentOf(files[span.file].strips, span).map(({ at, text }) => ({
-        file: span.file,
-        at,
-        letters: lettersOf(text),
-      })),
-    )
-    .filter(({ letters }) => letters !== "");
+      contentOf(files[span.file].strips, span)
+        .filter((piece) => !isBlank(piece))
+        .map(({ at, text }) => ({
+          file: span.file,
+          at,
+          letters: lettersOf(text),
+        })),
+    );
 
   /** A model can miscount lines, and write the solution that follows into a problem's paragraph. */
   function tellsMore({ file, at, end, markdown }: SheetText): boolean {
@@ -43,15 +44,17 @@ export function createTexts(written: readonly SheetText[], { spans, figures, fil
         .join(" "),
     );
     const letters = lettersOf(markdown.replaceAll(/\\[a-z]+/gi, ""));
-    return solutionLines.some(
-      (line) =>
-        line.file === file &&
-        Math.abs(line.at - end) < 3 &&
-        (line.letters.length < tellingLettersMin
+    return solutionLines.some((line) => {
+      if (line.file !== file || Math.abs(line.at - end) >= 3) return false;
+      // Handwriting has no letters to look for. If the model gave it no text of its own, it may be in this one.
+      if (line.letters === "")
+        return !written.some((text) => text.file === file && text.at <= line.at && line.at < text.end);
+      const isInText =
+        line.letters.length < tellingLettersMin
           ? letters.endsWith(line.letters)
-          : letters.includes(line.letters)) &&
-        !own.includes(line.letters),
-    );
+          : letters.includes(line.letters);
+      return isInText && !own.includes(line.letters);
+    });
   }
 
   function describes({ file, at, end, isFigure }: SheetText, { file: own, area }: Mark): boolean {
