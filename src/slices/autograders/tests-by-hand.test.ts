@@ -17,7 +17,8 @@ import { scriptedRunner } from "./fixtures.ts";
 import { autogradersSlice } from "./slice.ts";
 
 let built: BuiltCourse;
-let groupSets = 0;
+/** The student and their classmate are in its only group. */
+let groupSetId: string;
 before(async () => {
   const slices = [
     identitySlice({ coursesTaughtBy }),
@@ -28,6 +29,11 @@ before(async () => {
     autogradersSlice,
   ];
   built = await buildCourse(await openTestKernel({ slices, runner: scriptedRunner }));
+  const { courseId } = built.course;
+  ({ groupSetId } = await send("courses.createGroupSet", { courseId, name: "Teams", groupCount: 1 }));
+  const [{ groupId = "" } = {}] = (await send("courses.listGroups", { groupSetId })).items;
+  for (const { id } of [built.people.student, built.people.classmate])
+    await send("courses.setGroupOfPerson", { groupSetId, personId: id, groupId });
 });
 after(() => built.test.close());
 
@@ -68,7 +74,7 @@ async function rubricFirst(settings: Partial<InputOf<"assignments.updateAssignme
   const scores = () => send("autograders.listTestScores", { assignmentId });
   let testsVersion = 0;
   return {
-    ...{ assignmentId, submissionId, submit, open, scores },
+    ...{ assignment, assignmentId, submissionId, submit, open, scores },
     grade: async () => (await open()).work.grade,
     /** With the best level of each criterion. */
     async give(
@@ -84,8 +90,8 @@ async function rubricFirst(settings: Partial<InputOf<"assignments.updateAssignme
       return (await send(name, { submissionId, version, levels, ...given }, as)).grade;
     },
     /** Sets one test, runs it, and applies the scores. */
-    async expect(expected: string, { applies = true } = {}) {
-      const program = { language: "python" as const, tests: [{ name: "All", expected, points: 7 }] };
+    async expect(expected: string, { applies = true, points = 7 } = {}) {
+      const program = { language: "python" as const, tests: [{ name: "All", expected, points }] };
       await send("autograders.setTests", { assignmentId, version: testsVersion++, program });
       await send("autograders.rerunTests", { assignmentId });
       await settle();
@@ -110,12 +116,6 @@ async function rubricFirst(settings: Partial<InputOf<"assignments.updateAssignme
 
 /** The same for a group of the student and their classmate. */
 async function groupWork(settings: Parameters<typeof rubricFirst>[0] = {}) {
-  const { courseId } = built.course;
-  const name = `Teams ${++groupSets}`;
-  const { groupSetId } = await send("courses.createGroupSet", { courseId, name, groupCount: 1 });
-  const [{ groupId = "" } = {}] = (await send("courses.listGroups", { groupSetId })).items;
-  for (const { id } of [built.people.student, built.people.classmate])
-    await send("courses.setGroupOfPerson", { groupSetId, personId: id, groupId });
   const work = await rubricFirst({ groupSetId, ...settings });
   const memberPoints = async () =>
     (await work.open()).memberPoints.map(({ points }) => points ?? -1).sort((one, other) => one - other);
@@ -313,17 +313,22 @@ test("a member's field that says 0 gives 0, also if the group gets more or has 0
   assert.deepEqual(await failed.memberPoints(), [0, 7]);
 });
 
-/** `save` sends the group's points, and the classmate's own if there are any. The tests score 7 at first. */
-async function groupWithoutRubric() {
+/** `save` sends the group's points, and the classmate's own if there are any. It has the deductions that `deduct` has added. The tests score 7 at first. */
+async function groupWithoutRubric({ hasTests = true } = {}) {
   const work = await groupWork();
   await send("assignments.setRubric", { assignmentId: work.assignmentId, version: 1, criteria: [] });
-  await work.expect("typo");
+  if (hasTests) await work.expect("typo");
+  const deductionIds: string[] = [];
+  async function deduct(points: number) {
+    const deduction = { activityId: work.assignmentId, title: "Style", points };
+    deductionIds.push((await send("assignments.addDeduction", deduction)).deductionId);
+  }
   async function save(points: number, ...own: number[]) {
     const { submissionId, version } = (await work.open()).work;
     const adjustments = own.map((each) => ({ studentId: built.people.classmate.id, points: each }));
-    await send("assignments.gradeSubmission", { submissionId, version, points, adjustments });
+    await send("assignments.gradeSubmission", { submissionId, version, points, adjustments, deductionIds });
   }
-  return { ...work, save };
+  return { ...work, save, deduct };
 }
 
 test("without a rubric, saving while the score is 0 changes nothing that comes back with the score", async () => {
@@ -387,6 +392,63 @@ test("a member who goes back to a group's final 0 gets no points from a later sc
   await work.save(0);
   await work.expect("typo");
   assert.deepEqual(await work.memberPoints(), [0, 0]);
+});
+
+test("a 0 that is typed for a member is final, also if a new deduction would give them 0", async () => {
+  const work = await groupWithoutRubric();
+  await work.expect("typo", { points: 3 });
+  await assert.rejects(work.save(6, 2, 9), /listed twice/);
+  await work.save(6, 2);
+  await work.deduct(2);
+  await work.save(6, 0);
+  await work.expect("typo");
+  assert.deepEqual(await work.memberPoints(), [0, 8]);
+});
+
+test("a new score is offered even if deductions hide it, so the page doesn't send the old one back", async () => {
+  const work = await groupWithoutRubric();
+  await work.deduct(8);
+  await work.save(7);
+  await work.expect("right", { applies: false });
+  assert.equal((await work.scores()).scores[0]?.newGrade, 0);
+});
+
+test("a grade from before there were tests still replaces their score after it's saved again", async () => {
+  const work = await groupWithoutRubric({ hasTests: false });
+  await work.save(5, 4);
+  await work.expect("right");
+  await work.save(5, 4);
+  await work.expect("typo");
+  assert.deepEqual(await work.memberPoints(), [4, 5]);
+});
+
+test("a member's full points in spite of a deduction are their own, also if the tests give too many", async () => {
+  const work = await groupWork();
+  await work.expect("typo", { points: 9 });
+  const { deductionId } = await send("assignments.addDeduction", {
+    activityId: work.assignmentId,
+    title: "Style",
+    points: 2,
+  });
+  await work.give({
+    deductionIds: [deductionId],
+    adjustments: [{ studentId: built.people.student.id, points: 10 }],
+  });
+  assert.equal((await work.open()).memberPoints.find(({ isOwn }) => isOwn)?.points, 10);
+});
+
+test("while names are hidden, a new attempt isn't offered an earlier one's points for the tests", async () => {
+  const work = await rubricFirst({ isAnonymous: true, resubmission: "after_release" });
+  const { assignmentId } = work;
+  // Names stay hidden while another submission has no released grade.
+  await buildSubmission(built, work.assignment, { as: "classmate" });
+  await work.give({ testPointsByHand: 5 });
+  await send("assignments.releaseGrades", { assignmentId });
+  await work.submit("again");
+  assert.partialDeepStrictEqual(await work.open(), {
+    grading: { hidesNames: true },
+    work: { grade: { testsByHand: null } },
+  });
 });
 
 test("the list of scores names the member whose grade would change", async () => {

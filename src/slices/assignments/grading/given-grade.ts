@@ -131,6 +131,8 @@ export async function adjustedBy(
     given.map(({ studentId, points }, at) => {
       if (!members.has(studentId))
         throw invalidField(`adjustments.${at}.studentId`, "This submission doesn't count for this person.");
+      if (given.findIndex((each) => each.studentId === studentId) < at)
+        throw invalidField(`adjustments.${at}.studentId`, "This member is listed twice.");
       return [studentId, requireWithin(toHundredths(points), ceiling)];
     }),
   );

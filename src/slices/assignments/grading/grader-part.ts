@@ -71,34 +71,35 @@ function partOf(
   own: number | undefined,
   { attempt, testScore, hundredthsMax, groupPart, ownPart }: PartFacts,
 ) {
-  const applied = grade.deductions?.applied ?? [];
-  const afterDeductions = (start: number) => deduct(start, applied).hundredths;
+  const afterDeductions = (start: number, { deductions }: DeductedPoints) =>
+    deduct(start, deductions?.applied ?? []).hundredths;
   const within = (hundredths: number) => Math.min(Math.max(0, hundredths), hundredthsMax);
   const tests = grade.testsByHand?.hundredths ?? within(testScore ?? 0);
   const hasPoints = grade.levels === null;
   const isOnTop = grade.addsToTests || (hasPoints && testScore !== undefined);
 
   const groupTotal = startOf(grade) + (grade.addsToTests ? tests : 0);
-  const isLikeGroup = own === undefined || own === afterDeductions(groupTotal);
-  const total = isLikeGroup ? groupTotal : own - scorePoints(0, applied).hundredths;
-  // Where tests can still raise the group's grade, a member's 0 is their own even if the group has 0 too.
-  const isOwn = !isLikeGroup || (own === 0 && (grade.addsToTests || testScore !== undefined));
+  const isLikeGroup = own === undefined || own === afterDeductions(groupTotal, grade);
+  const total = isLikeGroup ? groupTotal : own - scorePoints(0, grade.deductions?.applied ?? []).hundredths;
+  // No score changes a member's 0, or their full points in spite of the group's deductions.
+  const isOwnFinal =
+    own === 0
+      ? !isLikeGroup || grade.addsToTests || testScore !== undefined
+      : own !== undefined && total > hundredthsMax;
+  const isOwn = !isLikeGroup || isOwnFinal;
 
   // A total that is the same as before keeps its part. The sum stops at 0 and at the maximum, so the part can't always be calculated from it.
   const canStay = (part: StoredPart | undefined): part is StoredPart =>
     isOnTop && part?.replaces_tests === false;
   const totalWith = (part: StoredPart) => within(tests + startOf(part));
-  if (canStay(ownPart) && own === afterDeductions(totalWith(ownPart)))
+  if (canStay(ownPart) && [ownPart, grade].every((each) => afterDeductions(totalWith(ownPart), each) === own))
     return { start: startOf(ownPart), replacesTests: false, isOwn: true };
   if (!isOwn && hasPoints && canStay(groupPart) && total === totalWith(groupPart))
     return { start: startOf(groupPart), replacesTests: false, isOwn };
+  const last = isOwn ? ownPart : groupPart;
+  const staysFinal = hasPoints && last?.attempt === attempt && last.replaces_tests && startOf(last) === total;
 
-  // No score changes a 0 that was given in spite of passed tests, a member's 0, or their full points in spite of the group's deductions.
-  const wasFinalZero = groupPart?.attempt === attempt && groupPart.replaces_tests && startOf(groupPart) === 0;
-  const isFinal =
-    (total === 0 && (tests > 0 || (hasPoints && wasFinalZero))) ||
-    (isOwn && own === 0) ||
-    (own !== undefined && total > hundredthsMax);
-  const replacesTests = isFinal || !isOnTop;
+  const isZeroInSpiteOfTests = total === 0 && tests > 0;
+  const replacesTests = !isOnTop || isOwnFinal || staysFinal || isZeroInSpiteOfTests;
   return { start: replacesTests ? total : total - tests, replacesTests, isOwn };
 }

@@ -117,8 +117,8 @@ export async function loadTestedWork(
     .execute();
   const releasedIds = new Set(released.map((grade) => grade.submission_id));
   const usualEnd = assignment.closes_at ?? assignment.due_at;
-  const pointsIn = ({ scored }: CountedGrade) =>
-    scored.map(({ attempt, hundredths }) => [attempt, hundredths]);
+  // Before deductions, which can hide a new score. The grading page would then show the old one.
+  const pointsIn = ({ scored }: CountedGrade) => scored.map((each) => [each.attempt, startOf(each)]);
   const tested = works.map((work) => {
     const members = asMembers(work).map((each) => ({ ...toCount(each), id: each.student_id }));
     // A member's own points, such as a zero, must not keep the tests' score from the others.
