@@ -10,6 +10,7 @@ import { tokenOf } from "#kernel/testing.ts";
 import type { BuiltCourse, Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { buildGame, numberQuestion } from "#slices/games/fixtures.ts";
+import { keepQuestions } from "#slices/practice/fixtures.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 import { updateSkillsNow } from "#slices/skills/api.ts";
 
@@ -192,6 +193,9 @@ eachCourse("practice without any questions", used, (built) => {
     const secret = "A **tsunami** is a giant wave that an earthquake under the sea sets off.";
     await call("materials.createPage", { title: "Next week", text: secret, published: false }, "instructor");
     await derive();
+    await keepQuestions(built().test.kernel, built().course.courseId, (input) =>
+      call("practice.approveTerms", input, "instructor"),
+    );
   });
 
   test("the next step goes from placement to reading to practice, and a pinned skill comes first", async () => {
@@ -361,6 +365,9 @@ eachCourse("practice after anonymous work", used, (built) => {
     const page = { title: "Earth", text: chapter, published: true };
     const { materialId, version } = await call("materials.createPage", page, "instructor");
     await updateSkillsNow(school.kernel, courseId);
+    await keepQuestions(school.kernel, courseId, (input) =>
+      call("practice.approveTerms", input, "instructor"),
+    );
     await school.must(people.instructor.token, "materials.setMaterialRelease", {
       materialId,
       version,

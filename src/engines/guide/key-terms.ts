@@ -28,7 +28,7 @@ export interface KeyTerm<Passage = GuidePassage>
   readonly heading: string;
   readonly score: number;
   readonly sign: Sign;
-  /** Whether its sign is reliable and its score high, so that students may get it without review. */
+  /** Whether its sign is reliable and its score high, which a card needs to reach students without review. */
   readonly isCertain: boolean;
 }
 

@@ -1,6 +1,7 @@
 /**
- * The kinds of evidence by which a term is found, and how often each was right. A card or question only reaches students
- * unreviewed if its sign has proved reliable. Change a figure only by measuring again: eval/sets/courses/README.md says how.
+ * The kinds of evidence by which a term is found, and how often each was right. A card only reaches students unreviewed if
+ * its sign has proved reliable, and it passes `card-checks.ts`. Change a figure only by measuring again:
+ * eval/sets/courses/README.md says how.
  */
 
 /** How many could be kept unchanged, of those rated in January 2027 on 18 courses that the patterns weren't written for. */
@@ -25,21 +26,13 @@ const cards = {
   entry: { kept: 8, rated: 25 },
 };
 
-/** The same for the questions about terms that have a reliable sign. */
-const questions = {
-  /** "Which term matches this description?", with options. */
-  description: { kept: 59, rated: 69 },
-  /** The sentence with a gap. Its grammar can rule options out, and other words can fit a typed answer. */
-  gap: { kept: 11, rated: 18 },
-};
-
 export type Sign = keyof typeof cards;
 
-/** We aim for 90% of all that students get. Most of that is cards, whose reliable signs are above it. */
+/** We aim for 90% of all that students get. The checks of each card have to make up the difference. */
 const keptShareMin = 0.85;
 
-/** Whether students get what has this sign before an instructor has seen it. */
-export function isReliable(sign: Sign | keyof typeof questions): boolean {
-  const { kept, rated } = { ...cards, ...questions }[sign];
+/** Whether students may get a card with this sign before an instructor has seen it. */
+export function isReliable(sign: Sign): boolean {
+  const { kept, rated } = cards[sign];
   return kept >= keptShareMin * rated;
 }

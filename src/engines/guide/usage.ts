@@ -2,8 +2,11 @@
 import { plainInlineText } from "#shared/text/plain-text.ts";
 import { wordsOf } from "../text-analysis/wording.ts";
 
-/** Only number and case are removed. A stemmer would also make "reinforcer" and "reinforcement" one word. */
-const ending = /^ال(?=...)|(?<=...)(?:ies|es|en|e|y|(?<![su])s)$/g;
+/**
+ * Only number and case are removed. A stemmer would also make "reinforcer" and "reinforcement" one word. A singular can
+ * end like a plural, as "lichen" and "bias" do, so several endings in a row are removed.
+ */
+const ending = /^ال(?=...)|(?<=...)(?:ies|es|en|e|y|(?<![su])s){1,3}$/g;
 
 /** The same for a term in the singular and the plural, with and without capitals. */
 export function termKey(markdown: string): string {

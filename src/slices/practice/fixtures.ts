@@ -1,6 +1,7 @@
 /** Materials with questions and flashcards, for tests. */
 
 import { tablesOf } from "#engines/store/port.ts";
+import type { Kernel } from "#kernel/kernel.ts";
 import type { TestKernel } from "#kernel/testing.ts";
 import { listMaterialOutline } from "#slices/materials/api.ts";
 import type { PracticeTables } from "./tables.ts";
@@ -40,4 +41,21 @@ export async function buildCard(
       .execute();
   });
   return id;
+}
+
+/** Keeps the cards that students already get, so that they get their questions too. `approve` calls `practice.approveTerms`. */
+export async function keepQuestions(
+  kernel: Pick<Kernel, "store" | "settle">,
+  courseId: string,
+  approve: (input: { courseId: string; termIds: string[] }) => Promise<unknown>,
+): Promise<void> {
+  const { value: cards } = await kernel.store.read((database) =>
+    tablesOf<PracticeTables>(database)
+      .selectFrom("practice_extracts")
+      .select("id")
+      .where((row) => row.and({ course_id: courseId, kind: "card", status: "automatic" }))
+      .execute(),
+  );
+  await approve({ courseId, termIds: cards.map(({ id }) => id) });
+  await kernel.settle();
 }

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
+import { keepQuestions } from "../../../src/slices/practice/fixtures.ts";
 import { updateSkillsNow } from "../../../src/slices/skills/api.ts";
 import { findings } from "../axe.ts";
 import { type Demo, openDemo } from "../demo.ts";
@@ -11,6 +12,9 @@ let demo: Demo;
 before(async () => {
   demo = await openDemo();
   await updateSkillsNow(demo.kernel, demo.courseId);
+  await keepQuestions(demo.kernel, demo.courseId, (input) =>
+    demo.call("ines", "practice.approveTerms", input),
+  );
 });
 after(() => demo?.close());
 

@@ -1,6 +1,8 @@
 /** A student reports a card, and the instructor reviews the study guide with the keyboard. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import type { OutputOf } from "../../../src/app/client-types.ts";
+import { keepQuestions } from "../../../src/slices/practice/fixtures.ts";
 import { updateSkillsNow } from "../../../src/slices/skills/api.ts";
 import { findings } from "../axe.ts";
 import { type Demo, openDemo } from "../demo.ts";
@@ -18,6 +20,10 @@ slows down is called a **spit**. A low island of sand on top of a coral reef is 
 let demo: Demo;
 before(async () => {
   demo = await openDemo();
+  await updateSkillsNow(demo.kernel, demo.courseId);
+  await keepQuestions(demo.kernel, demo.courseId, (input) =>
+    demo.call("ines", "practice.approveTerms", input),
+  );
 });
 after(() => demo?.close());
 
@@ -36,6 +42,16 @@ test("a report reaches the instructor, and their edits reach the student", async
     published: true,
   });
   await updateSkillsNow(demo.kernel, courseId);
+  // With their questions dropped, the cards that students get are left for "Mark as reviewed".
+  const { waiting } = await demo.call<OutputOf<"practice.getGuideReview">>(
+    "ines",
+    "practice.getGuideReview",
+    { courseId },
+  );
+  const subjectIds = waiting.flatMap(({ status, question }) =>
+    status === "automatic" && question ? question.questionId : [],
+  );
+  await demo.call("ines", "practice.setRule", { courseId, kind: "extract", subjectIds, rule: "excluded" });
   const path = `/courses/${courseId}/guide?module=${moduleId}`;
 
   const student = await demo.openAs("mira", `/courses/${courseId}/practice/cards`, {

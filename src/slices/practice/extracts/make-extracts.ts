@@ -3,8 +3,8 @@ import { hash } from "node:crypto";
 import { setImmediate } from "node:timers/promises";
 import { seededRandom } from "#base/random.ts";
 import { type Embedder, noEmbedder } from "#engines/embedder/port.ts";
+import { isGoodCard } from "#engines/guide/card-checks.ts";
 import { keyTermsOf } from "#engines/guide/key-terms.ts";
-import { isReliable } from "#engines/guide/signs.ts";
 import { type SlideTerm, withSlideTerms } from "#engines/guide/slide-terms.ts";
 import { hasKey, termKey } from "#engines/guide/usage.ts";
 import { capitalized } from "#engines/text-analysis/statements.ts";
@@ -32,7 +32,7 @@ export const termIdOf = (term: string): string => idOf("card", plainInlineText(t
 
 /**
  * All that the job makes from the passages of a course, so `npm run eval -- --study` measures this very code. The same
- * passages and decisions always give the same extracts. A suggested term is no wrong option of a question that students get.
+ * passages and decisions always give the same extracts.
  */
 export async function makeExtracts(
   decisions: readonly PracticeTermsTable[],
@@ -100,8 +100,8 @@ export async function makeExtracts(
       ...shared,
       id: idOf("question", `${question.text}\n${question.key}`),
       kind: "question",
-      status:
-        status === "automatic" && !isReliable(wording.isGap ? "gap" : "description") ? "suggested" : status,
+      // Every question waits, because a course rarely has enough terms that make plausible wrong options.
+      status: status === "automatic" ? "suggested" : status,
       prompt: excerptOf(contentOfQuestion({ ...wording, explanation: "" }, seededRandom(1))),
       content: "",
       question: { ...question, rivals },
@@ -133,8 +133,8 @@ export function withDecisions(
     const row = isElsewhere ? undefined : decided;
     const { isDefinedBySlide: _, ...worded } = term;
     if (row?.decision === "written") return { ...worded, ...asWritten(row) };
-    const status =
-      row?.definition === term.definition ? "approved" : term.isCertain ? "automatic" : "suggested";
+    const unreviewed = term.isCertain && isGoodCard(term) ? "automatic" : "suggested";
+    const status = row?.definition === term.definition ? "approved" : unreviewed;
     return { ...term, id, status, isCertain: term.isCertain || status === "approved", skillId: "" };
   });
 }

@@ -5,6 +5,7 @@ import { present } from "#base/assert.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { updateSkillsNow } from "#slices/skills/api.ts";
+import { keepQuestions } from "../fixtures.ts";
 import { buildPracticeCourse, practiceSlices } from "../testing.ts";
 
 const chapter = `## Coasts
@@ -50,6 +51,10 @@ eachCourse("the study guide", practiceSlices, (school) => {
       add,
       derive,
       review,
+      keep: () =>
+        keepQuestions(school().test.kernel, courseId, (input) =>
+          call("practice.approveTerms", input, "instructor"),
+        ),
       idOf: (name: string) => present(ids.get(name), name),
       replace: (text: string) =>
         call("materials.savePage", { materialId, baseRevision: 1, text }, "instructor"),
@@ -63,13 +68,16 @@ eachCourse("the study guide", practiceSlices, (school) => {
     };
   }
 
-  onSqlite().test("students only get what is certain, and two editions of a chapter give everything once", async () => {
-    const { add, shown, review } = await buildGuide();
-    await add(chapter.replace("A **fjord** is a deep and narrow inlet", "**Fjords** are deep inlets"));
+  onSqlite().test("students only get good cards and no questions, and two editions of a chapter give everything once", async () => {
+    const { add, shown, review, keep, startRound } = await buildGuide();
+    const edition = chapter.replace("A **fjord** is a deep and narrow inlet", "**Fjords** are deep inlets");
+    await add(`${edition} A **squall** is a kind of sudden wind.`);
     assert.deepEqual(await shown(), [
       "Coasts: Lagoon* Estuary* Fjord*",
       "Weather: Monsoon* Blizzard* Drought*",
     ]);
+    await assert.rejects(startRound(), { code: "nothing_to_practice" });
+    await keep();
     assert.partialDeepStrictEqual((await review()).topics[0], {
       questions: 3,
       terms: [{ term: "Spit", status: "suggested" }],
@@ -77,7 +85,8 @@ eachCourse("the study guide", practiceSlices, (school) => {
   });
 
   onSqlite().test("unsure cards and questions wait in one list, and a kept card has its earlier reviews again", async () => {
-    const { courseId, call, add, idOf, review, replace, derive, setRule } = await buildGuide();
+    const { courseId, call, add, idOf, review, replace, derive, setRule, keep } = await buildGuide();
+    await keep();
     await add(
       "The **fetch** of a wave is the distance over which a steady breeze has blown across open ocean.",
     );
@@ -133,7 +142,8 @@ eachCourse("the study guide", practiceSlices, (school) => {
   });
 
   test("a merged topic takes its terms and answers along, and a removed one takes its terms away", async () => {
-    const { courseId, call, idOf, replace, derive, shown, startRound } = await buildGuide();
+    const { courseId, call, idOf, replace, derive, shown, startRound, keep } = await buildGuide();
+    await keep();
     const [skillId, intoId] = [idOf("Weather"), idOf("Coasts")];
     await (await startRound({ skillId })).answer(null);
     await call("skills.mergeSkill", { skillId, intoId }, "instructor");
@@ -142,16 +152,17 @@ eachCourse("the study guide", practiceSlices, (school) => {
     });
     await replace(`${chapter} It can last for years.`);
     await derive();
-    assert.deepEqual(await shown(), ["Coasts: Lagoon* Estuary* Fjord* Monsoon* Blizzard* Drought*"]);
+    assert.deepEqual(await shown(), ["Coasts: Lagoon Estuary Fjord Monsoon Blizzard Drought"]);
     assert.equal((await call("skills.getMastery", { courseId })).skills[0]?.answers, 1);
     await call("skills.setSkillRemoved", { skillId, isRemoved: false }, "instructor");
     await call("skills.setSkillRemoved", { skillId: intoId, isRemoved: true }, "instructor");
-    assert.deepEqual(await shown(), ["Weather: Monsoon* Blizzard* Drought*"]);
+    assert.deepEqual(await shown(), ["Weather: Monsoon Blizzard Drought"]);
   });
 
   onSqlite().test("no wrong option comes twice in a round, or from a draft, a suggestion or a dropped term", async () => {
-    const { add, idOf, setRule, startRound, shown } = await buildGuide();
+    const { add, idOf, setRule, startRound, shown, keep } = await buildGuide();
     await add("A **tsunami** is a giant wave that an earthquake under the sea sets off.", false);
+    await keep();
     await setRule("extract", idOf("Drought"), "excluded");
     const round = await startRound({ skillId: idOf("Coasts") });
     await round.answer(null, null, null);
@@ -161,13 +172,14 @@ eachCourse("the study guide", practiceSlices, (school) => {
       .flatMap(({ item, result }) =>
         item.options.filter(({ id }) => !result?.solution.response.optionIds.includes(id)),
       );
-    assert(wrong.length >= 3 && questions.every(({ isAutomatic }) => isAutomatic));
+    assert(wrong.length >= 3);
     assert.equal(new Set(wrong.map(({ text }) => text)).size, wrong.length);
     assert.doesNotMatch(JSON.stringify([questions, await shown()]), /tsunami|spit|drought/i);
   });
 
   onSqlite().test("if a file is replaced during a round, the questions that still hold come back", async () => {
-    const { idOf, replace, derive, startRound } = await buildGuide();
+    const { idOf, replace, derive, startRound, keep } = await buildGuide();
+    await keep();
     const round = await startRound({ skillId: idOf("Weather") });
     await replace(chapter.replace("months", "weeks"));
     await assert.rejects(round.answer(null), { code: "question_withdrawn" });
@@ -197,7 +209,9 @@ eachCourse("the study guide", practiceSlices, (school) => {
   });
 
   test("dropped terms and questions stay dropped when their wording changes", async () => {
-    const { courseId, call, idOf, setRule, replace, derive, shown, review, startRound } = await buildGuide();
+    const { courseId, call, idOf, setRule, replace, derive, shown, review, startRound, keep } =
+      await buildGuide();
+    await keep();
     const { roundId } = await startRound({ skillId: idOf("Weather") });
     await call("practice.reportProblem", { courseId, roundId, position: 0 });
     await setRule("extract", (await review()).reports[0]?.subjectId ?? "", "excluded");
@@ -208,12 +222,14 @@ eachCourse("the study guide", practiceSlices, (school) => {
         .replaceAll(/seasonal|severe|long/g, "very $&"),
     );
     await derive();
-    assert.equal((await shown())[0], "Coasts: Lagoon* Estuary*");
+    assert.equal((await shown())[0], "Coasts: Lagoon Estuary");
+    await keep();
     assert.equal((await review()).topics[1]?.questions, 2);
   });
 
   test("reports count each student once, until an instructor decides", async () => {
-    const { courseId, call, idOf, review, setRule, startRound } = await buildGuide();
+    const { courseId, call, idOf, review, setRule, startRound, keep } = await buildGuide();
+    await keep();
     for (const who of ["student", "student", "classmate"] as const)
       await call("practice.reportProblem", { courseId, cardId: idOf("Fjord") }, who);
     await assert.rejects(call("practice.reportProblem", { courseId, cardId: idOf("Spit") }), {

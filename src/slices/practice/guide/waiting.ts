@@ -1,4 +1,4 @@
-/** The cards and questions that wait for an instructor, because their sign isn't reliable. Students get none of them. */
+/** The cards and questions that wait for an instructor. Students get none of them. */
 import { waitingCards } from "#contributions/practice.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { listMaterialOutline } from "#slices/materials/api.ts";
