@@ -77,6 +77,19 @@ test("a topic without a sure title is named after its file", async () => {
   assert.deepEqual(await topicOf("scan0042", ["ESPE mE", ...jokes]), [["scan0042", true]]);
 });
 
+test("a heading that every file has is no topic, unless its text speaks of it", async () => {
+  const subjects = ["Erosion", "Glaciers", "Deserts", "Coasts"];
+  const files = subjects.map((subject) =>
+    [`## ${subject}`, about(subject), "## Climate", about("climate"), "## Footnotes", about("land")].join(
+      "\n\n",
+    ),
+  );
+  assert.deepEqual(
+    await topics(...files),
+    subjects.flatMap((subject) => [subject, "Climate"]),
+  );
+});
+
 test("bare titles, exercises and empty files give nothing", async () => {
   const files = ["## Erosion\n\n## Glaciers\n\n## Deserts", `## Exercises\n\n${delta} ${about("delta")}`, ""];
   assert.deepEqual([await topics(...files), await terms(...files)], [[], []]);

@@ -63,5 +63,8 @@ export async function sectionsOf<Passage extends GuidePassage>(
 /** Groups sections by their heading at this depth, from 0. Text above those headings is a branch without a name. */
 export function branchesOf<Passage>(sections: readonly Section<Passage>[], depth: number): Branch<Passage>[] {
   const groups = Map.groupBy(sections, ({ heading }) => heading.split(" › ")[depth] ?? "");
-  return [...groups].map(([title, own]) => ({ name: nameOf(title), sections: own }));
+  return [...groups].map(([title, own]) => ({
+    name: own.find(({ heading }) => ownHeading(heading) === title)?.name ?? nameOf(title),
+    sections: own,
+  }));
 }

@@ -1,6 +1,7 @@
 /** The topics of a course, from the structure inside its files: headings, bookmarks and runs of slides. */
 import { setImmediate } from "node:timers/promises";
 import { isSlide } from "#shared/place-address.ts";
+import { declaredTitleOf } from "#shared/text/markdown-file.ts";
 import { withoutInjections } from "../language-models/untrusted.ts";
 import { objectivesIn } from "../text-analysis/filler.ts";
 import { partsOf } from "../text-analysis/parts.ts";
@@ -8,9 +9,10 @@ import { sharedCount, shareIn, termsOf } from "../text-analysis/wording.ts";
 import { type GuidePassage, isFramingTitle, nameOf } from "./headings.ts";
 import { type Branch, branchesOf, type Section, sectionsOf, sizeOf } from "./sections.ts";
 import { isAboutItsText, nameFromFile, nameFromHeadings, subjectWordsOf } from "./topic-names.ts";
+import { hasKey, termKey } from "./usage.ts";
 
 /** Raise it when the same files give another guide. Every course is then read again. */
-export const guideVersion = 3;
+export const guideVersion = 4;
 
 export interface Topic<Passage = GuidePassage> extends Branch<Passage> {
   readonly sourceId: string;
@@ -36,6 +38,15 @@ export async function topicsOf<Passage extends GuidePassage>(
   const files: [string, Section<Passage>[]][] = [];
   for (const [sourceId, file] of Map.groupBy(passages, (passage) => passage.sourceId))
     files.push([sourceId, await sectionsOf(file)]);
+  const filesWith = Map.groupBy(
+    files.flatMap(([, sections]) => [...new Set(sections.map(({ name }) => name))]),
+    (name) => name,
+  );
+  // A heading that many files have, and that its text never speaks of, is part of their layout: "Footnotes".
+  const withoutLayout = (section: Section<Passage>) =>
+    (filesWith.get(section.name)?.length ?? 0) > editionsMax && !hasKey(section.words, termKey(section.name))
+      ? { ...section, name: "" }
+      : section;
   // The same title on many files is that of the course.
   const titles = Map.groupBy(files, ([, sections]) => titleOf(sections));
   const named = (sections: readonly Section<Passage>[]) => {
@@ -48,7 +59,7 @@ export async function topicsOf<Passage extends GuidePassage>(
   for (const coarseness of [0, 1, 3, 9]) {
     topics = [];
     for (const [sourceId, sections] of files)
-      for (const branch of await topicsOfFile(named(sections), coarseness * sizes.long)) {
+      for (const branch of await topicsOfFile(named(sections.map(withoutLayout)), coarseness * sizes.long)) {
         const title = sections[0]?.passages[0]?.title ?? "";
         const name = branch.name || nameFromFile(title, { sections });
         topics.push({ ...branch, name: name || title, isUnnamed: name === "", sourceId, objectives: [] });
@@ -64,9 +75,7 @@ const topHeadingsOf = (sections: readonly Section[]) =>
 
 /** What a file calls itself: in its front matter, in the heading above all others, or on a title slide. Otherwise empty. */
 function titleOf(sections: readonly Section[]): string {
-  const declared = /^---\n(?:.*\n){0,20}?title: ["']?(.+?)["']?$/m.exec(
-    sections[0]?.passages[0]?.markdown ?? "",
-  )?.[1];
+  const declared = declaredTitleOf(sections[0]?.passages[0]?.markdown ?? "");
   const [first = "", ...others] = topHeadingsOf(sections);
   const own = sections.filter(({ heading }) => heading.split(" › ")[0] === first);
   return declared ?? (others.length === 0 || sizeOf({ sections: own }) < sizes.least ? first : "");

@@ -37,9 +37,17 @@ const ownLine =
   /^\s*(?:$|[-=_*+][-=_*+:| ]*$|#{1,6} |\||\$\$|\\[[\]]$|!\[.*\)$|\[[^\]]+\]: |<\/?[a-z][^<>]*>$)/;
 const unspaced = /^[\p{scx=Han}\p{scx=Hiragana}\p{scx=Katakana}\uff00-\uffef]{2}$/u;
 
+/** The settings at the top of a file, with the lines around them. Empty if it has none. */
+export const frontMatterOf = (file: string): string =>
+  /^---\n\w[\w-]*:[\s\S]{0,4000}?\n(?:---|\.\.\.)(?:\n|$)/.exec(file)?.[0] ?? "";
+
+/** The title that a file's front matter gives it. */
+export const declaredTitleOf = (file: string): string | undefined =>
+  /^---\n(?:.*\n){0,20}?title: ["']?(.+?)["']?$/m.exec(file)?.[1];
+
 /** The text as its author's own tools show it: without comments, tags and marks for layout, and a single line ending is a space. */
 export function shownMarkdown(file: string): string {
-  const [frontMatter = ""] = /^---\n\w[\w-]*:[\s\S]{0,4000}?\n(?:---|\.\.\.)\n/.exec(file) ?? [];
+  const frontMatter = frontMatterOf(file);
   let isInList = false;
   function shown({ kind, source }: MarkdownBlock): string {
     if (/^ {0,1}\S/.test(source)) isInList = source.split("\n").some((line) => listItem.test(line));

@@ -5,6 +5,7 @@ import { withoutColors } from "#base/terminal-codes.ts";
 import { typedFormula } from "#shared/html/formulas.ts";
 import type { Viewer } from "#shared/html/legibility.ts";
 import { escaped, htmlOf } from "#shared/html/tree.ts";
+import { declaredTitleOf, frontMatterOf } from "#shared/text/markdown-file.ts";
 import { anyFormulaPattern } from "#shared/text/plain-text.ts";
 import { parsePage } from "../../html/parse.ts";
 import { element } from "./html.ts";
@@ -105,13 +106,20 @@ function foldedCells(cells: readonly z.output<typeof Cell>[]): Set<z.output<type
   return folded;
 }
 
+/** Markdown would make the front matter a heading such as "title: Sorting", which would then name a topic. */
+function withTitle(text: string): string {
+  const frontMatter = frontMatterOf(text);
+  const title = declaredTitleOf(frontMatter);
+  return title === undefined ? text : `# ${title}\n\n${text.slice(frontMatter.length)}`;
+}
+
 function sourceOf({ cell_type, source, attachments }: z.output<typeof Cell>, language: string): string {
   const text = joined(source);
   if (text.trim() === "") return "";
   if (cell_type !== "markdown")
     return `<pre data-language="${cell_type === "code" ? language : ""}"><code>${escaped(text)}</code></pre>`;
   return markdown
-    .parse(text, { async: false })
+    .parse(withTitle(text), { async: false })
     .replaceAll(
       /(?<=src=")attachment:([^"]*)/g,
       (_, name: string) => pictureIn(attachments[name] ?? {}) ?? "",

@@ -34,6 +34,11 @@ test("a notebook is read as its text, formulas, code and outputs", async () => {
   await assert.rejects(shown(Buffer.from("{}"), "ipynb"));
 });
 
+test("a notebook's front matter gives its title", async () => {
+  const file = notebook({ cell_type: "markdown", source: "---\ntitle: Medians\n---\n\nThe middle value." });
+  assert.deepEqual(await shown(file, "ipynb"), [["Medians", "The middle value."]]);
+});
+
 test("a notebook's long output is dropped as it streams by, wherever the chunks end", async () => {
   const source = 'print("outputs": [")';
   const file = notebook(
