@@ -88,14 +88,16 @@ export function contentOf(strips: readonly Strip[], span: Stretch): Piece[] {
 export const isBlank = ({ text, markdown, drawing }: Strip) =>
   text === "" && markdown === "" && drawing === 0;
 
-/** Whether two areas share some of a page. */
-export function overlap(one: PageArea, other: PageArea): boolean {
+/** Whether two rectangles on the same page share some of it. */
+export function intersect(one: Omit<PageArea, "page">, other: Omit<PageArea, "page">): boolean {
   return (
-    one.page === other.page &&
     Math.min(one.right, other.right) > Math.max(one.left, other.left) &&
     Math.min(one.bottom, other.bottom) > Math.max(one.top, other.top)
   );
 }
+
+/** Whether two areas share some of a page. */
+export const overlap = (one: PageArea, other: PageArea) => one.page === other.page && intersect(one, other);
 
 /** Whether a figure reaches into a solution. It may then show the answer, and students would get it with the problem. */
 export function reachesSolution(

@@ -1,6 +1,8 @@
 /** Finds the ink of a page that isn't text: figures, and handwriting. */
+import { intersect } from "#shared/sheets/spans.ts";
 import type { Fragment } from "../pages/fragments.ts";
 import { boxOf } from "../pages/glyphs.ts";
+import { boxAround, cornersOf, grow, type Point } from "../scans/geometry.ts";
 import type { Bitmap, Box } from "./bitmap.ts";
 
 export interface Drawings {
@@ -23,7 +25,7 @@ const labelDistanceMax = 10;
 interface Blot {
   readonly box: Box;
   /** The middles of its squares. */
-  readonly points: readonly (readonly [x: number, y: number])[];
+  readonly points: readonly Point[];
 }
 
 export function drawingsOf(bitmap: Bitmap, fragments: readonly Fragment[]): Drawings {
@@ -32,7 +34,8 @@ export function drawingsOf(bitmap: Bitmap, fragments: readonly Fragment[]): Draw
     box: { left, right, top: baseline - size, bottom: baseline + size / 3 },
     isLong: right - left > bitmap.width / 4,
   }));
-  const linesIn = ({ box }: Blot) => texts.filter((text) => text.isLong && overlap(text.box, box, -cell));
+  const linesIn = ({ box }: Blot) =>
+    texts.filter((text) => text.isLong && intersect(text.box, grow(box, -cell)));
   const unframed = blots.filter((blot) =>
     linesIn(blot).every(({ box }) => box.left < blot.box.left || box.right > blot.box.right),
   );
@@ -42,7 +45,7 @@ export function drawingsOf(bitmap: Bitmap, fragments: readonly Fragment[]): Draw
       linesIn(blot).length === 0,
   );
   function withLabels({ box }: Blot): Box {
-    const labels = texts.filter((text) => !text.isLong && overlap(text.box, box, labelDistanceMax));
+    const labels = texts.filter((text) => !text.isLong && intersect(text.box, grow(box, labelDistanceMax)));
     return around([box, ...labels.map((label) => label.box)]);
   }
   return {
@@ -75,13 +78,10 @@ function blotsOf(bitmap: Bitmap, fragments: readonly Fragment[]): Blot[] {
   const blots: Blot[] = [];
   for (let first = ink.indexOf(1); first >= 0; first = ink.indexOf(1, first)) {
     ink[first] = 0;
-    const points: [number, number][] = [];
-    const box = { left: Infinity, top: Infinity, right: 0, bottom: 0 };
+    const points: Point[] = [];
     for (let waiting = [first], at = waiting.pop(); at !== undefined; at = waiting.pop()) {
       const [column, row] = [at % columns, Math.floor(at / columns)];
-      const [x, y] = [column * side, row * side];
-      points.push([x + side / 2, y + side / 2]);
-      Object.assign(box, around([box, { left: x, top: y, right: x + side, bottom: y + side }]));
+      points.push([(column + 0.5) * side, (row + 0.5) * side]);
       for (let down = Math.max(0, row - reach); down <= Math.min(rows - 1, row + reach); down++)
         for (
           let across = Math.max(0, column - reach);
@@ -93,7 +93,7 @@ function blotsOf(bitmap: Bitmap, fragments: readonly Fragment[]): Blot[] {
             waiting.push(down * columns + across);
           }
     }
-    blots.push({ box, points });
+    blots.push({ box: grow(boxAround(points), side / 2), points });
   }
   return blots;
 }
@@ -102,24 +102,10 @@ function blotsOf(bitmap: Bitmap, fragments: readonly Fragment[]): Blot[] {
 function joined(boxes: readonly Box[]): Box[] {
   let all: Box[] = [];
   for (const box of boxes) {
-    const touched = all.filter((other) => overlap(other, box, 0));
+    const touched = all.filter((other) => intersect(other, box));
     all = [...all.filter((other) => !touched.includes(other)), around([box, ...touched])];
   }
   return all;
 }
 
-function overlap(one: Box, other: Box, distance: number): boolean {
-  return (
-    Math.max(one.left - other.right, other.left - one.right) < distance &&
-    Math.max(one.top - other.bottom, other.top - one.bottom) < distance
-  );
-}
-
-function around(boxes: readonly Box[]): Box {
-  return {
-    left: Math.min(...boxes.map(({ left }) => left)),
-    top: Math.min(...boxes.map(({ top }) => top)),
-    right: Math.max(...boxes.map(({ right }) => right)),
-    bottom: Math.max(...boxes.map(({ bottom }) => bottom)),
-  };
-}
+const around = (boxes: readonly Box[]): Box => boxAround(boxes.flatMap(cornersOf));

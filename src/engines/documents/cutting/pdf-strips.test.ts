@@ -23,6 +23,8 @@ test("all ink is in a strip, a figure is found beside text, and no formula passe
     ],
     // A scanned solution under one typed line.
     [[60, 60, "Problema 2"], zigzag(100, 600), zigzag(100, 400)],
+    // Handwriting that begins right under its question.
+    [[60, 200, "Cubes", 18], [60, 240, "Sketch the cube here"], "3 w 200 604 m 260 500 l S"],
   ]);
   await using folder = await mkdtempDisposable(join(tmpdir(), "strips-"));
   const path = join(folder.path, "sheet.pdf");
@@ -36,11 +38,25 @@ test("all ink is in a strip, a figure is found beside text, and no formula passe
   const { strips, figures } = await readStrips(cutting, "application/pdf");
   assert.deepEqual(
     strips.map(({ prose, isRunningHead, drawing }) => (isRunningHead ? "head" : (prose ?? Boolean(drawing)))),
-    ["Find the area", "if it is […] wide", "Ionic Covalent", "head", "Problema 2", true, true],
+    [
+      "Find the area",
+      "if it is […] wide",
+      true,
+      "Ionic Covalent",
+      "head",
+      "Problema 2",
+      true,
+      true,
+      "Cubes",
+      "Sketch the cube here",
+      true,
+    ],
   );
-  assert(strips[2]?.drawing, "a circled word is more than its text");
+  assert.equal(strips[8]?.style, "heading", "large print is a heading");
+  assert(strips[0]?.font);
+  assert(strips[3]?.drawing, "a circled word is more than its text");
   assert.deepEqual(
     figures.map(({ page, left }) => `${page} ${Math.round(left / 100)}`),
-    ["1 4", "2 1", "2 1"],
+    ["1 4", "2 1", "2 1", "3 2"],
   );
 });

@@ -11,14 +11,13 @@ import { sortedGlyphs } from "../visible/pdf-page.ts";
 import { type Bitmap, type Box, drawPage, pngOf } from "./bitmap.ts";
 import { type Picture, stripLimits } from "./cut.ts";
 import { type Drawings, drawingsOf } from "./drawings.ts";
+import { withRunningHeads } from "./running-heads.ts";
 import type { Strip, StrippedFile } from "./strips.ts";
 import { linesOf, type TextLine } from "./text-lines.ts";
 
 const pixelsPerPoint = 1.6;
 /** In points, left and right of the ink. */
 const margin = 4;
-/** Running heads and page numbers are within this share of the top or bottom. */
-const edge = 0.13;
 /** On a scan, rows of handwriting are at least this many points apart. */
 const scanGapMin = 3;
 /** A share of the page's height. Lower ink, such as an exponent, stays with its neighbor. */
@@ -114,8 +113,17 @@ function stripsOfColumn(
   const heightMin = stripHeightMin * bitmap.height;
   const isInLine = (row: number) =>
     ofLines.some(({ line, top }) => row > top - heightMin && row < line.lowest + line.size / 3);
+  // Handwriting can begin right under a printed line, without a gap.
+  const feet = ofLines.flatMap(({ line: { lowest, size } }, at) => {
+    const top = lowest + size / 3;
+    const hasRoom = lowest + 3 * size < (ofLines[at + 1]?.top ?? inked.bottom);
+    const hasInk = (from: number, to: number) =>
+      drawings.inkIn({ ...sides, top: lowest + from * size, bottom: lowest + to * size }, true) > 0;
+    const isDrawnOn = hasInk(1 / 3, 1) && hasInk(2, 3);
+    return hasRoom && isDrawnOn ? Math.max(Math.ceil(top), clearestRow(ink, top, lowest + size)) : [];
+  });
   const others: number[] = [];
-  for (const top of [first, ...topsOfInk(ink)])
+  for (const top of [first, ...feet, ...topsOfInk(ink)].sort((one, other) => one - other))
     if (!isInLine(top) && top >= (others.at(-1) ?? -Infinity) + heightMin) others.push(top);
   const starts = [...ofLines, ...others.map((top) => ({ line: null, top }))].sort(
     (one, other) => one.top - other.top,
@@ -131,6 +139,7 @@ function stripsOfColumn(
       markdown: "",
       area,
       ...(line && { prose: line.prose, baseline: Math.round(line.baseline), size: Math.round(line.size) }),
+      ...(line?.font && { font: line.font }),
       hue: bitmap.hue(start),
       drawing: drawings.inkIn(area, line !== null && !isScan),
     };
@@ -169,36 +178,4 @@ function topsOfInk(ink: readonly number[]): number[] {
     const above = rows[at - 1] ?? row;
     return row - above > scanGapMin ? clearestRow(ink, above + 1, row) : [];
   });
-}
-
-/** A page number is a line of digits at an edge. A running head is at the same height on another page. */
-function withRunningHeads({ strips, pages }: StrippedFile): Strip[] {
-  const byPage = Map.groupBy(
-    strips.filter(({ text, drawing }) => text !== "" || drawing),
-    ({ area }) => area?.page,
-  );
-  const isAtEdge = ({ area }: Strip) => {
-    const share = (area?.top ?? 0) / (pages[(area?.page ?? 0) - 1]?.height ?? 1);
-    return share <= edge || share >= 1 - edge;
-  };
-  const atEdge = [...byPage.values()].flat().filter(isAtEdge);
-  // Only a number at either end can differ, and not in bold: each page of an exam may begin with "Problem" and its number.
-  const keyOf = ({ text, style, area, drawing }: Strip) =>
-    `${Math.round((area?.top ?? 0) / 6)} ${text === "" && drawing} ${style === "bold" || text.split(" ").length < 3 ? text : text.replace(/^\d+ | \d+(?:(?: \p{L}+ | ?\/ ?)\d+)?$/u, "")}`;
-  const copies = Map.groupBy(atEdge, keyOf);
-  const isLastNumber = (strip: Strip) =>
-    byPage.get(strip.area?.page)?.at(-1) === strip &&
-    (strip.baseline ?? 0) > (pages[(strip.area?.page ?? 0) - 1]?.height ?? 0) / 2 &&
-    /^(?:\p{L}+\.? )?[\d\s/–-]+$/u.test(strip.text) &&
-    strip.style !== "bold";
-  const isHead = (strip: Strip) =>
-    isAtEdge(strip) &&
-    (isLastNumber(strip) || (copies.get(keyOf(strip))?.length ?? 0) >= Math.max(2, pages.length / 3));
-  /** A head can have several lines and a logo. Its first line can differ, such as by the page's number. */
-  const headsOf = (fromEdge: readonly Strip[]) =>
-    fromEdge.filter((strip, at) => isHead(strip) && fromEdge.slice(1, at).every(isHead));
-  const heads = new Set(
-    [...byPage.values()].flatMap((own) => [...headsOf(own), ...headsOf(own.toReversed())]),
-  );
-  return strips.map((strip) => (heads.has(strip) ? { ...strip, isRunningHead: true } : strip));
 }

@@ -10,6 +10,11 @@ export interface ScannedLine extends Readonly<Record<"page" | "indent" | "baseli
   readonly prose: string;
 }
 
+/** In heights of a line. More room than this next to a printed line can hold something else, such as handwriting. */
+const roomMin = 2;
+/** The ink of a printed character, as a share of the square of its line's height. It's on the high side. */
+const characterInk = 0.5;
+
 /** Handwriting stays without text, and so do the pages that there is no time or memory for. */
 export async function withScannedText(
   { documents, path, signal }: Omit<Cutting, "onPicture">,
@@ -29,24 +34,35 @@ export async function withScannedText(
 }
 
 /** Lines that touch are one band of ink, so a strip can have several. */
-function withLines(strip: Strip, all: readonly ScannedLine[]): Strip[] {
+export function withLines(strip: Strip, all: readonly ScannedLine[]): Strip[] {
   const { area, drawing = 0 } = strip;
   if (area === null || strip.text !== "") return [strip];
-  const middleOf = ({ baseline, size }: ScannedLine) => baseline - size / 3;
+  const middleOf = ({ baseline, size }: Omit<ScannedLine, "page">) => baseline - size / 3;
   const lines = all
     .filter((line) => middleOf(line) >= area.top && middleOf(line) < area.bottom)
     .sort((one, other) => one.baseline - other.baseline);
-  const tops = lines.map((line, at) => {
-    const above = lines[at - 1];
-    return above === undefined
-      ? area.top
-      : Math.round(Math.max((middleOf(above) + middleOf(line)) / 2, line.baseline - 1.2 * line.size));
+  // The room can also be blank, which shows in how much ink there is.
+  const printed = lines.reduce((sum, { text, size }) => sum + characterInk * text.length * size ** 2, 0);
+  const isRoom = (height: number, size: number) => drawing > printed && height > roomMin * size;
+  const starts = lines.flatMap(({ page: _, ...line }, at) => {
+    const [above, below] = [lines[at - 1], lines[at + 1]];
+    const highest = line.baseline - 1.2 * line.size;
+    const middle = above === undefined ? area.top : (middleOf(above) + middleOf(line)) / 2;
+    const hasRoomAbove = above === undefined && isRoom(highest - area.top, line.size);
+    const top = above === undefined && !hasRoomAbove ? area.top : Math.round(Math.max(middle, highest));
+    const foot = Math.round(line.baseline + line.size / 3);
+    const next = below === undefined ? area.bottom : below.baseline - 1.2 * below.size;
+    return [
+      ...(hasRoomAbove ? [{ top: area.top }] : []),
+      { top, ...line },
+      ...(isRoom(next - foot, line.size) ? [{ top: foot }] : []),
+    ];
   });
-  const strips = lines.map(({ page: _, ...line }, at) => ({
+  const strips = starts.map(({ top, ...line }, at) => ({
     ...strip,
     ...line,
-    area: { ...area, top: tops[at] ?? area.top, bottom: tops[at + 1] ?? area.bottom },
-    drawing: Math.max(1, Math.round(drawing / lines.length)),
+    area: { ...area, top, bottom: starts[at + 1]?.top ?? area.bottom },
+    drawing: Math.max(1, Math.round(drawing / starts.length)),
   }));
   return strips.length === 0 ? [strip] : strips;
 }

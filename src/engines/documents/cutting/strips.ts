@@ -21,6 +21,7 @@ export const Strip = z
     prose: z.string().optional().meta({ description: "The text with […] for all that may be misread." }),
     baseline: z.number().optional().meta({ description: "Of its text, in points from the top of the page." }),
     size: z.number().optional().meta({ description: "Of its font, in points." }),
+    font: z.string().optional().meta({ description: "The name of the font that most of its words have." }),
     hue: z
       .int()
       .optional()

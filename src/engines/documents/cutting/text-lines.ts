@@ -8,7 +8,7 @@ import type { Box } from "./bitmap.ts";
 import type { Strip } from "./strips.ts";
 
 export interface TextLine
-  extends Pick<Strip, "text" | "style">,
+  extends Pick<Strip, "text" | "style" | "font">,
     Readonly<Record<"baseline" | "size", number>> {
   readonly prose: string;
   /** Around its first words. */
@@ -20,6 +20,9 @@ export interface TextLine
 
 /** As in "(iii)". */
 const labelGlyphsMax = 5;
+const fontNameLengthMax = 40;
+/** A heading that isn't bold is at least this much larger than the usual text of its page. */
+const headingScale = 1.3;
 
 /** Unicode keeps this character for a program's own use. Here it marks what may be misread. */
 const doubt = "\ue000";
@@ -50,7 +53,16 @@ export function linesOf(fragments: readonly Fragment[], direction: PageFacts): T
       lines.at(-1)?.push(fragment);
     else lines.push([fragment]);
   }
-  return lines.flatMap((line) => textLineOf(line, direction) ?? []);
+  const read = lines.flatMap((line) => textLineOf(line, direction) ?? []);
+  const sizes = fragments
+    .flatMap(({ glyphs }) => glyphs.map(({ size }) => size))
+    .sort((one, other) => one - other);
+  const headingSize = headingScale * (sizes[sizes.length >> 1] ?? Infinity);
+  return read.map((line) =>
+    line.style === "plain" && line.font !== undefined && line.size >= headingSize
+      ? { ...line, style: "heading" }
+      : line,
+  );
 }
 
 function textLineOf(unsorted: readonly Fragment[], direction: PageFacts): TextLine | null {
@@ -77,9 +89,19 @@ function textLineOf(unsorted: readonly Fragment[], direction: PageFacts): TextLi
       marked.join(fragments.length > (first.glyphs.length <= labelGlyphsMax ? 2 : 1) ? " | " : " "),
     ),
     style: lookOf(opening) === "bold" ? "bold" : "plain",
+    font: usualFontOf(fragments.flatMap(({ glyphs }) => glyphs)),
     start: { left, right, top: baseline - size, bottom: baseline },
     ...{ baseline, size, highest: Math.min(...baselines), lowest: Math.max(...baselines) },
   };
+}
+
+/** Formulas have the same fonts everywhere, so a line that is mostly a formula has none. */
+function usualFontOf(glyphs: readonly PlacedText[]): string | undefined {
+  const letters = glyphs.filter((glyph) => !isMath(glyph) && /\p{L}/u.test(glyph.text));
+  const [usual = []] = [...Map.groupBy(letters, ({ font }) => font.name).values()].sort(
+    (one, other) => other.length - one.length,
+  );
+  return 2 * usual.length >= glyphs.length ? usual[0]?.font.name.slice(0, fontNameLengthMax) : undefined;
 }
 
 /** Of recognized text, only plain words can be trusted. */

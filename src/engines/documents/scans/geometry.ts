@@ -92,8 +92,10 @@ export const cornersOf = ({ left, top, right, bottom }: Box): Point[] => [
 ];
 
 export function boxAround(points: readonly Point[]): Box {
-  const [xs, ys] = [points.map(([x]) => x), points.map(([, y]) => y)];
-  return { left: Math.min(...xs), top: Math.min(...ys), right: Math.max(...xs), bottom: Math.max(...ys) };
+  // A drawing can have more points than a call can have arguments.
+  const least = (axis: 0 | 1) => points.reduce((min, point) => Math.min(min, point[axis]), Infinity);
+  const most = (axis: 0 | 1) => points.reduce((max, point) => Math.max(max, point[axis]), -Infinity);
+  return { left: least(0), top: least(1), right: most(0), bottom: most(1) };
 }
 
 /** The smallest box around where `box` lands. */
