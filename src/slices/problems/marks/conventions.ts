@@ -1,5 +1,6 @@
 /** How a sheet begins its problems, parts and solutions. It's learned from marks, so each sheet teaches the next. Pure. */
-import { isBlank, outlineOf } from "#shared/sheets/spans.ts";
+import { contentOf, isBlank, type Span } from "#shared/sheets/spans.ts";
+import { joinedLooks, type Looks, looksOf } from "./looks.ts";
 import { firstStripOf, type Mark, type SheetFiles, spansIn } from "./marks.ts";
 import { beginningOf, type Opening, openingOf } from "./openings.ts";
 
@@ -8,7 +9,7 @@ import { beginningOf, type Opening, openingOf } from "./openings.ts";
  * `partSolution` inside one.
  */
 export type Convention = "problem" | "part" | "announcement" | "solution" | "partSolution";
-export type Conventions = Partial<Readonly<Record<Convention, Opening>>>;
+export type Conventions = Partial<Readonly<Record<Convention, Opening> & { looks: Looks }>>;
 
 /** More marks of one kind wouldn't change which opening is the usual one. */
 const examplesMax = 8;
@@ -43,21 +44,43 @@ export function lessonOf(
   const byNumber = openingOf(strip, strips, { ways: ["number"], others: [] });
   const label = byNumber && beginningOf(strip, byNumber)?.label;
   if (target.kind === "part" && label === target.label) return lesson("partSolution", ["number"]);
-  if (isUnderItsProblem(mark, marks, files)) return lesson("announcement", ["word", "look"]);
+  if (solutionsUnderProblems(marks, files).some(({ markId }) => markId === mark.markId))
+    return lesson("announcement", ["word", "look"]);
   if (label && /\d/.test(label) === /\d/.test(target.label)) return lesson("solution", ["number"]);
   return lesson("announcement", ["word"]) ?? lesson("solution", ["look"]);
 }
 
-/** Whether no other problem lies between a solution and the one that it solves. */
-export function isUnderItsProblem(solution: Mark, marks: readonly Mark[], files: SheetFiles): boolean {
-  const last = outlineOf(spansIn(marks, files)).findLast(
-    ({ problem }) => firstStripOf(problem) <= firstStripOf(solution),
-  );
-  return (
-    solution.file === "problems" &&
-    last !== undefined &&
-    [last.problem, ...last.parts].some(({ markId }) => markId === solution.solves)
-  );
+/** The solutions with no other problem between them and the one that they solve. */
+export function solutionsUnderProblems(marks: readonly Mark[], files: SheetFiles): Span<Mark>[] {
+  const asked = new Set<number>();
+  return spansIn(marks, files).filter(({ file, kind, markId, solves }) => {
+    if (kind === "problem") asked.clear();
+    if (kind === "problem" || kind === "part") asked.add(markId);
+    return file === "problems" && kind === "solution" && asked.has(solves);
+  });
+}
+
+/** How solutions differ from their questions. The instructor's examples count alone. Otherwise, most solutions must agree. */
+function usualLooks(marks: readonly Mark[], files: SheetFiles): Looks | null {
+  const { strips } = files.problems;
+  const spans = spansIn(marks, files).filter(({ kind }) => kind === "problem" || kind === "part");
+  // A numbered line that continues colored text can be in a solution.
+  const firstLines = spans.map(firstStripOf).flatMap((at) => {
+    const strip = strips[at];
+    return strip === undefined || (strip.hue && strip.hue === strips[at - 1]?.hue) ? [] : strip;
+  });
+  const solutions = solutionsUnderProblems(marks, files);
+  const own = solutions.filter(({ isProposed }) => !isProposed);
+  const examples = (own.length > 0 ? own : solutions).slice(0, examplesMax);
+  const shown = examples.flatMap((solution) => {
+    const asked = spans
+      .filter(({ markId }) => markId === solution.solves)
+      .flatMap((span) => contentOf(strips, span));
+    // Where a word announces each solution, a change of font is more likely emphasis.
+    const countsFonts = !solution.isProposed && lessonOf(solution, marks, files)?.opening.by !== "word";
+    return looksOf([...asked, ...firstLines], contentOf(strips, solution), countsFonts) ?? [];
+  });
+  return own.length > 0 || 2 * shown.length > examples.length ? joinedLooks(shown) : null;
 }
 
 /** The usual opening of each kind. The instructor's own marks come first. */
@@ -87,5 +110,9 @@ export function conventionsOf(marks: readonly Mark[], files: SheetFiles): Conven
     )
     .sort((one, other) => one.length - other.length)
     .flatMap((alike) => alike.slice(0, 1));
-  return Object.fromEntries(usual.map(({ convention, opening }) => [convention, opening]));
+  const looks = usualLooks(marks, files);
+  return {
+    ...Object.fromEntries(usual.map(({ convention, opening }) => [convention, opening])),
+    ...(looks && { looks }),
+  };
 }

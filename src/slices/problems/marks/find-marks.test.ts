@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { stripsOfMarkdown } from "#engines/documents/cutting/text-strips.ts";
 import { findMarks, proposeMarks } from "./find-marks.ts";
-import { filesOf, outlineText } from "./testing.ts";
+import type { Mark } from "./marks.ts";
+import { filesOf, outlineText, pdfFiles } from "./testing.ts";
 
 const strips = (...paragraphs: string[]) => stripsOfMarkdown(paragraphs.join("\n\n"));
 
@@ -65,5 +66,49 @@ test("in a file with the solutions to several sheets, repeated words find the ri
   assert.deepEqual(
     marks.filter(({ kind }) => kind === "solution").map(({ at }) => at),
     [5, 7],
+  );
+});
+
+test("a bar that the instructor has removed isn't proposed again", () => {
+  const files = pdfFiles([1, 2, 3].flatMap((n) => [`Problem ${n}`, "(a) Add.", "(b) Halve.", "Answer: 3"]));
+  const found = proposeMarks(files, {});
+  const removed = found.filter(({ at }) => at === 3 || at === 6);
+  const marks = found.filter((mark) => !removed.includes(mark));
+  assert.deepEqual(proposeMarks(files, { marks, removed }), marks);
+  const [example] = marks;
+  const third = found.filter(({ at }) => at === 8);
+  const again = proposeMarks(files, { marks: found.filter(({ at }) => at < 8), removed: third, example });
+  assert(again.every(({ at, kind }) => at !== 8 || kind !== "problem"));
+});
+
+test("the work for a sheet grows with its marks, not with their square", () => {
+  function readsOf(count: number): number {
+    const numbers = Array.from({ length: count }, (_, at) => at + 1);
+    const files = pdfFiles(numbers.flatMap((n) => [`Problem ${n}`, "Add.", "Solution:", "Two"]));
+    let reads = 0;
+    const counted = (mark: Mark): Mark => ({
+      ...mark,
+      isProposed: false,
+      get markId() {
+        reads++;
+        return mark.markId;
+      },
+    });
+    proposeMarks(files, { marks: proposeMarks(files, {}).map(counted) });
+    return reads;
+  }
+  assert(readsOf(80) < 5 * readsOf(20));
+});
+
+test("a file that repeats all parts before it solves them gives each part its own solution", () => {
+  const asked = (n: number) => [`Problem ${n}`, "(a) Find the mass.", "(b) Find the volume."];
+  const files = pdfFiles(
+    [1, 2].flatMap(asked),
+    [1, 2].flatMap((n) => [...asked(n), "(a) Weigh it.", "(b) Sink it."]),
+  );
+  const solutions = proposeMarks(files, {}).filter(({ kind }) => kind === "solution");
+  assert.deepEqual(
+    solutions.map(({ at }) => at),
+    [3, 4, 8, 9],
   );
 });

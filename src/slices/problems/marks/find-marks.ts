@@ -5,11 +5,12 @@
 
 import type { Strip } from "#engines/documents/cutting/strips.ts";
 import { outlineOf } from "#shared/sheets/spans.ts";
-import { type Conventions, conventionsOf, isUnderItsProblem, lessonOf } from "./conventions.ts";
+import { type Conventions, conventionsOf, lessonOf, solutionsUnderProblems } from "./conventions.ts";
 import { addFigures, withProposedAnswers } from "./finishing.ts";
+import { sideOf } from "./looks.ts";
 import { createMarker, type Marker } from "./marker.ts";
-import { type FileRole, firstStripOf, type Mark, type SheetFiles, spansIn } from "./marks.ts";
-import { problemStarts, type Start, startsLike } from "./numbering.ts";
+import { type FileRole, firstStripOf, type Mark, type Removed, type SheetFiles, spansIn } from "./marks.ts";
+import { problemStarts, type Start, solutionIn, startsLike } from "./numbering.ts";
 import { beginningOf, type Opening } from "./openings.ts";
 import { addSolutions, solutionStarts } from "./pair-solutions.ts";
 import { announcementAt, marksWithin, type Source } from "./within-problem.ts";
@@ -19,6 +20,8 @@ export interface Known {
   readonly marks?: readonly Mark[];
   /** One of them, whose siblings are wanted. */
   readonly example?: Mark | undefined;
+  /** Those that the instructor has removed aren't proposed again. */
+  readonly removed?: readonly Removed[] | undefined;
   /** Of the course's earlier sheets. */
   readonly conventions?: Conventions;
   /** For a new file with solutions, which leaves the marks of the other file as they are. */
@@ -32,36 +35,44 @@ export function findMarks(strips: readonly Strip[]): Mark[] {
 }
 
 /** All marks of the sheet, in reading order. Problems that it has stay, unless the example is one. */
-export function proposeMarks(
-  given: SheetFiles,
-  { marks = [], example, conventions: earlier, only }: Known,
-): Mark[] {
+export function proposeMarks(given: SheetFiles, known: Known): Mark[] {
+  const { example, removed = [], only } = known;
   const files = withoutRunningHeads(given);
-  const lesson = example && lessonOf(example, marks, files);
-  const conventions = {
-    ...earlier,
-    ...conventionsOf(marks, files),
+  const { strips } = files.problems;
+  const lesson = example && lessonOf(example, known.marks ?? [], files);
+  const { looks, ...openings }: Conventions = {
+    ...fitting(known.conventions ?? {}, strips),
+    ...conventionsOf(known.marks ?? [], files),
     ...(lesson && { [lesson.convention]: lesson.opening }),
   };
+  // A numbered line with the look of a solution was only taken for a problem or a part.
+  const isInSolution = ({ file, kind, at }: Mark) =>
+    file === "problems" &&
+    (kind === "problem" || kind === "part") &&
+    sideOf(strips[at], looks) === "solution";
+  const solved = new Set(known.marks?.flatMap(({ isProposed, solves }) => (isProposed ? [] : solves)));
+  const marks = (known.marks ?? []).filter(
+    (mark) => only !== undefined || !mark.isProposed || solved.has(mark.markId) || !isInSolution(mark),
+  );
   const solutions = marks.filter(({ kind, isProposed }) => kind === "solution" && !isProposed);
-  const announcing = solutions.filter((mark) => isUnderItsProblem(mark, marks, files));
+  const announcing = solutionsUnderProblems(marks, files).filter(({ isProposed }) => !isProposed);
   const keepsParts = example?.kind === "solution";
   const sourceOf = (file: FileRole): Source => ({
     file,
     strips: files[file].strips,
-    conventions,
+    // In a file with solutions, the lines that repeat the problems tell the two apart.
+    conventions: { ...openings, ...(looks && file === "problems" && { looks }) },
     taught: lesson?.convention,
     parts:
       file === "problems" && keepsParts
         ? new Map(marks.flatMap(({ kind, at, label }) => (kind === "part" ? [[at, label]] : [])))
         : null,
+    ownParts: new Set(
+      marks.flatMap(({ kind, isProposed, at }) => (kind === "part" && !isProposed ? at : [])),
+    ),
     announced: new Set(file === "problems" ? announcing.map(({ at }) => at) : []),
   });
-  const marker = createMarker(
-    marks,
-    ({ file, kind }) => file !== (only ?? file) || (keepsParts && kind === "part"),
-  );
-  const { strips } = files.problems;
+  const marker = createMarker(marks, ({ file }) => file !== (only ?? file), removed);
   const pairing = (from: number) => ({
     outline: outlineOf(spansIn(marker.marks(), files)),
     problemStrips: strips,
@@ -69,7 +80,7 @@ export function proposeMarks(
   });
   if (only === undefined) {
     const source = sourceOf("problems");
-    const apart = solutions.filter((mark) => mark.file === "problems" && !announcing.includes(mark));
+    const apart = solutions.filter((mark) => mark.file === "problems" && !source.announced.has(mark.at));
     // Only a numbered solution shows that what follows it isn't a problem after all.
     const isSure = ({ kind, isProposed }: Mark) =>
       kind === "problem" && (!isProposed || lesson?.convention !== "solution");
@@ -77,7 +88,7 @@ export function proposeMarks(
     const keyAts = [answerKeyAt(source), ...apart.map(({ at }) => at)].filter((at) => at > lastProblemAt);
     const end = Math.min(strips.length, ...keyAts);
     const taught = example?.kind === "problem" && lesson ? { opening: lesson.opening, at: example.at } : null;
-    addProblems(marker, source, { marks, end, taught });
+    addProblems(marker, source, { marks, removed, end, taught });
     if (end < strips.length) {
       marker.add({ file: "problems", at: end, kind: "skip" });
       addSolutions(marker, source, pairing(end));
@@ -88,10 +99,24 @@ export function proposeMarks(
   return withProposedAnswers(marker.marks(), files);
 }
 
+/** A sheet without solutions can have figures or colored hints too, so an earlier sheet's looks must be in most of its problems. */
+function fitting({ looks, ...openings }: Conventions, strips: readonly Strip[]): Conventions {
+  if (looks === undefined) return openings;
+  const starts = problemStarts(strips, 0, strips.length, openings.problem);
+  const solved = starts.filter(({ at }, place) =>
+    strips.slice(at + 1, starts[place + 1]?.at).some((strip) => sideOf(strip, looks) === "solution"),
+  );
+  return 2 * solved.length > starts.length ? { ...openings, looks } : openings;
+}
+
 /** With their parts, and the solutions that follow them. */
 function addProblems(marker: Marker, source: Source, problems: Problems): void {
   const { file } = source;
-  const starts = startsOf(source, problems).filter(({ at }) => at < problems.end);
+  const isMarked = (marks: readonly Removed[], at: number) =>
+    marks.some((mark) => mark.kind === "problem" && mark.at === at);
+  const starts = startsOf(source, problems).filter(
+    ({ at }) => at < problems.end && (isMarked(problems.marks, at) || !isMarked(problems.removed, at)),
+  );
   for (const [place, start] of starts.entries()) {
     const problemId = marker.add({ file, at: start.at, kind: "problem", label: start.label });
     if (problemId === 0) continue;
@@ -114,13 +139,17 @@ function withoutRunningHeads({ problems, solutions }: SheetFiles): SheetFiles {
 
 interface Problems {
   readonly marks: readonly Mark[];
+  readonly removed: readonly Removed[];
   readonly end: number;
   readonly taught: { readonly opening: Opening; readonly at: number } | null;
 }
 
 /** Where the problems begin, in order. */
 function startsOf({ strips, conventions }: Source, { marks, end, taught }: Problems): Start[] {
-  const found = problemStarts(strips, 0, end, conventions.problem);
+  const asked = strips.map((strip) =>
+    sideOf(strip, conventions.looks) === "solution" ? { ...strip, text: "" } : strip,
+  );
+  const found = problemStarts(asked, 0, end, conventions.problem);
   const problems = marks.filter(({ kind }) => kind === "problem");
   if (problems.length === 0) return found;
   const alike = taught === null ? [] : startsLike(taught.opening, strips, taught.at);
@@ -143,10 +172,11 @@ function startsOf({ strips, conventions }: Source, { marks, end, taught }: Probl
 /** Where solutions begin that follow all problems, as in a textbook, or the end of the file. */
 function answerKeyAt(source: Source): number {
   const { strips, conventions } = source;
-  const { solution, problem } = conventions;
+  const { solution, problem, looks } = conventions;
   const at = strips.findIndex(
     (strip, place) =>
-      announcementAt(place, source) !== null ||
+      (announcementAt(place, source) !== null &&
+        (sideOf(strip, looks) !== "solution" || solutionIn(strip) !== null)) ||
       (solution?.by === "number" &&
         solution.shape !== problem?.shape &&
         beginningOf(strip, solution) !== null),

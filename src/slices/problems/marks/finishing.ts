@@ -26,7 +26,13 @@ export function addFigures(marker: Marker, files: SheetFiles): void {
     const owner = outline.find(({ problem, parts }) => [problem, ...parts].some((span) => span === beside));
     const isMarked = marks.some((mark) => mark.file === "problems" && mark.area && overlap(mark.area, area));
     const figure = { file: "problems", at, kind: "figure", area } as const;
-    if (owner !== undefined && !isMarked && !reachesSolution(figure, spans, strips))
+    // A printed figure that is mostly beside its question can hang down beside the first lines of a typed solution.
+    const middle = (area.top + area.bottom) / 2;
+    const isBesideType = strips.every(
+      (strip) => !strip.area || !overlap(strip.area, area) || strip.font !== undefined,
+    );
+    const reach = isBesideType ? { ...area, bottom: middle } : area;
+    if (owner !== undefined && !isMarked && !reachesSolution({ ...figure, area: reach }, spans, strips))
       marker.add({ ...figure, solves: owner.problem.markId });
   }
 }

@@ -74,6 +74,15 @@ export const Mark = z
   .meta({ id: "SheetMark" });
 export type Mark = z.output<typeof Mark>;
 
+/** A mark whose file and id aren't known yet. A solution names its part by the label, or none. */
+export type Found = Pick<Mark, "at" | "kind" | "label">;
+
+export const Removed = Mark.pick({ file: true, at: true, kind: true }).meta({
+  id: "SheetRemovedMark",
+  description: "Where a mark was that you have removed.",
+});
+export type Removed = z.output<typeof Removed>;
+
 /** A mark that Lyceum proposes. */
 export function proposedMark(fields: Pick<Mark, "markId" | "file" | "at" | "kind"> & Partial<Mark>): Mark {
   return Mark.parse({ isProposed: true, ...fields });

@@ -36,7 +36,7 @@ const solutionOpening = new RegExp(
   "isu",
 );
 
-/** Following a chain takes cubic time at worst. */
+/** Following a chain takes quadratic time at worst. */
 const alikeMax = 600;
 
 const romanValues: Readonly<Record<string, number>> = { I: 1, V: 5, X: 10 };
@@ -108,22 +108,27 @@ function follows({ numbers: after }: Candidate, { numbers: before }: Candidate, 
 function chainOf(alike: readonly Candidate[], from: number): Candidate[] {
   const chain = alike.slice(from, from + 1);
   let inner: Candidate | null = null;
+  /** Where each label last comes without following the one before it. */
+  const lastJumps = new Map(
+    alike.flatMap((each, at) => (follows(each, alike[at - 1] ?? each, 1) ? [] : [[each.label, at] as const])),
+  );
+  /** The place of the last candidate that would continue the chain as it is. */
+  let lastSuccessor: number | undefined;
   for (let at = from + 1; at < alike.length; at++) {
     const [next, last] = [alike[at], chain.at(-1)];
     if (next === undefined || last === undefined) break;
     // "Problem 2.1" is a part if there is a problem 2.
     if (next.label.startsWith(`${last.label}.`)) continue;
-    const comesAgain = alike.some(
-      (later, place) =>
-        place > at && later.label === next.label && !follows(later, alike[place - 1] ?? later, 1),
-    );
+    const comesAgain = (lastJumps.get(next.label) ?? -1) > at;
     const isInner: boolean =
       inner !== null && follows(next, inner, 1) && (!follows(next, last, 1) || comesAgain);
     const startsSection = next.rank === 2 && next.numbers.at(-1) === 1 && next.label !== last.label;
-    const hasBetter = !follows(next, last, 1) && alike.slice(at + 1).some((later) => follows(later, last, 1));
+    lastSuccessor ??= alike.findLastIndex((later) => follows(later, last, 1));
+    const hasBetter = !follows(next, last, 1) && lastSuccessor > at;
     if (startsSection || (!isInner && !hasBetter && follows(next, last, next.rank === 2 ? 200 : 6))) {
       chain.push(next);
       inner = null;
+      lastSuccessor = undefined;
     } else inner = next;
   }
   return chain;
@@ -186,7 +191,9 @@ export function problemStarts(
       ? 2 + cover + Math.log2(chain.length)
       : first.rank === 2
         ? 0.6
-        : cover + (strips[first.at]?.style === "heading" ? 0.3 : 0) + 0.1 * first.rank;
+        : cover +
+          (strips[first.at]?.style === "heading" && strips[first.at]?.area === null ? 0.3 : 0) +
+          0.1 * first.rank;
   };
   const preferred = (chain: readonly Candidate[]) => scoreOf(chain) + (chain[0]?.look === learned ? 0.4 : 0);
   const [best] = chains

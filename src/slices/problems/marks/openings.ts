@@ -87,7 +87,8 @@ export function openingOf(
     const opening = { by, shape: shapeOf(example.text, by)?.shape ?? null, example };
     return opening.shape === null ? [] : { ...opening, shape: opening.shape };
   });
-  const countOf = (opening: Opening) => strips.filter((strip) => beginningOf(strip, opening) !== null).length;
+  const hasSibling = (opening: Opening) =>
+    strips.some((strip) => strip !== example && beginningOf(strip, opening) !== null);
   function standsOut(opening: Opening): boolean {
     if (opening.by === "word") return opening.shape.endsWith(":") || example.style !== "plain";
     if (opening.by === "number") return true;
@@ -96,5 +97,5 @@ export function openingOf(
     return others.some((other) => beginningOf(other, opening) === null);
   }
   const clear = openings.filter(standsOut);
-  return clear.find((opening) => countOf(opening) > 1) ?? clear.find(({ by }) => by !== "look") ?? null;
+  return clear.find(hasSibling) ?? clear.find(({ by }) => by !== "look") ?? null;
 }

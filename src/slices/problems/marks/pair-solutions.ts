@@ -2,9 +2,9 @@
 
 import type { Strip } from "#engines/documents/cutting/strips.ts";
 import { lettersOf, repeatOf } from "#shared/sheets/repeats.ts";
-import { contentOf, isBlank, type OutlinedProblem, type Span } from "#shared/sheets/spans.ts";
+import { contentOf, inOrder, isBlank, type OutlinedProblem, type Span } from "#shared/sheets/spans.ts";
 import type { Marker } from "./marker.ts";
-import type { Mark } from "./marks.ts";
+import type { Found, Mark } from "./marks.ts";
 import { numbersOf, problemStarts, type Start, solutionIn, startsLike } from "./numbering.ts";
 import { beginningOf } from "./openings.ts";
 import { marksWithin, type Source } from "./within-problem.ts";
@@ -50,9 +50,9 @@ export function addSolutions(marker: Marker, source: Source, pairing: Pairing): 
     const end = Math.min(strips.length, ...boundaries.filter((at) => at > start.at));
     const idOf = (label: string) =>
       (target.parts.find((part) => part.label === label) ?? target.problem).markId;
-    const within = marksWithin(source, start, end);
-    const isAnnounced = within.some(({ kind }) => kind === "solution");
     const isRepeat = repeatOf(statementOf(target, pairing.problemStrips));
+    const within = marksAfterRepeat(source, { start, target }, end, isRepeat);
+    const isAnnounced = within.some(({ kind }) => kind === "solution");
     const all = [
       { at: start.at, kind: "problem", label: "" } as const,
       ...within.filter(({ kind, label }) => kind !== "part" || isAnnounced || idOf(label) !== idOf("")),
@@ -69,6 +69,24 @@ export function addSolutions(marker: Marker, source: Source, pairing: Pairing): 
     }
     if (!pairs.some((other) => other.start.at === end) && end < strips.length) add(end, null);
   }
+}
+
+/** If a problem is repeated with all its parts, the first new line announces the solutions to all of them. */
+function marksAfterRepeat(
+  source: Source,
+  { start, target }: Pair,
+  end: number,
+  isRepeat: (strip: Strip) => boolean,
+): Found[] {
+  const found = marksWithin(source, start, end);
+  const repeated = found.slice(0, target.parts.length);
+  const last = repeated.at(-1)?.at ?? end;
+  const lines = source.strips.slice(repeated[0]?.at ?? end, end);
+  const firstNew = end - lines.length + lines.findIndex((strip) => !isRepeat(strip));
+  const isWhole = target.parts.length > 1 && repeated.length === target.parts.length && firstNew > last;
+  return isWhole && found.every(({ kind }) => kind !== "solution")
+    ? marksWithin({ ...source, announced: new Set([firstNew]) }, start, end)
+    : found;
 }
 
 const statementOf = ({ problem, parts }: Problem, strips: readonly Strip[]) =>
@@ -98,11 +116,18 @@ function pairsIn(source: Source, { outline, problemStrips, from }: Pairing, mark
   const [found = []] = [byNumbers, byWords, byOrder].sort((one, other) => other.length - one.length);
 
   // Where the instructor has marked the first solution to a problem, that problem begins, unless it was found just before.
+  const firstMarks = new Map(
+    marks
+      .toReversed()
+      .flatMap((mark) =>
+        mark.file === file && mark.at >= from && mark.kind === "solution"
+          ? [[mark.solves, mark] as const]
+          : [],
+      ),
+  );
   const marked = outline.flatMap((target): Pair[] => {
-    const ids = [target.problem, ...target.parts].map(({ markId }) => markId);
-    const mark = marks.find(
-      (each) =>
-        each.file === file && each.at >= from && each.kind === "solution" && ids.includes(each.solves),
+    const [mark] = inOrder(
+      [target.problem, ...target.parts].flatMap(({ markId }) => firstMarks.get(markId) ?? []),
     );
     if (mark === undefined || found.findLast(({ start }) => start.at <= mark.at)?.target === target)
       return [];
@@ -131,12 +156,10 @@ interface Pair {
 
 /** In order, because each section of a sheet can have a problem 1. */
 function pairByNumbers(outline: readonly Problem[], starts: readonly Start[]): Pair[] {
+  const numbers = outline.map(({ problem }) => numbersOf(problem.label).join());
   let next = 0;
   return starts.flatMap((start) => {
-    const at = outline.findIndex(
-      ({ problem }, place) =>
-        place >= next && numbersOf(problem.label).join() === numbersOf(start.label).join(),
-    );
+    const at = numbers.indexOf(numbersOf(start.label).join(), next);
     const target = outline[at];
     if (target === undefined) return [];
     next = at + 1;

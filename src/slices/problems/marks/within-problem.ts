@@ -1,18 +1,15 @@
 /** Finds the parts and solutions inside one problem. Pure. */
 import type { Strip } from "#engines/documents/cutting/strips.ts";
-import type { Convention, Conventions } from "./conventions.ts";
-import type { Mark } from "./marks.ts";
+import type { Convention } from "./conventions.ts";
+import { isGrayInk, sideOf } from "./looks.ts";
+import type { Found, Mark } from "./marks.ts";
 import { firstPartLabels, nextPartLabel, partLabelIn, type Start, solutionIn } from "./numbering.ts";
 import { beginningOf, beginningOfText, type Opening } from "./openings.ts";
-
-/** A mark whose file and id aren't known yet. A solution names its part by the label, or none. */
-export type Found = Pick<Mark, "at" | "kind" | "label">;
+import { type Lines, withEnds } from "./solution-ends.ts";
 
 /** A file, and what is known about it. */
-export interface Source {
+export interface Source extends Lines {
   readonly file: Mark["file"];
-  readonly strips: readonly Strip[];
-  readonly conventions: Conventions;
   /** The strips at which the instructor says that a solution begins, under its problem. */
   readonly announced: ReadonlySet<number>;
   /** The convention that the instructor has just shown. It wins over all others. */
@@ -28,8 +25,12 @@ export function announcementAt(
 ): Pick<Start, "rest"> | null {
   const strip = strips[at];
   if (strip === undefined) return null;
-  const learned = conventions.announcement && beginningOf(strip, conventions.announcement);
-  return solutionIn(strip) ?? learned ?? (announced.has(at) ? { rest: strip.text } : null);
+  const { announcement, looks } = conventions;
+  // The look of all lines says more than the look of a first one.
+  const learned =
+    announcement && !(looks && announcement.by === "look") ? beginningOf(strip, announcement) : null;
+  const isShown = announced.has(at) || sideOf(strip, looks) === "solution";
+  return solutionIn(strip) ?? learned ?? (isShown ? { rest: strip.text } : null);
 }
 
 interface Line {
@@ -51,9 +52,9 @@ export function marksWithin(source: Source, start: Start, end: number): Found[] 
       labelLike(known, line) ??
       (line.isSolution ? ((partSolution && labelLike(partSolution, line)) ?? usual(line)) : null);
     const found = marksLabeledBy(learned, source, start, end);
-    if (found.some(({ kind }) => kind === "part")) return found;
+    if (found.some(({ kind }) => kind === "part")) return withEnds(found, source, start.at, end);
   }
-  return marksLabeledBy(usual, source, start, end);
+  return withEnds(marksLabeledBy(usual, source, start, end), source, start.at, end);
 }
 
 /** Parts without a label, such as bullets, get letters. "2.3" is the third. */
@@ -93,19 +94,21 @@ function marksLabeledBy(
       solution = null;
     }
     if (label === null || kept !== undefined) continue;
-    const isFirstSolution = found.filter(({ kind }) => kind === "solution").length === 1;
+    const side = sideOf(strip, source.conventions.looks);
     if (
       solution !== null &&
       parts.length > 1 &&
       label === parts[solved.length] &&
-      (solved.length > 0 || isFirstSolution)
+      (solved.length > 0 || solution === found.find(({ kind }) => kind === "solution"))
     ) {
-      if (solved.push(label) === 1) solution.label = "";
-      found.push({ at, kind: "solution", label });
+      if (solved.push(label) === 1) solution.label = solution.at === at ? label : "";
+      if (solution.at < at) found.push({ at, kind: "solution", label });
     } else if (
       source.parts === null &&
+      side !== "solution" &&
       (parts.length === 0
-        ? solution === null && firstPartLabels.has(label)
+        ? (solution === null || side === "question" || isGrayInk(strips[solution.at])) &&
+          firstPartLabels.has(label)
         : label === nextPartLabel(parts) && solved.length === 0)
     ) {
       parts.push(label);
@@ -113,6 +116,15 @@ function marksLabeledBy(
       solution = null;
     }
   }
+  // Gray ink before the first part is a figure or a formula that the parts are about.
+  const [opening, next] = found;
+  if (
+    opening?.kind === "solution" &&
+    next?.kind === "part" &&
+    isGrayInk(strips[opening.at]) &&
+    !source.announced.has(opening.at)
+  )
+    found.shift();
   const [only, second] = found.filter(({ kind }) => kind === "solution");
   if (only !== undefined && second === undefined && only === found.at(-1)) only.label = "";
   // A heading before the next problem belongs to a section.

@@ -5,7 +5,7 @@ import type { BlobStore } from "#engines/blobs/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { type Conventions, conventionsOf } from "../marks/conventions.ts";
 import { proposeMarks as propose } from "../marks/find-marks.ts";
-import { Mark, marksMax, storedMarks } from "../marks/marks.ts";
+import { Mark, marksMax, Removed, storedMarks } from "../marks/marks.ts";
 import { editsSheet } from "../policy.ts";
 import { sheetIdField } from "../schema.ts";
 import { operation, type ProblemSheetsTable } from "../tables.ts";
@@ -21,6 +21,7 @@ export const proposeMarks = operation({
     sheetId: sheetIdField,
     marks: z.array(Mark).max(marksMax).meta({ description: "Those that aren't `isProposed` stay." }),
     exampleId: z.int().optional().meta({ description: "The `markId` of the one whose siblings you want." }),
+    removed: z.array(Removed).max(marksMax).optional().meta({ description: "These aren't proposed again." }),
   }),
   output: z.object({ marks: z.array(Mark) }),
   policy: editsSheet,
@@ -30,7 +31,8 @@ export const proposeMarks = operation({
     requireFit(input.marks, found.row);
     const example = input.marks.find(({ markId }) => markId === input.exampleId);
     const conventions = await courseConventions(context, blobs, found.row);
-    return propose(await loadStrips(context, blobs, found.row), { marks: input.marks, example, conventions });
+    const { marks, removed } = input;
+    return propose(await loadStrips(context, blobs, found.row), { marks, removed, example, conventions });
   },
   async handle({ facts: marks, skipAudit }) {
     skipAudit();

@@ -21,6 +21,7 @@ import { MarkedFile } from "./marked-file.tsx";
 import {
   hasProposedAnswer,
   type Mark,
+  removedIn,
   type Sheet,
   type SheetText,
   targetsOf,
@@ -92,6 +93,7 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
   const edited = history.at(-1) ?? saved;
   const { marks, corrections } = edited;
   const isChanged = history.length > 0;
+  const removed = useMemo(() => removedIn([saved, ...history].map((each) => each.marks)), [saved, history]);
   const strips = useRead("problems.getSheetStrips", { sheetId });
   const imageUrl = useMemo(() => imageUrlOf(strips.data?.images ?? []), [strips.data]);
   const listed = useRead("problems.listSheets", { courseId }).data?.sheets.find(
@@ -189,7 +191,9 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
                       onCorrect={correct}
                       noteAt={({ markId, kind }) =>
                         markId === exampleId &&
-                        kind !== "skip" && <Proposal {...editing} {...{ sheetId, files, exampleId }} />
+                        kind !== "skip" && (
+                          <Proposal {...editing} {...{ sheetId, files, exampleId, removed }} />
+                        )
                       }
                     />
                     {role === "solutions" && <IfOpen>{addSolutions}</IfOpen>}

@@ -96,6 +96,17 @@ export function newMark(
 export const withChange = (marks: readonly Mark[], changed: Mark): Mark[] =>
   marks.map((mark) => (mark.markId === changed.markId ? { ...changed, isProposed: false } : mark));
 
+/** Where the marks were that the instructor has removed one by one. `history` has the marks after each change. */
+export function removedIn(history: readonly (readonly Mark[])[]): Pick<Mark, "file" | "at" | "kind">[] {
+  return history.flatMap((marks, step) => {
+    const before = history[step - 1] ?? [];
+    if (marks.length !== before.length - 1) return [];
+    // Other changes make new objects.
+    const gone = before.filter((mark) => !marks.includes(mark));
+    return gone.length === 1 ? gone.map(({ file, at, kind }) => ({ file, at, kind })) : [];
+  });
+}
+
 export const hasProposedAnswer = ({ answer, proposedAnswer }: Mark) => answer === "" && proposedAnswer !== "";
 
 export const withProposedAnswer = (mark: Mark): Mark =>

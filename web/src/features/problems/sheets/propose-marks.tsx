@@ -1,18 +1,19 @@
 /** Offers to mark all lines that begin like the one that the instructor has just marked, or like the course's last sheet. */
 
-import { useEffect, useState } from "react";
+import { useEffect, useMemo, useState } from "react";
 import { runCommand } from "../../../client/data.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ErrorNotice } from "../../../ui/notice.tsx";
 import { useSettled } from "../../../ui/settled.ts";
 import { text } from "../../../ui/text.ts";
-import { type Editing, type Mark, type SheetFile, targetsOf } from "./marks.ts";
+import { type Editing, type Mark, type removedIn, type SheetFile, targetsOf } from "./marks.ts";
 
 interface ProposalProps extends Pick<Editing, "marks" | "onChange"> {
   readonly sheetId: string;
   readonly files: Readonly<Record<Mark["file"], SheetFile>>;
   /** Without one, the whole sheet is marked again by the course's other sheets. */
   readonly exampleId?: number;
+  readonly removed?: ReturnType<typeof removedIn>;
 }
 
 type Outcome = { readonly for: readonly Mark[]; readonly marks?: readonly Mark[]; readonly error?: Error };
@@ -25,15 +26,18 @@ function missingIn(marks: readonly Mark[], others: readonly Mark[]): Mark[] {
   return others.filter((mark) => mark.kind !== "skip" && !places.has(placeOf(mark)));
 }
 
-export function Proposal({ sheetId, files, exampleId, marks, onChange }: ProposalProps) {
-  const settled = useSettled(marks);
+export function Proposal({ sheetId, files, exampleId, removed: gone, marks, onChange }: ProposalProps) {
+  const settled = useSettled(useMemo(() => ({ marks, gone }), [marks, gone]));
   const [outcome, setOutcome] = useState<Outcome | null>(null);
   useEffect(() => {
     let isCurrent = true;
-    const known = exampleId === undefined ? { marks: [] } : { marks: [...settled], exampleId };
+    const known =
+      exampleId === undefined
+        ? { marks: [] }
+        : { marks: [...settled.marks], exampleId, removed: settled.gone ?? [] };
     void runCommand("problems.proposeMarks", { sheetId, ...known }, undefined, { showsOutput: true })
       .catch((error: Error) => ({ error }))
-      .then((result) => isCurrent && setOutcome({ for: settled, ...result }));
+      .then((result) => isCurrent && setOutcome({ for: settled.marks, ...result }));
     return () => {
       isCurrent = false;
     };
