@@ -7,8 +7,8 @@ import type { Strip } from "#engines/documents/cutting/strips.ts";
 import { outlineOf } from "#shared/sheets/spans.ts";
 import { type Conventions, conventionsOf, lessonOf, solutionsUnderProblems } from "./conventions.ts";
 import { addFigures, withProposedAnswers } from "./finishing.ts";
-import { sideOf } from "./looks.ts";
-import { createMarker, type Marker } from "./marker.ts";
+import { type Looks, sideOf } from "./looks.ts";
+import { createMarker, isOwn, type Marker } from "./marker.ts";
 import { type FileRole, firstStripOf, type Mark, type Removed, type SheetFiles, spansIn } from "./marks.ts";
 import { problemStarts, type Start, solutionIn, startsLike } from "./numbering.ts";
 import { beginningOf, type Opening } from "./openings.ts";
@@ -36,24 +36,16 @@ export function findMarks(strips: readonly Strip[]): Mark[] {
 
 /** All marks of the sheet, in reading order. Problems that it has stay, unless the example is one. */
 export function proposeMarks(given: SheetFiles, known: Known): Mark[] {
-  const { example, removed = [], only } = known;
+  const { marks: earlier = [], example, removed = [], only } = known;
   const files = withoutRunningHeads(given);
   const { strips } = files.problems;
-  const lesson = example && lessonOf(example, known.marks ?? [], files);
+  const lesson = example && lessonOf(example, earlier, files);
   const { looks, ...openings }: Conventions = {
     ...fitting(known.conventions ?? {}, strips),
-    ...conventionsOf(known.marks ?? [], files),
+    ...conventionsOf(earlier, files),
     ...(lesson && { [lesson.convention]: lesson.opening }),
   };
-  // A numbered line with the look of a solution was only taken for a problem or a part.
-  const isInSolution = ({ file, kind, at }: Mark) =>
-    file === "problems" &&
-    (kind === "problem" || kind === "part") &&
-    sideOf(strips[at], looks) === "solution";
-  const solved = new Set(known.marks?.flatMap(({ isProposed, solves }) => (isProposed ? [] : solves)));
-  const marks = (known.marks ?? []).filter(
-    (mark) => only !== undefined || !mark.isProposed || solved.has(mark.markId) || !isInSolution(mark),
-  );
+  const marks = only === undefined ? outsideSolutions(earlier, strips, looks) : earlier;
   const solutions = marks.filter(({ kind, isProposed }) => kind === "solution" && !isProposed);
   const announcing = solutionsUnderProblems(marks, files).filter(({ isProposed }) => !isProposed);
   const keepsParts = example?.kind === "solution";
@@ -107,6 +99,22 @@ function fitting({ looks, ...openings }: Conventions, strips: readonly Strip[]):
     strips.slice(at + 1, starts[place + 1]?.at).some((strip) => sideOf(strip, looks) === "solution"),
   );
   return 2 * solved.length > starts.length ? { ...openings, looks } : openings;
+}
+
+/** A numbered line with the look of a solution was only taken for a problem or a part, unless the instructor relies on it. */
+function outsideSolutions(
+  marks: readonly Mark[],
+  strips: readonly Strip[],
+  looks: Looks | undefined,
+): Mark[] {
+  const solved = new Set(marks.flatMap((mark) => (isOwn(mark) ? mark.solves : [])));
+  return marks.filter(
+    (mark) =>
+      (mark.kind !== "problem" && mark.kind !== "part") ||
+      isOwn(mark) ||
+      solved.has(mark.markId) ||
+      sideOf(strips[mark.at], looks) !== "solution",
+  );
 }
 
 /** With their parts, and the solutions that follow them. */

@@ -11,6 +11,9 @@ export interface Marker {
   marks(): Mark[];
 }
 
+/** Whether a mark is the instructor's. A script that sets a key doesn't know `isProposed`. */
+export const isOwn = ({ isProposed, answer, isDropped }: Mark) => !isProposed || answer !== "" || isDropped;
+
 /** An instructor who moves a mark corrects it by a line or two. */
 const movedLinesMax = 3;
 
@@ -23,8 +26,6 @@ export function createMarker(
   isKept: (mark: Mark) => boolean = () => false,
   removed: readonly Removed[] = [],
 ): Marker {
-  // A script that sets a key doesn't know `isProposed`.
-  const isOwn = ({ isProposed, answer, isDropped }: Mark) => !isProposed || answer !== "" || isDropped;
   const solved = new Set(earlier.flatMap((mark) => (isOwn(mark) ? mark.solves : [])));
   const own = new Set(earlier.filter((mark) => isOwn(mark) || solved.has(mark.markId) || isKept(mark)));
   const replaced = new Set(earlier).difference(own);

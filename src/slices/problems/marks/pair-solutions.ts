@@ -81,7 +81,7 @@ function marksAfterRepeat(
   const found = marksWithin(source, start, end);
   const repeated = found.slice(0, target.parts.length);
   const last = repeated.at(-1)?.at ?? end;
-  const lines = source.strips.slice(repeated[0]?.at ?? end, end);
+  const lines = source.strips.slice(start.at + 1, end);
   const firstNew = end - lines.length + lines.findIndex((strip) => !isRepeat(strip));
   const isWhole = target.parts.length > 1 && repeated.length === target.parts.length && firstNew > last;
   return isWhole && found.every(({ kind }) => kind !== "solution")
