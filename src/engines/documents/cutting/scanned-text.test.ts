@@ -7,7 +7,7 @@ import { test } from "node:test";
 import { createDocumentReader } from "../document-reader.ts";
 import { printedPdf } from "../sample-pdfs.ts";
 import { withLineNumbers } from "./line-numbers.ts";
-import { withScannedText } from "./scanned-text.ts";
+import { withLines, withScannedText } from "./scanned-text.ts";
 
 test("a scanned band of ink is split into its printed lines (long)", async (t) => {
   const lines = ["Problem 1", "Find the area of the round mirror."];
@@ -29,4 +29,22 @@ test("the numbers of lines in small print don't reach into the next line", () =>
   const { data, width } = withLineNumbers(picture, [0, 0.25]);
   const hasDigit = (y: number) => data.subarray(3 * width * y, 3 * width * (y + 1)).includes(0);
   assert.deepEqual([5, 16, 20].map(hasDigit), [true, false, true]);
+});
+
+test("handwriting that touches a printed line of a scan gets strips of its own, but blank paper doesn't", () => {
+  const area = { page: 1, left: 0, right: 500, top: 100, bottom: 300 };
+  const line = {
+    page: 1,
+    text: "Find the mass.",
+    prose: "Find the mass.",
+    indent: 60,
+    baseline: 200,
+    size: 10,
+  };
+  const stripsWith = (drawing: number) =>
+    withLines({ text: "", style: "plain", indent: 0, markdown: "", area, drawing }, [line]).map(
+      (strip) => `${strip.area?.top}-${strip.area?.bottom} ${strip.text}`,
+    );
+  assert.deepEqual(stripsWith(2_000), ["100-188 ", "188-203 Find the mass.", "203-300 "]);
+  assert.deepEqual(stripsWith(560), ["100-300 Find the mass."]);
 });
