@@ -90,8 +90,8 @@ export interface Marked {
   readonly isSure: boolean;
 }
 
-/** A cross with a thick pen covers about half of its box. */
-const filledAbove = 0.7;
+/** A cross with a thick pen can cover most of a small box, and so can a scribble. */
+const filledAbove = 0.9;
 
 /** Shades of a pen's stroke, and of any trace, as a share of the paper's lightness. */
 const [darkBelow, faintBelow] = [0.72, 0.86];
@@ -184,11 +184,12 @@ export function readBoxes(overlay: Overlay, boxes: readonly Box[], region: Box):
     added(box, isOutside(boxes.map((each) => grow(each, margin * point)))).dark / point ** 2;
   function isCrossedOut(box: Box, at: number): boolean {
     const around = grow(box, 7 * point);
+    const isFilled = (shares[at]?.faint ?? 0) > filledAbove;
     const [across = false, upright = false, ...diagonals] = oppositeCells(box, around).map((cells) =>
-      cells.every((cell) => inkOutside(cell, 1) > 1),
+      cells.every((cell) => inkOutside(cell, 1) > (isFilled ? 1 : 0.3)),
     );
     // The pen often slips a little over the edge of a filled box, but not in two corners alone.
-    if ((shares[at]?.faint ?? 0) > filledAbove)
+    if (isFilled)
       return inkOutside(around, 2) > 4 || across !== upright || (!across && diagonals.includes(true));
     // A cross leaves its box at the corners, and a tick on one side. Only a line through it leaves on two opposite sides.
     return across || upright || hasThirdStroke(blurred, grow(box, 2 * point), shadeAt);
