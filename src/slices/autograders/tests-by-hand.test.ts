@@ -328,7 +328,7 @@ async function groupWithoutRubric({ hasTests = true } = {}) {
     const adjustments = own.map((each) => ({ studentId: built.people.classmate.id, points: each }));
     await send("assignments.gradeSubmission", { submissionId, version, points, adjustments, deductionIds });
   }
-  return { ...work, save, deduct };
+  return { ...work, save, deduct, removeDeduction: () => deductionIds.pop() };
 }
 
 test("without a rubric, saving while the score is 0 changes nothing that comes back with the score", async () => {
@@ -405,6 +405,26 @@ test("a 0 that is typed for a member is final, also if a new deduction would giv
   assert.deepEqual(await work.memberPoints(), [0, 8]);
 });
 
+test("a member's field that is left alone stays final or not, and new points are on top of the tests", async () => {
+  const raised = await groupWithoutRubric();
+  await raised.expect("typo", { points: 3 });
+  await raised.deduct(2);
+  await raised.save(6, 0);
+  raised.removeDeduction();
+  await raised.save(6, 2);
+  await raised.expect("typo");
+  assert.deepEqual(await raised.memberPoints(), [6, 10]);
+
+  const atZero = await groupWithoutRubric();
+  await atZero.deduct(2);
+  await atZero.save(7, 3);
+  await atZero.expect("typo", { points: 3 });
+  atZero.removeDeduction();
+  await atZero.save(3, 0);
+  await atZero.expect("typo");
+  assert.deepEqual(await atZero.memberPoints(), [4, 7]);
+});
+
 test("a new score is offered even if deductions hide it, so the page doesn't send the old one back", async () => {
   const work = await groupWithoutRubric();
   await work.deduct(8);
@@ -417,9 +437,10 @@ test("a grade from before there were tests still replaces their score after it's
   const work = await groupWithoutRubric({ hasTests: false });
   await work.save(5, 4);
   await work.expect("right");
+  await work.deduct(1);
   await work.save(5, 4);
   await work.expect("typo");
-  assert.deepEqual(await work.memberPoints(), [4, 5]);
+  assert.deepEqual(await work.memberPoints(), [4, 4]);
 });
 
 test("a member's full points in spite of a deduction are their own, also if the tests give too many", async () => {

@@ -38,6 +38,7 @@ export {
   deductionFields,
   shownDeductions,
   startOf,
+  sumOf,
 } from "./deductions/deducted.ts";
 export { deductionsPart } from "./deductions/deduction-life.ts";
 export {

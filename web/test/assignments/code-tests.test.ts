@@ -166,6 +166,8 @@ test("Release warns of a grade without tests, without their score, or with an ol
   await setTests(1, "1");
   await demo.call("ines", "autograders.rerunTests", { assignmentId });
   await warning("unapplied");
+  const grader = await demo.openAs("ines", `${path}/grade`);
+  await grader.getByText(say("grading.draft"), { exact: true }).waitFor();
   await setTests(2, "3");
   await warning("outdated");
 });

@@ -7,6 +7,7 @@ import {
   type Score,
   scorePoints,
   startOf,
+  sumOf,
 } from "#slices/grading/api.ts";
 
 /** The grade as the grader gives it. */
@@ -77,29 +78,42 @@ function partOf(
   const tests = grade.testsByHand?.hundredths ?? within(testScore ?? 0);
   const hasPoints = grade.levels === null;
   const isOnTop = grade.addsToTests || (hasPoints && testScore !== undefined);
+  const deducted = sumOf(grade.deductions?.applied ?? []);
+  const part = (total: number, kind: Readonly<Record<"isFinal" | "isOwn", boolean>>) => {
+    const replacesTests = kind.isFinal || !isOnTop;
+    return { start: replacesTests ? total : total - tests, replacesTests, isOwn: kind.isOwn };
+  };
+
+  // Points that the grader has left as they were are no new decision, so they stay what they were: final, or on top of the tests.
+  // The sum stops at 0 and at the maximum, so a part on top can't always be calculated from the total.
+  const wasOnTop = (stored: StoredPart) => isOnTop && !stored.replaces_tests;
+  const wasFinal = (stored: StoredPart) => hasPoints && stored.replaces_tests && stored.attempt === attempt;
+  const sumWith = (stored: StoredPart) => tests + startOf(stored);
+  if (own !== undefined && ownPart !== undefined) {
+    const total = own + deducted;
+    const givesOwn = (each: DeductedPoints) => afterDeductions(within(sumWith(ownPart)), each) === own;
+    if (wasFinal(ownPart) && Math.max(0, ownPart.hundredths) === own)
+      return part(total, { isFinal: true, isOwn: true });
+    if (wasOnTop(ownPart) && givesOwn(ownPart) && (own === 0 || total <= hundredthsMax))
+      return part(givesOwn(grade) ? sumWith(ownPart) : total, { isFinal: false, isOwn: true });
+  }
 
   const groupTotal = startOf(grade) + (grade.addsToTests ? tests : 0);
   const isLikeGroup = own === undefined || own === afterDeductions(groupTotal, grade);
-  const total = isLikeGroup ? groupTotal : own - scorePoints(0, grade.deductions?.applied ?? []).hundredths;
+  const total = isLikeGroup ? groupTotal : own + deducted;
   // No score changes a member's 0, or their full points in spite of the group's deductions.
   const isOwnFinal =
     own === 0
       ? !isLikeGroup || grade.addsToTests || testScore !== undefined
       : own !== undefined && total > hundredthsMax;
-  const isOwn = !isLikeGroup || isOwnFinal;
+  if (isOwnFinal || !isLikeGroup) return part(total, { isFinal: isOwnFinal, isOwn: true });
 
-  // A total that is the same as before keeps its part. The sum stops at 0 and at the maximum, so the part can't always be calculated from it.
-  const canStay = (part: StoredPart | undefined): part is StoredPart =>
-    isOnTop && part?.replaces_tests === false;
-  const totalWith = (part: StoredPart) => within(tests + startOf(part));
-  if (canStay(ownPart) && [ownPart, grade].every((each) => afterDeductions(totalWith(ownPart), each) === own))
-    return { start: startOf(ownPart), replacesTests: false, isOwn: true };
-  if (!isOwn && hasPoints && canStay(groupPart) && total === totalWith(groupPart))
-    return { start: startOf(groupPart), replacesTests: false, isOwn };
-  const last = isOwn ? ownPart : groupPart;
-  const staysFinal = hasPoints && last?.attempt === attempt && last.replaces_tests && startOf(last) === total;
-
-  const isZeroInSpiteOfTests = total === 0 && tests > 0;
-  const replacesTests = !isOnTop || isOwnFinal || staysFinal || isZeroInSpiteOfTests;
-  return { start: replacesTests ? total : total - tests, replacesTests, isOwn };
+  if (groupPart !== undefined && hasPoints) {
+    if (wasFinal(groupPart) && startOf(groupPart) === total)
+      return part(total, { isFinal: true, isOwn: false });
+    if (wasOnTop(groupPart) && within(sumWith(groupPart)) === total)
+      return part(sumWith(groupPart), { isFinal: false, isOwn: false });
+  }
+  // A 0 in spite of passed tests is final too.
+  return part(total, { isFinal: total === 0 && tests > 0, isOwn: false });
 }

@@ -115,7 +115,7 @@ function scoreText({ score, tests, hasHiddenTests }: TestRun): string {
     score !== null &&
       (max > 0 && !hasHiddenTests
         ? text("tests.scoreOf", { points, max: pointsText(max) })
-        : text("tests.scoreIs", { points })),
+        : text(hasHiddenTests ? "tests.scoreWithHidden" : "tests.scoreIs", { points })),
   ];
   return parts.filter(Boolean).join(" · ") || text("tests.finished");
 }

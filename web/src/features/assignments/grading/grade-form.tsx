@@ -185,6 +185,8 @@ export function GradeForm({
   }
 
   const { open } = reply;
+  // The total has today's score, which may not be part of the grade yet.
+  const isUnsaved = isDirty || (newGrade !== null && !isTold);
   const problem =
     isWrong && missing.length > 0 ? (
       <Notice tone="danger" title={text("grading.levelsOpen", { criteria: listText(missing) })} />
@@ -328,8 +330,8 @@ export function GradeForm({
         hasRubric={rubric !== null}
         problem={problem}
         status={
-          (isDirty || isTold) && (
-            <span className="faint">{text(isDirty ? "grading.draft" : "grading.saved")}</span>
+          (isUnsaved || isTold) && (
+            <span className="faint">{text(isUnsaved ? "grading.draft" : "grading.saved")}</span>
           )
         }
       >

@@ -36,7 +36,7 @@ interface TestPointsProps {
 
 export function TestPoints({ score, byHand: { max, isOffered, typed, points }, onChange }: TestPointsProps) {
   return (
-    <div className="stack-tight">
+    <div className="stack-tight test-points">
       {isOffered && (
         <TextField
           label={text("grading.testsByHand")}
