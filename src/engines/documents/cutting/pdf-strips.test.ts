@@ -4,12 +4,25 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createDocumentReader } from "../document-reader.ts";
-import { printedPdf } from "../sample-pdfs.ts";
+import { type Printed, printedPdf } from "../sample-pdfs.ts";
 import { readStrips } from "./cut.ts";
+
+async function stripsOf(pages: readonly (readonly Printed[])[]) {
+  await using folder = await mkdtempDisposable(join(tmpdir(), "strips-"));
+  const path = join(folder.path, "sheet.pdf");
+  await writeFile(path, printedPdf(pages));
+  const cutting = {
+    documents: createDocumentReader(),
+    path,
+    signal: new AbortController().signal,
+    async onPicture() {},
+  };
+  return await readStrips(cutting, "application/pdf");
+}
 
 test("all ink is in a strip, a figure is found beside text, and no formula passes for plain words", async () => {
   const zigzag = (x: number, y: number) => `${x} ${y} m ${x + 60} ${y + 50} l ${x + 120} ${y} l S`;
-  const pdf = printedPdf([
+  const { strips, figures } = await stripsOf([
     [
       [60, 100, "Find the area"],
       [60, 120, "if it is 3 x"],
@@ -26,16 +39,6 @@ test("all ink is in a strip, a figure is found beside text, and no formula passe
     // Handwriting that begins right under its question.
     [[60, 200, "Cubes", 18], [60, 240, "Sketch the cube here"], "3 w 200 604 m 260 500 l S"],
   ]);
-  await using folder = await mkdtempDisposable(join(tmpdir(), "strips-"));
-  const path = join(folder.path, "sheet.pdf");
-  await writeFile(path, pdf);
-  const cutting = {
-    documents: createDocumentReader(),
-    path,
-    signal: new AbortController().signal,
-    async onPicture() {},
-  };
-  const { strips, figures } = await readStrips(cutting, "application/pdf");
   assert.deepEqual(
     strips.map(({ prose, isRunningHead, drawing }) => (isRunningHead ? "head" : (prose ?? Boolean(drawing)))),
     [
@@ -59,4 +62,20 @@ test("all ink is in a strip, a figure is found beside text, and no formula passe
     figures.map(({ page, left }) => `${page} ${Math.round(left / 100)}`),
     ["1 4", "2 1", "2 1", "3 2"],
   );
+});
+
+test("two columns are read one after the other, even if a line seems to begin in the left one", async () => {
+  const words = (side: string) => `${side} ${"wide words ".repeat(4)}`.trim();
+  const lines = Array.from({ length: 8 }, (_, at) => 200 + 20 * at);
+  const { strips } = await stripsOf([
+    [
+      [272, 100, words("Stray"), 9],
+      ...lines.flatMap((y): Printed[] => [
+        [50, y, words("Left"), 9],
+        [310, y, words("Right"), 9],
+      ]),
+    ],
+  ]);
+  const firstWords = strips.flatMap(({ text }) => /^(?:Left|Right)/.exec(text) ?? []);
+  assert.deepEqual(firstWords, [...lines.map(() => "Left"), ...lines.map(() => "Right")]);
 });

@@ -52,7 +52,7 @@ export async function* stripsOfPdf(bytes: Buffer): AsyncGenerator<Picture, Strip
       glyphs.length < scanCharactersMax && drawings.inkIn(whole, false) > scanInkMin * width * height;
     file.pages.push({ imageId: picture.imageId, width, height, isScan });
     if (!isScan) file.figures.push(...drawings.figures.map((figure) => ({ ...figure, page })));
-    const columns = columnsOf(fragments, width);
+    const columns = columnsOf(fragments, width, direction.isRightToLeft);
     for (const column of direction.isRightToLeft ? columns.toReversed() : columns) {
       const lines = linesOf(column.fragments, direction);
       file.strips.push(
@@ -70,17 +70,33 @@ interface Column {
 }
 
 /** Two, if both halves have many long lines and few cross the middle. */
-function columnsOf(fragments: readonly Fragment[], width: number): Column[] {
+function columnsOf(fragments: readonly Fragment[], width: number, isRightToLeft: boolean): Column[] {
   const long = fragments.filter(({ left, right }) => right - left > width / 4);
-  const middle = Math.min(...long.map(({ left }) => left).filter((left) => left > 0.45 * width)) - margin;
-  const before = long.filter(({ right }) => right < middle).length;
-  const after = long.filter(({ left }) => left > middle).length;
-  if (Math.min(before, after) < 6 || before + after < 0.8 * long.length)
+  const starts = long.map(({ left }) => left).filter((left) => left > 0.45 * width);
+  const sidesOf = (start: number) => ({
+    before: long.filter(({ right }) => right < start - margin),
+    after: long.filter(({ left }) => left > start - margin),
+  });
+  // A line can seem to begin in the left column, such as after the number of a formula. So the split that most lines fit wins.
+  const [{ before, after } = sidesOf(Infinity)] = starts
+    .map(sidesOf)
+    .sort((one, other) => other.before.length + other.after.length - one.before.length - one.after.length);
+  if (Math.min(before.length, after.length) < 6 || before.length + after.length < 0.8 * long.length)
     return [{ fragments, left: 0, right: width }];
+  // A part's label can hang out into the gap between the columns.
+  const leftEnd = Math.max(...before.map(({ right }) => right));
+  const middle = Math.max(leftEnd, Math.min(...starts.filter((left) => left > leftEnd)) - margin);
+  const glyphs = fragments.flatMap((fragment) => fragment.glyphs);
   return [
-    { fragments: fragments.filter(({ left }) => left < middle), left: 0, right: middle },
-    { fragments: fragments.filter(({ left }) => left >= middle), left: middle, right: width },
-  ];
+    { left: 0, right: middle },
+    { left: middle, right: width },
+  ].map((sides, at) => ({
+    ...sides,
+    fragments: fragmentsOf(
+      glyphs.filter(({ left }) => Number(left >= middle) === at),
+      isRightToLeft,
+    ),
+  }));
 }
 
 interface Page extends Readonly<Record<"isScan" | "isRightToLeft", boolean>> {

@@ -60,7 +60,9 @@ export function proposeMarks(given: SheetFiles, known: Known): Mark[] {
         ? new Map(marks.flatMap(({ kind, at, label }) => (kind === "part" ? [[at, label]] : [])))
         : null,
     ownParts: new Set(
-      marks.flatMap(({ kind, isProposed, at }) => (kind === "part" && !isProposed ? at : [])),
+      marks.flatMap((mark) =>
+        mark.file === file && mark.kind === "part" && !mark.isProposed && mark.offset === 0 ? mark.at : [],
+      ),
     ),
     announced: new Set(file === "problems" ? announcing.map(({ at }) => at) : []),
   });

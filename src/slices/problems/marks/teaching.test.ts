@@ -239,3 +239,13 @@ test("a cut can be at any height, and no text is shown that reaches beyond its p
   for (const end of [2, 3])
     assert.doesNotMatch(String(cut({ at: 2 }, [0, end, "Weigh $m$. $m = 12$"])), /12|true/);
 });
+
+test("a part that the instructor finds inside a solution gets the solution that follows it", () => {
+  const files = pdfFiles([
+    ...["Problem 1", "(a) Take a cube.", "(i) Find its mass.", "Solution: 3 kg"],
+    ...["(ii) Find its volume.", "Solution: 1 liter", "(b) Take a ball.", "Solution: 2 kg"],
+    ...["Problem 2", "Find the time.", "Solution: 4 s"],
+  ]);
+  const marks = teach(files, proposeMarks(files, {}), "(ii)", { kind: "part", label: "ii" });
+  assert.equal(outlineText(marks), "1 a =a ii =ii b =b 2 =2");
+});

@@ -81,7 +81,7 @@ function marksLabeledBy(
     const announced = at === first ? null : announcementAt(at, source);
     // "First solution" and "Answer:" inside a solution begin nothing new.
     if (announced !== null && solution === null) {
-      solution = { at, kind: "solution", label: parts.at(-1) ?? "" };
+      solution = { at, kind: "solution", label: found.findLast(({ kind }) => kind === "part")?.label ?? "" };
       found.push(solution);
     }
     const text = at === first ? rest : (announced?.rest ?? strip.text);
@@ -93,7 +93,7 @@ function marksLabeledBy(
       found.push({ at, kind: "part", label: kept });
       solution = null;
     }
-    if (label === null || kept !== undefined) continue;
+    if (kept !== undefined) continue;
     const side = sideOf(strip, source.conventions.looks);
     if (
       solution !== null &&
@@ -104,6 +104,7 @@ function marksLabeledBy(
       if (solved.push(label) === 1) solution.label = solution.at === at ? label : "";
       if (solution.at < at) found.push({ at, kind: "solution", label });
     } else if (
+      label !== null &&
       source.parts === null &&
       side !== "solution" &&
       (parts.length === 0
@@ -113,6 +114,10 @@ function marksLabeledBy(
     ) {
       parts.push(label);
       found.push({ at, kind: "part", label });
+      solution = null;
+    } else if (source.ownParts.has(at)) {
+      // The instructor's part can lie outside the numbering, as (ii) does inside part a. It keeps the label that they gave it.
+      found.push({ at, kind: "part", label: `at ${at}` });
       solution = null;
     }
   }
@@ -131,6 +136,8 @@ function marksLabeledBy(
   let last = end;
   while (last - 1 > (found.at(-1)?.at ?? first) && strips[last - 1]?.style === "heading") last--;
   const kept =
-    parts.length > 1 ? found : found.flatMap((mark) => (mark.kind === "part" ? [] : { ...mark, label: "" }));
+    found.filter(({ kind }) => kind === "part").length > 1
+      ? found
+      : found.flatMap((mark) => (mark.kind === "part" ? [] : { ...mark, label: "" }));
   return last === end ? kept : [...kept, { at: last, kind: "skip", label: "" }];
 }

@@ -253,6 +253,9 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
         cancelLabel={text("sheet.goOn")}
         onConfirm={confirm}
       >
+        {marks.some(({ file, kind }) => file === "problems" && kind === "solution") && (
+          <Notice>{text("sheet.hasSolutions")}</Notice>
+        )}
         {strips.data && (
           <Warnings {...editing} warnings={warnings} files={strips.data} onLeave={() => setChecking(false)} />
         )}
