@@ -21,16 +21,15 @@ export function repeatOf(statement: readonly Strip[]): (strip: Strip) => boolean
     statement.map(({ text }) => lettersOf(text)).join(""),
     lettersOf(statement.map(({ text }) => text).join(" ")),
   ];
+  const byLetters = Map.groupBy(statement, ({ text }) => lettersOf(text));
   return (strip) => {
     const { text, markdown, drawing = 0 } = strip;
     if (isBlank(strip)) return true;
     const letters = lettersOf(text);
     if (!wholes.some((whole) => whole.includes(letters))) return false;
     if (drawing > 0)
-      return statement.some(
-        (other) =>
-          lettersOf(other.text) === letters &&
-          Math.abs((other.drawing ?? 0) - drawing) <= inkTolerance * drawing,
+      return (byLetters.get(letters) ?? []).some(
+        (other) => Math.abs((other.drawing ?? 0) - drawing) <= inkTolerance * drawing,
       );
     if (markdown.includes("](")) return statement.some((other) => other.markdown === markdown);
     return letters.length > 3 || (text !== "" && statement.some((other) => other.text === text));

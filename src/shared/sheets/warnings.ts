@@ -51,8 +51,16 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
     const taken = marks.filter((mark) => mark.file === file && mark.kind === "figure");
     const isTaken = (area: PageArea | null) =>
       taken.some((mark) => area && mark.area && overlap(mark.area, area));
+    // A frame that only touches a line, or that has another drawing beside it, doesn't show all its ink.
+    const isFramed = (area: PageArea) => {
+      const middle = (area.top + area.bottom) / 2;
+      return (
+        isTaken({ ...area, top: middle, bottom: middle + 1 }) &&
+        files[file].figures.every((figure) => !overlap(figure, area) || isTaken(figure))
+      );
+    };
     const isFigure = ({ at, area, text }: Piece) =>
-      area === null ? taken.some((mark) => mark.at === at) : text === "" && isTaken(area);
+      area === null ? taken.some((mark) => mark.at === at) : text === "" && isFramed(area);
     const before = { at: 0, offset: 0, end: own[0]?.at ?? strips.length, endOffset: own[0]?.offset ?? 0 };
     const unused = [before, ...own.filter((span) => !statements.includes(span) && !solutions.includes(span))];
     const leftOut = unused.flatMap((span): SheetWarning[] => {

@@ -83,4 +83,7 @@ export const migrations = [
     { addColumn: "texts", to: "problem_sheets", as: "json" },
     { addColumn: "picture_texts", to: "problems", as: "json" },
   ]),
+  migration("problems/0005-last-mark-id", [
+    { addColumn: "last_mark_id", to: "problem_sheets", as: "integer not null default 0" },
+  ]),
 ];

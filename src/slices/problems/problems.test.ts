@@ -87,6 +87,15 @@ eachCourse("problems", used, (built) => {
     assert.equal((await offered()).length, 2);
   });
 
+  onSqlite().test("the id of a mark that was removed and saved isn't used again", async () => {
+    const { sheetId, version, title, marks } = await addSheet("Ids.md", Buffer.from(lines.join("\n\n")));
+    const kept = marks.slice(0, 1);
+    await send("instructor", "problems.saveSheet", { sheetId, version, title, marks: kept });
+    assert.equal((await send("instructor", "problems.getSheet", { sheetId })).lastMarkId, marks.length);
+    const proposed = await send("instructor", "problems.proposeMarks", { sheetId, marks: kept });
+    assert.equal(proposed.marks[1]?.markId, marks.length + 1);
+  });
+
   onSqlite().test("a student gets cuts of a PDF, and those of a solution only after a try", async () => {
     await confirm(
       await addSheet("Printed.pdf", printedPdf([lines.map((line, at) => [60, 100 + 40 * at, line])])),

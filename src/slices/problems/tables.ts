@@ -24,6 +24,8 @@ export const problemsTables = declareTables({
       material_ids: json(z.array(z.string().max(64))).orNull,
       /** The hashes of files that it had before. It keeps waiting for what has one of them. */
       earlier_hashes: json(z.array(z.string().max(64))).orNull,
+      /** The highest id that a mark had before the last save. Students' work can belong to one that was removed, so no id is used twice. */
+      last_mark_id: integer.withDefault(0),
       /** Whether an instructor has chosen to show its problems without waiting for work or materials. */
       is_released: flag.withDefault(false),
       state: text.as<SheetState>(),

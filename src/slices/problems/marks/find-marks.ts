@@ -9,7 +9,15 @@ import { type Conventions, conventionsOf, lessonOf, solutionsUnderProblems } fro
 import { addFigures, withProposedAnswers } from "./finishing.ts";
 import { type Looks, sideOf } from "./looks.ts";
 import { createMarker, isOwn, type Marker } from "./marker.ts";
-import { type FileRole, firstStripOf, type Mark, type Removed, type SheetFiles, spansIn } from "./marks.ts";
+import {
+  type FileRole,
+  firstStripOf,
+  type Mark,
+  nearestStripOf,
+  type Removed,
+  type SheetFiles,
+  spansIn,
+} from "./marks.ts";
 import { problemStarts, type Start, solutionIn, startsLike } from "./numbering.ts";
 import { beginningOf, type Opening } from "./openings.ts";
 import { addSolutions, solutionStarts } from "./pair-solutions.ts";
@@ -22,6 +30,8 @@ export interface Known {
   readonly example?: Mark | undefined;
   /** Those that the instructor has removed aren't proposed again. */
   readonly removed?: readonly Removed[] | undefined;
+  /** New marks get higher ids. */
+  readonly lastId?: number;
   /** Of the course's earlier sheets. */
   readonly conventions?: Conventions;
   /** For a new file with solutions, which leaves the marks of the other file as they are. */
@@ -36,7 +46,7 @@ export function findMarks(strips: readonly Strip[]): Mark[] {
 
 /** All marks of the sheet, in reading order. Problems that it has stay, unless the example is one. */
 export function proposeMarks(given: SheetFiles, known: Known): Mark[] {
-  const { marks: earlier = [], example, removed = [], only } = known;
+  const { marks: earlier = [], example, removed = [], only, lastId } = known;
   const files = withoutRunningHeads(given);
   const { strips } = files.problems;
   const lesson = example && lessonOf(example, earlier, files);
@@ -66,7 +76,11 @@ export function proposeMarks(given: SheetFiles, known: Known): Mark[] {
     ),
     announced: new Set(file === "problems" ? announcing.map(({ at }) => at) : []),
   });
-  const marker = createMarker(marks, ({ file }) => file !== (only ?? file), removed);
+  const marker = createMarker(marks, files, {
+    isKept: ({ file }) => file !== (only ?? file),
+    removed,
+    lastId,
+  });
   const pairing = (from: number) => ({
     outline: outlineOf(spansIn(marker.marks(), files)),
     problemStrips: strips,
@@ -128,7 +142,7 @@ function addProblems(marker: Marker, source: Source, problems: Problems): void {
     ({ at }) => at < problems.end && (isMarked(problems.marks, at) || !isMarked(problems.removed, at)),
   );
   for (const [place, start] of starts.entries()) {
-    const problemId = marker.add({ file, at: start.at, kind: "problem", label: start.label });
+    const problemId = start.ownId ?? marker.add({ file, at: start.at, kind: "problem", label: start.label });
     if (problemId === 0) continue;
     const ids = new Map<string, number>();
     for (const { at, kind, label } of marksWithin(source, start, starts[place + 1]?.at ?? problems.end))
@@ -154,8 +168,11 @@ interface Problems {
   readonly taught: { readonly opening: Opening; readonly at: number } | null;
 }
 
+/** `ownId` is that of the instructor's mark, which can be inside the line above. */
+type ProblemStart = Start & { readonly ownId?: number };
+
 /** Where the problems begin, in order. */
-function startsOf({ strips, conventions }: Source, { marks, end, taught }: Problems): Start[] {
+function startsOf({ strips, conventions }: Source, { marks, end, taught }: Problems): ProblemStart[] {
   const asked = strips.map((strip) =>
     sideOf(strip, conventions.looks) === "solution" ? { ...strip, text: "" } : strip,
   );
@@ -168,9 +185,14 @@ function startsOf({ strips, conventions }: Source, { marks, end, taught }: Probl
   const isLike = (strip: Strip | undefined) => strip && taught && beginningOf(strip, taught.opening);
   const kept = problems.filter(({ at, isProposed }) => !isProposed || !replaces || isLike(strips[at]));
   const restAt = (at: number) => [...alike, ...found].find((start) => start.at === at)?.rest ?? "";
-  const added = alike.filter((start) => !kept.some((mark) => firstStripOf(mark) === start.at));
+  const added = alike.filter((start) => !kept.some((mark) => nearestStripOf(mark, strips) === start.at));
   return [
-    ...kept.map((mark) => ({ at: firstStripOf(mark), label: mark.label, rest: restAt(firstStripOf(mark)) })),
+    ...kept.map((mark) => ({
+      at: firstStripOf(mark),
+      label: mark.label,
+      rest: restAt(firstStripOf(mark)),
+      ...(isOwn(mark) && { ownId: mark.markId }),
+    })),
     ...added,
   ]
     .sort((one, other) => one.at - other.at)

@@ -1,6 +1,15 @@
 /** Collects proposed marks around those of the instructor, which always win, with the problems and parts that they solve. Pure. */
 import { inOrder } from "#shared/sheets/spans.ts";
-import { labelLengthMax, type Mark, marksMax, proposedMark, type Removed } from "./marks.ts";
+import {
+  labelLengthMax,
+  type Mark,
+  markIdMax,
+  marksMax,
+  nearestStripOf,
+  proposedMark,
+  type Removed,
+  type SheetFiles,
+} from "./marks.ts";
 
 type Proposal = Pick<Mark, "file" | "at" | "kind"> & Partial<Mark>;
 
@@ -17,21 +26,27 @@ export const isOwn = ({ isProposed, answer, isDropped }: Mark) => !isProposed ||
 /** An instructor who moves a mark corrects it by a line or two. */
 const movedLinesMax = 3;
 
-/**
- * A proposal at the place of an earlier one keeps its id, and with that the students' work. `isKept` chooses earlier proposals
- * that stay. What the instructor has `removed` isn't proposed again.
- */
+interface Past {
+  /** Chooses earlier proposals that stay. */
+  readonly isKept?: (mark: Mark) => boolean;
+  /** These aren't proposed again. */
+  readonly removed?: readonly Removed[];
+  /** New ids come after this one. */
+  readonly lastId?: number | undefined;
+}
+
+/** A proposal at the place of an earlier one keeps its id, and with that the students' work. */
 export function createMarker(
   earlier: readonly Mark[],
-  isKept: (mark: Mark) => boolean = () => false,
-  removed: readonly Removed[] = [],
+  files: SheetFiles,
+  { isKept = () => false, removed = [], lastId: usedId = 0 }: Past = {},
 ): Marker {
   const solved = new Set(earlier.flatMap((mark) => (isOwn(mark) ? mark.solves : [])));
   const own = new Set(earlier.filter((mark) => isOwn(mark) || solved.has(mark.markId) || isKept(mark)));
   const replaced = new Set(earlier).difference(own);
   const marks = new Map([...own].map((mark) => [mark.markId, mark]));
   const byStrip = Map.groupBy(earlier, ({ at }) => at);
-  let lastId = Math.max(0, ...earlier.map(({ markId }) => markId));
+  let lastId = Math.max(usedId, ...earlier.map(({ markId }) => markId));
 
   function add(proposal: Proposal): number {
     const { file, at, kind, label = "", solves = 0 } = proposal;
@@ -45,9 +60,12 @@ export function createMarker(
     const isAlike = (mark: Mark) => mark.solves === solves && mark.label === label;
     const proposals = nearby.filter((mark) => replaced.has(mark) && mark.kind === kind);
     const here = proposals.find(isHere);
-    const same = ownNearby.find(
-      (mark) => mark.kind === kind && (isHere(mark) || (here === undefined && isAlike(mark))),
-    );
+    // The problem above can have a part with the same label, so the nearest one wins.
+    const distanceOf = (mark: Mark) => Math.abs(nearestStripOf(mark, files[file].strips) - at);
+    const same = ownNearby
+      .filter((mark) => mark.kind === kind)
+      .sort((one, other) => distanceOf(one) - distanceOf(other))
+      .find((mark) => isHere(mark) || (here === undefined && (distanceOf(mark) === 0 || isAlike(mark))));
     if (same !== undefined) {
       // What the instructor has left empty can still be proposed.
       const hint = same.hint || (proposal.hint ?? "");
@@ -63,6 +81,7 @@ export function createMarker(
     if (removed.some((mark) => mark.file === file && mark.at === at && mark.kind === kind)) return 0;
     const before = here ?? proposals.find((mark) => label !== "" && isAlike(mark));
     if (before !== undefined) replaced.delete(before);
+    else if (lastId >= markIdMax) return 0;
     const markId = before?.markId ?? ++lastId;
     marks.set(
       markId,

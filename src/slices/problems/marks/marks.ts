@@ -1,6 +1,6 @@
 /** Marks say where the problems, parts and solutions of a sheet begin. Each holds until the next one in its file. */
 import { z } from "zod";
-import { PageArea, type StrippedFile } from "#engines/documents/cutting/strips.ts";
+import { PageArea, type Strip, type StrippedFile } from "#engines/documents/cutting/strips.ts";
 import { type ByFile, type Span, spansOf } from "#shared/sheets/spans.ts";
 import { pageTextCharactersMax } from "#slices/materials/api.ts";
 
@@ -10,6 +10,7 @@ export const FileRole = z
 export type FileRole = z.output<typeof FileRole>;
 
 export const marksMax = 900;
+export const markIdMax = 1_000_000;
 export const labelLengthMax = 24;
 export const hintLengthMax = 1_000;
 export const answerLengthMax = 300;
@@ -19,7 +20,7 @@ export const Mark = z
     markId: z
       .int()
       .min(1)
-      .max(1_000_000)
+      .max(markIdMax)
       .meta({ description: "Students' work stays with a problem or part for as long as this does." }),
     file: FileRole,
     at: z.int().min(0).meta({ description: "The index of its first strip." }),
@@ -92,10 +93,20 @@ export function proposedMark(fields: Pick<Mark, "markId" | "file" | "at" | "kind
 export const storedMarks = ({ marks }: { readonly marks: readonly Mark[] }): Mark[] =>
   z.array(Mark).parse(marks);
 
+/** The highest id that the sheet has ever saved. New marks come after it. */
+export const lastMarkIdOf = (sheet: { readonly last_mark_id: number; readonly marks: readonly Mark[] }) =>
+  Math.max(sheet.last_mark_id, ...sheet.marks.map(({ markId }) => markId));
+
 /** The first strip that a mark has whole. */
 export const firstStripOf = ({ at, offset }: Mark) => (offset > 0 ? at + 1 : at);
 
 export type SheetFiles = ByFile<StrippedFile>;
+
+/** The strip whose top is nearest to a mark. The instructor may have moved the mark a little higher or lower. */
+export function nearestStripOf({ at, offset }: Mark, strips: readonly Strip[]): number {
+  const area = strips[at]?.area;
+  return area && 2 * offset > area.bottom - area.top ? at + 1 : at;
+}
 
 /** The spans of a sheet's marks, in reading order. */
 export function spansIn(marks: readonly Mark[], { problems, solutions }: SheetFiles): Span<Mark>[] {

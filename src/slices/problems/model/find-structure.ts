@@ -44,6 +44,8 @@ interface Sheet {
   readonly files: SheetFiles;
   readonly texts: readonly SheetText[];
   readonly marks: readonly Mark[];
+  /** New marks get higher ids. */
+  readonly lastId?: number;
 }
 
 /** The instructor's own marks stay. Null if the model found no problem. Throws `ModelFailure`. */
@@ -66,7 +68,7 @@ export async function findStructure(
     thinking: "high",
     signal,
   });
-  const marker = createMarker(sheet.marks);
+  const marker = createMarker(sheet.marks, sheet.files, { lastId: sheet.lastId });
   const placed = { ...sheet, marker, paragraphs };
   const ids = problems.map((problem) => addProblem(problem, placed));
   if (ids.every((id) => id === 0)) return null;

@@ -8,6 +8,7 @@ import { modelsForJob } from "#slices/language-models/api.ts";
 import { isUnusableReply, readsPages } from "#slices/materials/api.ts";
 import {
   charactersIn,
+  lastMarkIdOf,
   type Mark,
   type SheetText,
   sheetTextCharactersMax,
@@ -75,7 +76,7 @@ async function read(run: Run): Promise<Result> {
   run.progress(pages.length / (pages.length + 1), "Finding problems, steps and hints");
   const marks = await findStructure(
     chat,
-    { files, texts: sheet.texts ?? [], marks: storedMarks(sheet) },
+    { files, texts: sheet.texts ?? [], marks: storedMarks(sheet), lastId: lastMarkIdOf(sheet) },
     signal,
   );
   if (marks === null) return { failure: "The model found no problems in this sheet." };

@@ -160,6 +160,7 @@ async function newSheet(
     activity_id: null,
     material_ids: null,
     earlier_hashes: null,
+    last_mark_id: 0,
     is_released: false,
     state: "draft",
     failure: "",

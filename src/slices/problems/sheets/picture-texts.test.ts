@@ -3,9 +3,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { contentOf } from "#shared/sheets/spans.ts";
-import { proposedMark, type SheetText, spansIn } from "../marks/marks.ts";
+import { Mark, proposedMark, type SheetText, spansIn } from "../marks/marks.ts";
 import { type Line, pdfFiles } from "../marks/testing.ts";
 import { findStructure } from "../model/find-structure.ts";
+import { cutProblems } from "./cut-problems.ts";
 import { createTexts } from "./picture-texts.ts";
 
 const file = "problems";
@@ -74,4 +75,49 @@ test("a model can't put a figure of the solution with the problem", async (t) =>
     marks?.flatMap(({ kind, at }) => (kind === "figure" ? at : [])),
     [1],
   );
+});
+
+/** Each mark gets its place in the list, from 1, as its id. */
+const marksOf = (...all: Partial<Mark>[]) =>
+  all.map((fields, at) => Mark.parse({ markId: at + 1, file, kind: "problem", label: "1", ...fields }));
+
+/** All that students and the tutor get of the last problem before a try. */
+function askedIn(lines: Line[], marks: Mark[], ...texts: SheetText[]): string {
+  const { parts = [], ...problem } = cutProblems({ marks, texts }, pdfFiles(lines), () => "").at(-1) ?? {};
+  return JSON.stringify([problem, parts.map(({ statement, text }) => [statement, text])]);
+}
+
+test("a model's paragraph is withheld if it runs on into what is left out", () => {
+  const marks = marksOf({ at: 0 }, { at: 1, kind: "skip" });
+  const lines = ["Find the area.", "Graders: accept pi."];
+  assert.doesNotMatch(askedIn(lines, marks, paragraph(0, 1, lines.join(" "))), /accept/);
+  assert.match(askedIn(lines, marks, paragraph(0, 1, "Find the $A$.")), /\$A\$/);
+});
+
+test("a model's paragraph is withheld if it begins with the solution above it", () => {
+  const marks = marksOf({ at: 0 }, { at: 1, kind: "solution", solves: 1 }, { at: 2 });
+  const lines = ["Find the area.", "It equals pi.", "Now find", "the volume."];
+  assert.doesNotMatch(askedIn(lines, marks, paragraph(2, 4, lines.slice(1).join(" "))), /equals/);
+});
+
+test("a figure gets no description if a bar cuts its lines, and the rest is a solution", () => {
+  const area = { page: 1, left: 0, right: 500, top: 20, bottom: 30 };
+  const marks = marksOf(
+    { at: 0 },
+    { at: 1, kind: "figure", area, solves: 1 },
+    { at: 1, offset: 10, kind: "solution", solves: 1 },
+  );
+  const described = paragraph(1, 2, "A circle, and under it A = pi", true);
+  assert.doesNotMatch(askedIn(["Find the area.", handwriting], marks, described), /pi"/);
+});
+
+test("a figure gets no description if its frame leaves out a drawing beside it", () => {
+  const axes = { page: 1, left: 0, right: 200, top: 20, bottom: 40 };
+  const { problems, solutions } = pdfFiles(["Sketch it.", handwriting]);
+  const marks = marksOf({ at: 0 }, { at: 1, kind: "skip" }, { at: 1, kind: "figure", area: axes, solves: 1 });
+  const texts = [paragraph(1, 2, "Axes, and beside them a parabola", true)];
+  const statementWith = (...figures: (typeof axes)[]) =>
+    cutProblems({ marks, texts }, { problems: { ...problems, figures }, solutions }, () => "")[0]?.statement;
+  assert.doesNotMatch(statementWith(axes, { ...axes, left: 300, right: 500 }) ?? "", /parabola/);
+  assert.match(statementWith(axes) ?? "", /Axes/);
 });

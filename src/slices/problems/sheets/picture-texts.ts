@@ -1,4 +1,5 @@
 /** Decides which text a student can get in place of a picture. It's never more than the picture shows. Pure. */
+import type { PageArea } from "#engines/documents/cutting/strips.ts";
 import { asMarkdown } from "#engines/documents/passages/blocks.ts";
 import { lettersOf } from "#shared/sheets/repeats.ts";
 import { contentOf, isBlank, overlap, type Piece, type Span } from "#shared/sheets/spans.ts";
@@ -23,19 +24,20 @@ interface Sheet {
 const tellingLettersMin = 6;
 
 export function createTexts(written: readonly SheetText[], { spans, figures, files }: Sheet): Texts {
-  const solutionLines = spans
-    .filter(({ kind }) => kind === "solution")
+  const hiddenLines = spans
+    .filter(({ kind }) => kind === "solution" || kind === "skip")
     .flatMap((span) =>
       contentOf(files[span.file].strips, span)
         .filter((piece) => !isBlank(piece))
         .map(({ at, text }) => ({
           file: span.file,
+          isSolution: span.kind === "solution",
           at,
           letters: lettersOf(text),
         })),
     );
 
-  /** A model can miscount lines, and write the solution that follows into a problem's paragraph. */
+  /** A model can miscount lines, and write a solution or a left-out line next to it into a problem's paragraph. */
   function tellsMore({ file, at, end, markdown }: SheetText): boolean {
     const own = lettersOf(
       files[file].strips
@@ -44,8 +46,8 @@ export function createTexts(written: readonly SheetText[], { spans, figures, fil
         .join(" "),
     );
     const letters = lettersOf(markdown.replaceAll(/\\[a-z]+/gi, ""));
-    return solutionLines.some((line) => {
-      if (line.file !== file || Math.abs(line.at - end) >= 3) return false;
+    return hiddenLines.some((line) => {
+      if (line.file !== file || line.at <= at - 3 || line.at >= end + 3) return false;
       // Handwriting has no letters to look for. If the model gave it no text of its own, it may be in this one.
       if (line.letters === "")
         return !written.some((text) => text.file === file && text.at <= line.at && line.at < text.end);
@@ -60,7 +62,14 @@ export function createTexts(written: readonly SheetText[], { spans, figures, fil
   function describes({ file, at, end, isFigure }: SheetText, { file: own, area }: Mark): boolean {
     const strips = files[file].strips.slice(at, end);
     const inside = strips.filter((strip) => area && strip.area && overlap(strip.area, area));
-    return isFigure && file === own && inside.length === strips.length;
+    if (!isFigure || file !== own || area === null || inside.length < strips.length) return false;
+    // The model saw these lines whole, with all that the frame leaves out.
+    const isOutside = (drawing: PageArea) =>
+      !overlap(drawing, area) && strips.some((strip) => strip.area && overlap(strip.area, drawing));
+    return (
+      !files[file].figures.some(isOutside) &&
+      !hiddenLines.some((line) => line.isSolution && line.file === file && line.at >= at && line.at < end)
+    );
   }
 
   function ofPieces(file: FileRole, pieces: readonly Piece[]): Text | null {

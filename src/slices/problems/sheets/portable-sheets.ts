@@ -35,6 +35,7 @@ export const portableSheets: PortablePart<ProblemsTables, ProblemSheetsTable, Pr
     texts: z.array(SheetText).max(textsMax).nullable().default(null),
     failure: reset(""),
     is_released: reset(false),
+    last_mark_id: reset(0),
     job_token: reset(null),
     removed_at: reset(null),
   }),

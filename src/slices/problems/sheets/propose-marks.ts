@@ -5,7 +5,7 @@ import type { BlobStore } from "#engines/blobs/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { type Conventions, conventionsOf } from "../marks/conventions.ts";
 import { proposeMarks as propose } from "../marks/find-marks.ts";
-import { Mark, marksMax, Removed, storedMarks } from "../marks/marks.ts";
+import { lastMarkIdOf, Mark, marksMax, Removed, storedMarks } from "../marks/marks.ts";
 import { editsSheet } from "../policy.ts";
 import { sheetIdField } from "../schema.ts";
 import { operation, type ProblemSheetsTable } from "../tables.ts";
@@ -32,7 +32,8 @@ export const proposeMarks = operation({
     const example = input.marks.find(({ markId }) => markId === input.exampleId);
     const conventions = await courseConventions(context, blobs, found.row);
     const { marks, removed } = input;
-    return propose(await loadStrips(context, blobs, found.row), { marks, removed, example, conventions });
+    const known = { marks, removed, example, conventions, lastId: lastMarkIdOf(found.row) };
+    return propose(await loadStrips(context, blobs, found.row), known);
   },
   async handle({ facts: marks, skipAudit }) {
     skipAudit();

@@ -7,7 +7,15 @@ import { idField, manages, onlyStaff, versionField } from "#slices/courses/api.t
 import { moduleIdField } from "#slices/materials/api.ts";
 import { moduleTitles } from "#slices/skills/api.ts";
 import { problemsChanged } from "../events.ts";
-import { charactersIn, Mark, marksMax, SheetText, sheetTextCharactersMax, textsMax } from "../marks/marks.ts";
+import {
+  charactersIn,
+  lastMarkIdOf,
+  Mark,
+  marksMax,
+  SheetText,
+  sheetTextCharactersMax,
+  textsMax,
+} from "../marks/marks.ts";
 import { editsSheet, sheetRows } from "../policy.ts";
 import { courseProblemsMax, partsMax, problemsMax, sheetIdField } from "../schema.ts";
 import type { ProblemSheetsTable } from "../tables.ts";
@@ -94,6 +102,7 @@ export const saveSheet = operation({
       module_id: moduleId ?? "",
       activity_id: activityId,
       is_released: isReleased,
+      last_mark_id: lastMarkIdOf(row),
       // Students work on these now, so no proposal may replace them.
       marks: marks.map((mark) =>
         isConfirmed && (mark.kind === "problem" || mark.kind === "part")

@@ -10,7 +10,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { storeBytes } from "#kernel/files/store-bytes.ts";
 import { problemsChanged } from "../events.ts";
 import { proposeMarks } from "../marks/find-marks.ts";
-import { FileRole, type Mark, storedMarks } from "../marks/marks.ts";
+import { FileRole, lastMarkIdOf, type Mark, storedMarks } from "../marks/marks.ts";
 import type { ProblemsTables } from "../tables.ts";
 import { job } from "../tables.ts";
 import type { CutProblem } from "./cut-problems.ts";
@@ -99,7 +99,8 @@ export const readSheet = job<z.output<typeof ReadOrder>, Read | Failed, { files:
     const marks = proposeMarks(files, {
       marks: own,
       conventions,
-      only: role === "solutions" ? role : undefined,
+      // The problems of a corrected file count from 1 again, and so keep the students' work.
+      ...(role === "solutions" && { only: role, lastId: lastMarkIdOf(sheet) }),
     });
     const { sha256, bytes } = await storeBytes(
       services,

@@ -138,6 +138,7 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
   const editing = {
     imageUrl,
     marks,
+    lastId: sheet.lastMarkId,
     onChange(next: readonly Mark[], example?: Mark) {
       change({ marks: inOrder(next) });
       // Typing the new mark's label keeps the proposal for it.

@@ -36,7 +36,7 @@ export function MarkedFile({ role, file, texts, onCorrect, unsolved, noteAt, ...
   const targets = targetsOf(marks);
 
   function divide(place: Place) {
-    const mark = newMark(marks, role, place, file);
+    const mark = newMark(marks, role, place, file, editing.lastId);
     onChange([...marks, mark], mark);
   }
 

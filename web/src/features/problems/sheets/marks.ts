@@ -10,6 +10,8 @@ export type SheetFile = ReadOutput<"problems.getSheetStrips">["problems"];
 /** What the parts of the editor share. */
 export interface Editing {
   readonly marks: readonly Mark[];
+  /** New marks get higher ids, because students' work can belong to one that was removed. */
+  readonly lastId: number;
   /** `example` is a mark that the instructor has just placed. */
   readonly onChange: (marks: readonly Mark[], example?: Mark) => void;
   readonly imageUrl: (id: string) => string | null;
@@ -83,9 +85,10 @@ export function newMark(
   role: Mark["file"],
   { at, offset }: Place,
   file: SheetFile,
+  lastId: number,
 ): Mark {
   const blank: Mark = {
-    markId: Math.max(0, ...marks.map((each) => each.markId)) + 1,
+    markId: Math.max(lastId, ...marks.map((each) => each.markId)) + 1,
     ...{ file: role, at, offset, kind: "skip", label: "", solves: 0 },
     ...{ area: null, hint: "", answer: "", proposedAnswer: "", isProposed: false, isDropped: false },
   };

@@ -23,7 +23,7 @@ const placeOf = ({ file, at, offset, kind }: Mark) => `${file} ${at} ${offset} $
 /** Those of `others` that `marks` lack. */
 function missingIn(marks: readonly Mark[], others: readonly Mark[]): Mark[] {
   const places = new Set(marks.map(placeOf));
-  return others.filter((mark) => mark.kind !== "skip" && !places.has(placeOf(mark)));
+  return others.filter((mark) => !places.has(placeOf(mark)));
 }
 
 export function Proposal({ sheetId, files, exampleId, removed: gone, marks, onChange }: ProposalProps) {
@@ -44,7 +44,10 @@ export function Proposal({ sheetId, files, exampleId, removed: gone, marks, onCh
   }, [sheetId, exampleId, settled]);
 
   const proposed = (outcome?.for === marks && outcome.marks) || marks;
-  const [additions, removals] = [missingIn(marks, proposed), missingIn(proposed, marks)];
+  const [additions, removals] = [
+    missingIn(marks, proposed).filter(({ kind }) => kind !== "skip"),
+    missingIn(proposed, marks),
+  ];
   const [added, removed] = [additions.length, removals.length];
   const lineOf = (mark: Mark) =>
     `${text(`sheet.kind.${mark.kind}`)} ${nameOf(mark)}: ${files[mark.file].strips[mark.at]?.text ?? ""}`;

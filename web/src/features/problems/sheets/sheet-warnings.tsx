@@ -5,7 +5,7 @@ import { Button } from "../../../ui/button.tsx";
 import { text } from "../../../ui/text.ts";
 import { asKind, type Editing, type Mark, newMark, type SheetFile, stripId, targetsOf } from "./marks.ts";
 
-interface WarningsProps extends Pick<Editing, "marks" | "onChange"> {
+interface WarningsProps extends Pick<Editing, "marks" | "lastId" | "onChange"> {
   readonly warnings: readonly SheetWarning[];
   readonly files: Readonly<Record<Mark["file"], SheetFile>>;
   /** Closes the dialog that covers the sheet. */
@@ -14,7 +14,7 @@ interface WarningsProps extends Pick<Editing, "marks" | "onChange"> {
 
 const excerptLength = 90;
 
-export function Warnings({ warnings, files, marks, onChange, onLeave }: WarningsProps) {
+export function Warnings({ warnings, files, marks, lastId, onChange, onLeave }: WarningsProps) {
   const targets = targetsOf(marks);
 
   function sentenceOf(warning: SheetWarning): string {
@@ -50,7 +50,7 @@ export function Warnings({ warnings, files, marks, onChange, onLeave }: Warnings
     const at = Math.max(0, warning.at - 1);
     const figure = asKind(
       marks,
-      newMark(marks, "problems", { at, offset: 0 }, files.problems),
+      newMark(marks, "problems", { at, offset: 0 }, files.problems, lastId),
       "figure",
       files.problems,
     );
