@@ -1,6 +1,7 @@
 /** What an instructor should look at before they confirm a sheet: all that students wouldn't get, or would get in pieces. */
 
 import type { PageArea, Strip } from "#engines/documents/cutting/strips.ts";
+import { firstWordOf } from "./first-words.ts";
 import { repeatOf } from "./repeats.ts";
 import {
   type ByFile,
@@ -18,6 +19,7 @@ import {
 export type SheetWarning = Pick<PlacedMark, "file" | "at"> &
   (
     | { readonly kind: "leftOut" | "repeats" | "runningHeads"; readonly strips: readonly Strip[] }
+    | { readonly kind: "unmarkedSolution" }
     | { readonly kind: "noSolution"; readonly markId: number }
     | { readonly kind: "figureInSolution"; readonly markId: number }
     | { readonly kind: "cutFigure"; readonly markId: number; readonly figure: PageArea }
@@ -81,8 +83,18 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
         ? []
         : { kind: "cutFigure" as const, file, at, markId, figure };
     });
+    // Such a line is in a problem, or in a solution that has a further question before it.
+    const announcing = file === "problems" ? announcingWord(own, strips) : null;
+    const unmarked = own
+      .filter(({ kind }) => kind !== "skip")
+      .flatMap((span) =>
+        contentOf(strips, span).filter(
+          (piece) => firstWordOf(piece) === announcing && !(span.kind === "solution" && piece.at === span.at),
+        ),
+      );
     return [
       ...leftOut,
+      ...unmarked.map(({ at }) => ({ kind: "unmarkedSolution" as const, file, at })),
       ...taken.flatMap((mark) =>
         reachesSolution(mark, spans, strips)
           ? { kind: "figureInSolution" as const, file, at: mark.at, markId: mark.markId }
@@ -99,4 +111,17 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
     ].sort((one, other) => one.at - other.at);
   }
   return [...inFile("problems"), ...inFile("solutions")];
+}
+
+/** The word, such as "Solution:", with which several solutions and most of them begin. Null if there is none. */
+function announcingWord(marks: readonly PlacedMark[], strips: readonly Strip[]): string | null {
+  const firstSteps = marks.filter(
+    ({ kind, solves }, at) =>
+      kind === "solution" && (marks[at - 1]?.kind !== "solution" || marks[at - 1]?.solves !== solves),
+  );
+  const [word = null] =
+    [...Map.groupBy(firstSteps, ({ at }) => firstWordOf(strips[at]))].find(
+      ([each, alike]) => /\p{L}{4}/u.test(each) && alike.length > Math.max(1, firstSteps.length / 2),
+    ) ?? [];
+  return word;
 }

@@ -2,10 +2,12 @@
 
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { printedPdf } from "#engines/documents/sample-pdfs.ts";
 import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { passTrials } from "#slices/language-models/testing.ts";
 import { agreeableReply } from "#slices/tutor/explanation/testing.ts";
 import { findings } from "../axe.ts";
+import { uploadAs } from "../content/upload.ts";
 import { type Demo, openDemo } from "../demo.ts";
 
 const sheet = `1- First
@@ -39,6 +41,9 @@ test("a confirmed sheet is checked by its final answer, or coached and rated aga
   await instructor.getByRole("button", { name: "Add a final answer or a hint" }).first().click();
   await instructor.getByLabel("Final answer").first().fill("x^2+2x+1");
   assert.deepEqual(await findings(instructor), []);
+  // After a reload, the steps back are gone, and the button says what it would do.
+  await instructor.reload();
+  await instructor.getByRole("button", { name: "Discard changes" }).waitFor();
   await instructor.getByRole("button", { name: "Confirm for students" }).click();
 
   // This reply is written by hand.
@@ -86,4 +91,36 @@ test("a confirmed sheet is checked by its final answer, or coached and rated aga
   await page.getByText("The Sun is highest").waitFor();
   await button("Missed it").click();
   await page.getByText("This one comes back").waitFor();
+});
+
+test("a correction of a page's text is still there after its panel was closed", async () => {
+  const uploadId = await uploadAs(
+    demo,
+    "ines",
+    "Tides.pdf",
+    printedPdf([[[60, 100, "Tides rise twice a day."]]]),
+  );
+  const { courseId } = demo;
+  const { materialId } = await demo.call<{ materialId: string }>("ines", "materials.courseMaterialUpload", {
+    courseId,
+    title: "Tides",
+    uploadId,
+  });
+  await demo.kernel.settle();
+  await demo.call("ines", "materials.savePdfText", {
+    materialId,
+    page: 1,
+    revision: 1,
+    version: 0,
+    markdown: "Tides",
+  });
+  const page = await demo.openAs("ines", `/courses/${courseId}/materials/${materialId}`);
+  const toggle = page.getByRole("button", { name: "As text" });
+  await toggle.click();
+  await page.getByRole("button", { name: "Correct", exact: true }).click();
+  const field = page.getByLabel("Text of this page");
+  await field.fill("Tides rise twice.");
+  await toggle.click();
+  await toggle.click();
+  assert.equal(await field.inputValue(), "Tides rise twice.");
 });

@@ -298,3 +298,15 @@ test("handwriting that is left out is listed, although a figure's frame touches 
   ].map((mark, at) => Mark.parse({ markId: at + 1, file: "problems", ...mark }));
   assert(warningsOf(marks, files).some(({ kind, at }) => kind === "leftOut" && at === 2));
 });
+
+test("a line that begins like the solutions is listed if it has no bar", () => {
+  const files = pdfFiles([
+    ...["Problem 1", "(i) Find its mass.", "Solution: 3 kg", "Now find its volume.", "Solution: 1 liter"],
+    ...["Problem 2", "Find the time.", "Solution: 4 s", "Problem 3", "Find the speed.", "Solution: 2 m/s"],
+  ]);
+  const listed = (marks: readonly Mark[]) =>
+    warningsOf(marks, files).flatMap(({ kind, at }) => (kind === "unmarkedSolution" ? at : []));
+  const marks = proposeMarks(files, {});
+  assert.deepEqual(listed(marks), [4]);
+  assert.deepEqual(listed(marks.filter(({ at }) => at !== 7)), [4, 7]);
+});

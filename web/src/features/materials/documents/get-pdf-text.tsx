@@ -3,6 +3,7 @@ import { useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { Material } from "../../../client/contract.ts";
 import { runCommand, useCommand, useRead } from "../../../client/data.ts";
+import { draftOf, forgetDraft, keepField } from "../../../client/drafts.ts";
 import { hasStopped, JobProgress } from "../../../shared/job.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button, IconButton } from "../../../ui/button.tsx";
@@ -30,10 +31,18 @@ interface PdfTextProps {
   readonly onTurn: (page: number) => void;
 }
 
+/** A correction stays on its page while the PDF is scrolled, and outlives the panel. */
+type Draft = Readonly<{ page: number; version: number; markdown: string }>;
+
 export function PdfText({ material, page: open, mayEdit, onTurn }: PdfTextProps) {
   const { materialId, revision, pages } = material;
-  // Scrolling the PDF doesn't take a correction to another page.
-  const [draft, setDraft] = useState<{ page: number; version: number; markdown: string } | null>(null);
+  const name = `pdf-text:${materialId}:${revision}`;
+  const [draft, showDraft] = useState(() => (draftOf(name).correction as Draft | undefined) ?? null);
+  function setDraft(next: Draft | null) {
+    showDraft(next);
+    if (next === null) forgetDraft(name);
+    else keepField(name, "correction", next);
+  }
   const page = draft?.page ?? open;
   const saving = useCommand("materials.savePdfText");
   return (
@@ -59,6 +68,14 @@ export function PdfText({ material, page: open, mayEdit, onTurn }: PdfTextProps)
       <Loaded of={useRead("materials.getPdfText", { materialId, page })}>
         {({ markdown, isByModel, version }) => (
           <>
+            <div className="row">
+              {isByModel && <Badge>{text("pdfText.byModel")}</Badge>}
+              {mayEdit && draft === null && (
+                <Button look="quiet" icon="edit" onPress={() => setDraft({ page, version, markdown })}>
+                  {text(version === 0 ? "pdfText.write" : "pdfText.correct")}
+                </Button>
+              )}
+            </div>
             {draft !== null && (
               <div className="stack-tight">
                 <TextField
@@ -93,14 +110,6 @@ export function PdfText({ material, page: open, mayEdit, onTurn }: PdfTextProps)
             {version === 0 && draft === null && <p className="soft">{text("pdfText.none")}</p>}
             <div dir="auto">
               <Markdown source={draft?.markdown ?? markdown} />
-            </div>
-            <div className="row">
-              {isByModel && <Badge>{text("pdfText.byModel")}</Badge>}
-              {mayEdit && draft === null && (
-                <Button look="quiet" icon="edit" onPress={() => setDraft({ page, version, markdown })}>
-                  {text(version === 0 ? "pdfText.write" : "pdfText.correct")}
-                </Button>
-              )}
             </div>
           </>
         )}

@@ -40,6 +40,8 @@ export function QuestionFields({
   const { label, points, areas, boxes, correct } = question;
   const [last] = boxes.slice(-1);
   const [editsRubric, setEditsRubric] = useState(false);
+  // A question that was found in the blank exam has its printed text. Practice is suggested by that.
+  const [needsTopic] = useState(foundBoxes === null || question.text === "");
   const actions = [
     rubric.length === 0 && { id: "rubric", label: text("paper.addRubric"), run: () => setEditsRubric(true) },
     foundBoxes !== null &&
@@ -85,7 +87,7 @@ export function QuestionFields({
         />
         <Menu label={text("paper.questionMenu", { label })} actions={actions} />
       </fieldset>
-      {foundBoxes === null && (
+      {needsTopic && (
         <TextField
           label={text("paper.topic")}
           maxLength={limitOf("paper-exams.savePaperQuestions", "questions.text")}

@@ -84,10 +84,8 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
     const { title, moduleId, activityId, isReleased, marks } = sheet;
     return { title, moduleId, activityId, isReleased, marks: inOrder(marks), corrections: [] };
   });
-  const [history, setHistory] = useState<readonly Edited[]>(() => {
-    const kept = draftOf(draft).edited as Edited | undefined;
-    return kept === undefined ? [] : [kept];
-  });
+  const [kept] = useState(() => draftOf(draft).edited as Edited | undefined);
+  const [history, setHistory] = useState<readonly Edited[]>(kept === undefined ? [] : [kept]);
   const [exampleId, setExampleId] = useState<number | null>(null);
   const [isChecking, setChecking] = useState(false);
   const edited = history.at(-1) ?? saved;
@@ -222,7 +220,7 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
               </Button>
             )}
             <Button look="quiet" isDisabled={!isChanged} onPress={() => show(history.slice(0, -1))}>
-              {text("undo")}
+              {text(edited === kept ? "sheet.discard" : "undo")}
             </Button>
             <Button
               isDisabled={!isChanged}

@@ -17,6 +17,7 @@ import {
   type SheetFile,
   type Target,
   withChange,
+  withoutMark,
   withProposedAnswer,
 } from "./marks.ts";
 
@@ -72,7 +73,7 @@ export function MarkBar({
     {
       id: "join",
       label: text("sheet.join"),
-      run: () => onChange(marks.filter((each) => each.markId !== markId)),
+      run: () => onChange(withoutMark(marks, mark)),
     },
   ];
   const help = (changes: Partial<Mark>) => {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { type Mark, newMark, removedIn } from "./marks.ts";
+import { asKind, type Mark, newMark, removedIn, withoutMark } from "./marks.ts";
 
 test("a mark counts as removed if the instructor took it out, and not if a proposal did", () => {
   const file = { strips: [], pages: [], figures: [] };
@@ -14,4 +14,31 @@ test("a mark counts as removed if the instructor took it out, and not if a propo
 test("a new mark doesn't get the id of a saved one that was removed", () => {
   const file = { strips: [], pages: [], figures: [] };
   assert.equal(newMark([], "problems", { at: 0, offset: 0 }, file, 3).markId, 4);
+});
+
+test("a new mark is of the kind that lines like its own have, and a removed part leaves its solution to the one before", () => {
+  const lines = ["1. Cubes", "(a) Weigh.", "Svar: 3 kg", "(ii) Measure.", "Svar: 1 m", "Balls"];
+  const strips = lines.map((text) => ({
+    text,
+    style: "plain" as const,
+    indent: 0,
+    markdown: "",
+    area: null,
+  }));
+  const file = { strips, pages: [], figures: [] };
+  const marks: Mark[] = [];
+  for (const [at, kind] of (["problem", "part", "solution"] as const).entries())
+    marks.push(asKind(marks, newMark(marks, "problems", { at, offset: 0 }, file, 0), kind, file));
+  for (const at of [3, 4, 5]) marks.push(newMark(marks, "problems", { at, offset: 0 }, file, 0));
+  assert.deepEqual(
+    marks.slice(3).map(({ kind }) => kind),
+    ["part", "solution", "problem"],
+  );
+
+  const joined = withoutMark(marks, marks[3] as Mark);
+  assert.deepEqual(
+    joined.flatMap(({ solves }) => solves || []),
+    [2, 2],
+  );
+  assert.deepEqual(removedIn([marks, joined]), [{ file: "problems", at: 3, kind: "part" }]);
 });

@@ -1,4 +1,5 @@
 /** Changes to the marks of a sheet. Marks are kept in reading order. */
+import { kindLike } from "../../../../../src/shared/sheets/first-words.ts";
 import { overlap, type Place } from "../../../../../src/shared/sheets/spans.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 
@@ -92,21 +93,37 @@ export function newMark(
     ...{ file: role, at, offset, kind: "skip", label: "", solves: 0 },
     ...{ area: null, hint: "", answer: "", proposedAnswer: "", isProposed: false, isDropped: false },
   };
-  return asKind(marks, blank, role === "problems" ? "problem" : "solution", file);
+  const inFile = marks.filter((mark) => mark.file === role);
+  const kind = role === "problems" ? (kindLike(at, inFile, file.strips) ?? "problem") : "solution";
+  return asKind(marks, blank, kind, file);
 }
 
 /** A mark that the instructor has changed is theirs, and no proposal replaces it. */
 export const withChange = (marks: readonly Mark[], changed: Mark): Mark[] =>
   marks.map((mark) => (mark.markId === changed.markId ? { ...changed, isProposed: false } : mark));
 
+/** The solutions and figures of a problem or part that is removed go to the one before it. */
+export function withoutMark(marks: readonly Mark[], { markId }: Mark): Mark[] {
+  const ids = targetsOf(marks).map((target) => target.markId);
+  const solves = ids[ids.indexOf(markId) - 1] ?? 0;
+  return marks.flatMap((mark) =>
+    mark.markId === markId ? [] : mark.solves === markId ? { ...mark, solves } : mark,
+  );
+}
+
 /** Where the marks were that the instructor has removed one by one. `history` has the marks after each change. */
 export function removedIn(history: readonly (readonly Mark[])[]): Pick<Mark, "file" | "at" | "kind">[] {
   return history.flatMap((marks, step) => {
     const before = history[step - 1] ?? [];
     if (marks.length !== before.length - 1) return [];
-    // Other changes make new objects.
-    const gone = before.filter((mark) => !marks.includes(mark));
-    return gone.length === 1 ? gone.map(({ file, at, kind }) => ({ file, at, kind })) : [];
+    const [gone, ...others] = before.filter(({ markId }) => marks.every((mark) => mark.markId !== markId));
+    // A proposal makes new objects of all marks.
+    const isProposal = before.some(
+      (mark) => mark !== gone && mark.solves !== gone?.markId && !marks.includes(mark),
+    );
+    return gone === undefined || others.length > 0 || isProposal
+      ? []
+      : { file: gone.file, at: gone.at, kind: gone.kind };
   });
 }
 

@@ -18,7 +18,11 @@ export function Warnings({ warnings, files, marks, lastId, onChange, onLeave }: 
   const targets = targetsOf(marks);
 
   function sentenceOf(warning: SheetWarning): string {
-    if (warning.kind === "cutFigure" || warning.kind === "figureInSolution")
+    if (
+      warning.kind === "cutFigure" ||
+      warning.kind === "figureInSolution" ||
+      warning.kind === "unmarkedSolution"
+    )
       return text(`sheet.warning.${warning.kind}`);
     if (warning.kind === "noSolution")
       return text("sheet.warning.noSolution", {
