@@ -176,8 +176,12 @@ test("points typed after a rubric was removed are saved, and Release warns of a 
   const { assignmentId, path } = await assignmentWithRubric(6);
   const call = (name: string, input: object) =>
     demo.call<{ version: number }>("ines", name, { assignmentId, ...input });
-  const program = { language: "python", tests: [{ name: "One", expected: "right", points: 6 }] };
-  await call("autograders.setTests", { version: 0, program });
+  const setTests = (version: number, expected: string) =>
+    call("autograders.setTests", {
+      version,
+      program: { language: "python", tests: [{ name: "One", expected, points: 6 }] },
+    });
+  await setTests(0, "first");
   async function submit(prints: string) {
     const uploadId = await uploadAs(demo, "lena", "main.py", Buffer.from(`<<<${prints}>>>`));
     const { version } = await demo.call<{ version: number }>("lena", "assignments.addDraftFile", {
@@ -186,10 +190,10 @@ test("points typed after a rubric was removed are saved, and Release warns of a 
     });
     await demo.call("lena", "assignments.submitDraft", { assignmentId, version });
   }
-  await call("assignments.updateAssignment", { version: 1, resubmission: "after_release" });
-  await submit("wrong");
+  await submit("first");
+  await submit("second");
   const ines = await demo.openAs("ines", `${path}/grade`);
-  await ines.getByText(say("grading.rubricWithTests", { points: 0 })).waitFor();
+  await ines.getByText(say("grading.rubricWithTests", { points: 6 })).waitFor();
   await ines.keyboard.press("1");
   await ines.getByLabel(say("grading.testsByHand")).fill("1");
   await saveGrade(ines);
@@ -199,7 +203,8 @@ test("points typed after a rubric was removed are saved, and Release warns of a 
   await ines.getByRole("textbox", { name: say("grading.points") }).fill("3");
   await saveGrade(ines);
 
-  await submit("right");
+  await setTests(1, "second");
+  await call("autograders.rerunTests", {});
   await ines.goto(path);
   await button(ines, say("work.step.release", { count: 1 })).click();
   await ines.getByText(say("scores.unapplied", { count: 1 })).waitFor();
