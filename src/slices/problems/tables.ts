@@ -113,7 +113,7 @@ export const problemsTables = declareTables({
 export type ProblemsTables = RowsOf<typeof problemsTables>;
 export type ProblemSheetsTable = ProblemsTables["problem_sheets"];
 /** What lists need of a sheet. */
-export type SheetSummary = Omit<ProblemSheetsTable, "marks" | "texts">;
+export type SheetSummary = Omit<ProblemSheetsTable, "last_mark_id" | "marks" | "texts">;
 export type ProblemFilesTable = ProblemsTables["problem_files"];
 export type ProblemsTable = ProblemsTables["problems"];
 export type ProblemAttemptsTable = ProblemsTables["problem_attempts"];
