@@ -88,9 +88,10 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
     const unmarked = own
       .filter(({ kind }) => kind !== "skip")
       .flatMap((span) =>
-        contentOf(strips, span).filter(
-          (piece) => firstWordOf(piece) === announcing && !(span.kind === "solution" && piece.at === span.at),
-        ),
+        contentOf(strips, span)
+          .filter(({ text }) => text !== "")
+          .slice(span.kind === "solution" ? 1 : 0)
+          .filter((piece) => firstWordOf(piece) === announcing),
       );
     return [
       ...leftOut,
@@ -123,5 +124,8 @@ function announcingWord(marks: readonly PlacedMark[], strips: readonly Strip[]):
     [...Map.groupBy(firstSteps, ({ at }) => firstWordOf(strips[at]))].find(
       ([each, alike]) => /\p{L}{4}/u.test(each) && alike.length > Math.max(1, firstSteps.length / 2),
     ) ?? [];
-  return word;
+  // An answer key can begin its solutions like the problems.
+  const problems = marks.filter(({ kind }) => kind === "problem");
+  const alike = problems.filter(({ at }) => firstWordOf(strips[at]) === word);
+  return 2 * alike.length > problems.length ? null : word;
 }

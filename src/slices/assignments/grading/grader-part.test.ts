@@ -87,3 +87,21 @@ test("a save gives the points that were entered, and saving them again changes n
     }
   assert(reached.size > forms.length);
 });
+
+test("under a rubric, a member's final points stay final when extra credit raises the maximum", () => {
+  const { member } = save({ points: 2, deducted: 1, own: 3 }, 1);
+  const grade = {
+    ...deduct(1, member.deductions?.applied ?? []),
+    levels: [],
+    rubricVersion: 1,
+    feedback: "",
+    addsToTests: true,
+    testsByHand: null,
+  };
+  const decision = { grade, waivesLateness: false, adjusted: new Map([["member", 3]]) };
+  const facts = { attempt: 1, testScore: 3, hundredthsMax: 4, groupPart: undefined, ownPart: member };
+  assert.partialDeepStrictEqual(graderPart(decision, "member", facts), {
+    hundredths: 3,
+    replaces_tests: true,
+  });
+});

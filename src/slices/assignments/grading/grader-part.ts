@@ -87,7 +87,8 @@ function partOf(
   // Points that the grader has left as they were are no new decision, so they stay what they were: final, or on top of the tests.
   // The sum stops at 0 and at the maximum, so a part on top can't always be calculated from the total.
   const wasOnTop = (stored: StoredPart) => isOnTop && !stored.replaces_tests;
-  const wasFinal = (stored: StoredPart) => hasPoints && stored.replaces_tests && stored.attempt === attempt;
+  const wasFinal = (stored: StoredPart) =>
+    (hasPoints || grade.addsToTests) && stored.replaces_tests && stored.attempt === attempt;
   const sumWith = (stored: StoredPart) => tests + startOf(stored);
   if (own !== undefined && ownPart !== undefined) {
     const total = own + deducted;

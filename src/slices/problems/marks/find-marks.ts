@@ -9,15 +9,7 @@ import { type Conventions, conventionsOf, lessonOf, solutionsUnderProblems } fro
 import { addFigures, withProposedAnswers } from "./finishing.ts";
 import { type Looks, sideOf } from "./looks.ts";
 import { createMarker, isOwn, type Marker } from "./marker.ts";
-import {
-  type FileRole,
-  firstStripOf,
-  type Mark,
-  nearestStripOf,
-  type Removed,
-  type SheetFiles,
-  spansIn,
-} from "./marks.ts";
+import { type FileRole, type Mark, nearestStripOf, type Removed, type SheetFiles, spansIn } from "./marks.ts";
 import { problemStarts, type Start, solutionIn, startsLike } from "./numbering.ts";
 import { beginningOf, type Opening } from "./openings.ts";
 import { addSolutions, solutionStarts } from "./pair-solutions.ts";
@@ -74,7 +66,7 @@ export function proposeMarks(given: SheetFiles, known: Known): Mark[] {
         mark.file === file && mark.kind === "part" && !mark.isProposed && mark.offset === 0 ? mark.at : [],
       ),
     ),
-    announced: new Set(file === "problems" ? announcing.map(({ at }) => at) : []),
+    announced: new Set(file === "problems" ? announcing.map((mark) => nearestStripOf(mark, strips)) : []),
   });
   const marker = createMarker(marks, files, {
     isKept: ({ file }) => file !== (only ?? file),
@@ -88,7 +80,9 @@ export function proposeMarks(given: SheetFiles, known: Known): Mark[] {
   });
   if (only === undefined) {
     const source = sourceOf("problems");
-    const apart = solutions.filter((mark) => mark.file === "problems" && !source.announced.has(mark.at));
+    const apart = solutions.filter(
+      (mark) => mark.file === "problems" && !source.announced.has(nearestStripOf(mark, strips)),
+    );
     // Only a numbered solution shows that what follows it isn't a problem after all.
     const isSure = ({ kind, isProposed }: Mark) =>
       kind === "problem" && (!isProposed || lesson?.convention !== "solution");
@@ -188,9 +182,9 @@ function startsOf({ strips, conventions }: Source, { marks, end, taught }: Probl
   const added = alike.filter((start) => !kept.some((mark) => nearestStripOf(mark, strips) === start.at));
   return [
     ...kept.map((mark) => ({
-      at: firstStripOf(mark),
+      at: nearestStripOf(mark, strips),
       label: mark.label,
-      rest: restAt(firstStripOf(mark)),
+      rest: restAt(nearestStripOf(mark, strips)),
       ...(isOwn(mark) && { ownId: mark.markId }),
     })),
     ...added,

@@ -5,16 +5,8 @@ import { warningsOf } from "#shared/sheets/warnings.ts";
 import { cutProblems } from "../sheets/cut-problems.ts";
 import { conventionsOf } from "./conventions.ts";
 import { proposeMarks } from "./find-marks.ts";
-import { Mark, type SheetFiles, type SheetText } from "./marks.ts";
-import { type Line, outlineText, pdfFiles } from "./testing.ts";
-
-/** Adds the instructor's mark at the line with this beginning, and takes the proposal. */
-function teach(files: SheetFiles, marks: readonly Mark[], begins: string, fields: Partial<Mark>): Mark[] {
-  const { file = "problems" } = fields;
-  const at = files[file].strips.findIndex(({ text }) => text.startsWith(begins));
-  const example = Mark.parse({ markId: 100 + marks.length, file, at, kind: "problem", ...fields });
-  return proposeMarks(files, { marks: [...marks, example], example });
-}
+import { Mark, type SheetText } from "./marks.ts";
+import { type Line, outlineText, pdfFiles, teach } from "./testing.ts";
 
 const idOf = (marks: readonly Mark[], label: string) =>
   marks.find((mark) => mark.label === label)?.markId ?? 0;
@@ -238,75 +230,4 @@ test("a cut can be at any height, and no text is shown that reaches beyond its p
   assert.deepEqual(cut({ at: 2 }, [0, 2, "Weigh $m$."]), ["![Weigh \\$m\\$.](image:0-40)", true]);
   for (const end of [2, 3])
     assert.doesNotMatch(String(cut({ at: 2 }, [0, end, "Weigh $m$. $m = 12$"])), /12|true/);
-});
-
-test("a part that the instructor finds inside a solution gets the solution that follows it", () => {
-  const files = pdfFiles([
-    ...["Problem 1", "(a) Take a cube.", "(i) Find its mass.", "Solution: 3 kg"],
-    ...["(ii) Find its volume.", "Solution: 1 liter", "(b) Take a ball.", "Solution: 2 kg"],
-    ...["Problem 2", "Find the time.", "Solution: 4 s"],
-  ]);
-  const marks = teach(files, proposeMarks(files, {}), "(ii)", { kind: "part", label: "ii" });
-  assert.equal(outlineText(marks), "1 a =a ii =ii b =b 2 =2");
-});
-
-const confirmed = (marks: readonly Mark[]) =>
-  marks.map((mark) => ({ ...mark, isProposed: mark.kind !== "problem" && mark.kind !== "part" }));
-
-test("a solution stays with its confirmed part, although the problem above has a part with that label", () => {
-  const files = pdfFiles([
-    ...["1. (a) Add.", "(b) Halve."],
-    ...["2. (a) Double.", "Solution: four", "(b) Square.", "Solution: nine"],
-  ]);
-  const marks = confirmed(proposeMarks(files, {}));
-  assert.deepEqual(proposeMarks(files, { marks }), marks);
-});
-
-test("a problem whose bar was moved a little gets no second bar", () => {
-  const files = pdfFiles(["Problem 1: Add.", "Problem 2: Halve.", "Problem 3: Double."]);
-  const marks = proposeMarks(files, {}).map((mark) =>
-    mark.label === "1" ? { ...mark, offset: 4, isProposed: false } : mark,
-  );
-  assert.deepEqual(proposeMarks(files, { marks }), marks);
-
-  const titled = pdfFiles(["Cubes", "Balls"].flatMap((text): Line[] => [{ text, style: "bold" }, "Weigh."]));
-  const moved = Mark.parse({ markId: 1, file: "problems", at: 1, offset: 16, kind: "problem", label: "7" });
-  assert.equal(outlineText(teach(titled, [moved], "Cubes", { label: "1" })), "1 7");
-});
-
-test("a part that was renamed and moved a little gets no second bar", () => {
-  const files = pdfFiles(["Problem 1", "(a) Add.", "Use a pen.", "(b) Halve.", "Problem 2"]);
-  const marks = confirmed(proposeMarks(files, {})).map((mark) =>
-    mark.label === "b" ? { ...mark, label: "Bonus", at: 2, offset: 16 } : mark,
-  );
-  assert.deepEqual(proposeMarks(files, { marks }), marks);
-});
-
-test("a new bar doesn't get the id of a saved one that was removed", () => {
-  const files = pdfFiles(["Problem 1", "(a) Add.", "(b) Halve.", "Problem 2"]);
-  const marks = [Mark.parse({ markId: 1, file: "problems", at: 0, kind: "problem", label: "1" })];
-  assert(proposeMarks(files, { marks, lastId: 2 }).every(({ markId }) => markId !== 2));
-});
-
-test("handwriting that is left out is listed, although a figure's frame touches it", () => {
-  const files = pdfFiles(["Problem 1", { text: "", drawing: 500 }, { text: "", drawing: 900 }]);
-  const area = { page: 1, left: 300, right: 400, top: 20, bottom: 42 };
-  const marks = [
-    { kind: "problem", at: 0, label: "1" },
-    { kind: "figure", at: 1, area, solves: 1 },
-    { kind: "skip", at: 2 },
-  ].map((mark, at) => Mark.parse({ markId: at + 1, file: "problems", ...mark }));
-  assert(warningsOf(marks, files).some(({ kind, at }) => kind === "leftOut" && at === 2));
-});
-
-test("a line that begins like the solutions is listed if it has no bar", () => {
-  const files = pdfFiles([
-    ...["Problem 1", "(i) Find its mass.", "Solution: 3 kg", "Now find its volume.", "Solution: 1 liter"],
-    ...["Problem 2", "Find the time.", "Solution: 4 s", "Problem 3", "Find the speed.", "Solution: 2 m/s"],
-  ]);
-  const listed = (marks: readonly Mark[]) =>
-    warningsOf(marks, files).flatMap(({ kind, at }) => (kind === "unmarkedSolution" ? at : []));
-  const marks = proposeMarks(files, {});
-  assert.deepEqual(listed(marks), [4]);
-  assert.deepEqual(listed(marks.filter(({ at }) => at !== 7)), [4, 7]);
 });

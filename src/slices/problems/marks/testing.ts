@@ -1,6 +1,7 @@
 /** Sheets for tests, without reading a file. */
 import type { Strip } from "#engines/documents/cutting/strips.ts";
-import type { Mark, SheetFiles } from "./marks.ts";
+import { proposeMarks } from "./find-marks.ts";
+import { Mark, type SheetFiles } from "./marks.ts";
 
 export type Line = string | Partial<Strip>;
 
@@ -28,4 +29,17 @@ export function outlineText(marks: readonly Mark[]): string {
     .filter(({ kind }) => kind !== "skip")
     .map(({ kind, label, solves }) => (kind === "solution" ? `=${labelOf(solves)}` : label))
     .join(" ");
+}
+
+/** Adds the instructor's mark at the line with this beginning, and takes the proposal. */
+export function teach(
+  files: SheetFiles,
+  marks: readonly Mark[],
+  begins: string,
+  fields: Partial<Mark>,
+): Mark[] {
+  const { file = "problems" } = fields;
+  const at = files[file].strips.findIndex(({ text }) => text.startsWith(begins));
+  const example = Mark.parse({ markId: 100 + marks.length, file, at, kind: "problem", ...fields });
+  return proposeMarks(files, { marks: [...marks, example], example });
 }
