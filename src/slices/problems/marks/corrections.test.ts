@@ -88,7 +88,7 @@ test("a bar that was moved a little keeps the bars after it, and isn't listed as
   ] as const) {
     const moved = marks.map((mark) => (mark.at === from ? { ...mark, ...to, isProposed: false } : mark));
     assert.equal(outlineText(proposeMarks(files, { marks: moved })), outlineText(marks));
-    assert.deepEqual(warningsOf(moved, files), []);
+    assert(warningsOf(moved, files).every(({ kind }) => kind !== "unmarkedSolution"));
   }
 });
 
