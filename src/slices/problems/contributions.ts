@@ -153,6 +153,7 @@ const sheets = part({
         activity_id: newIdIfCopied(row.activity_id),
         material_ids: sourceIds?.map((id) => newIdIfCopied(id) ?? "") ?? null,
         is_released: false,
+        last_mark_id: 0,
       };
       const state = row.job_token === null && !losesCover(row, newIdIfCopied) ? row.state : "draft";
       await tx
