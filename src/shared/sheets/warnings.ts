@@ -83,10 +83,10 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
         ? []
         : { kind: "cutFigure" as const, file, at, markId, figure };
     });
-    // Such a line is in a problem, or in a solution that has a further question before it.
+    // A line that begins like the solutions but has no bar is inside a problem, or follows a question that is inside a solution.
     const announcing = file === "problems" ? announcingWord(own, strips) : null;
     const unmarked = own
-      .filter(({ kind }) => kind !== "skip")
+      .filter(({ kind }) => announcing !== null && kind !== "skip")
       .flatMap((span) =>
         contentOf(strips, span)
           .filter(({ text }) => text !== "")

@@ -1,7 +1,7 @@
 /** How a sheet begins its problems, parts and solutions. It's learned from marks, so each sheet teaches the next. Pure. */
 import { contentOf, isBlank, type Span } from "#shared/sheets/spans.ts";
 import { joinedLooks, type Looks, looksOf } from "./looks.ts";
-import { firstStripOf, type Mark, type SheetFiles, spansIn } from "./marks.ts";
+import { type Mark, nearestStripOf, type SheetFiles, spansIn } from "./marks.ts";
 import { beginningOf, type Opening, openingOf } from "./openings.ts";
 
 /**
@@ -65,7 +65,8 @@ function usualLooks(marks: readonly Mark[], files: SheetFiles): Looks | null {
   const { strips } = files.problems;
   const spans = spansIn(marks, files).filter(({ kind }) => kind === "problem" || kind === "part");
   // A numbered line that continues colored text can be in a solution.
-  const firstLines = spans.map(firstStripOf).flatMap((at) => {
+  const firstLines = spans.flatMap((span) => {
+    const at = nearestStripOf(span, strips);
     const strip = strips[at];
     return strip === undefined || (strip.hue && strip.hue === strips[at - 1]?.hue) ? [] : strip;
   });

@@ -52,7 +52,7 @@ test("text after a solution introduces the next part, or is left out with its li
       `(b) ${question}`,
       blue("Three"),
     ],
-    ...["Problem 2", question, blue("Four"), "How to hand in your work:", "a) Scan it.", "b) Send it."],
+    ...["Problem 2", question, blue("Four"), "How to submit your work:", "a) Scan it.", "b) Send it."],
   ]);
   const marks = solve(files, 2);
   assert.equal(outlineText(marks), "1 a =a b =b 2 =2");

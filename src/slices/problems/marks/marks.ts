@@ -97,9 +97,6 @@ export const storedMarks = ({ marks }: { readonly marks: readonly Mark[] }): Mar
 export const lastMarkIdOf = (sheet: { readonly last_mark_id: number; readonly marks: readonly Mark[] }) =>
   Math.max(sheet.last_mark_id, ...sheet.marks.map(({ markId }) => markId));
 
-/** The first strip that a mark has whole. */
-export const firstStripOf = ({ at, offset }: Mark) => (offset > 0 ? at + 1 : at);
-
 export type SheetFiles = ByFile<StrippedFile>;
 
 /** The strip whose top is nearest to a mark. The instructor may have moved the mark a little higher or lower. */
