@@ -7,7 +7,14 @@ import { Box } from "#engines/documents/scans/geometry.ts";
 export const CutPicture = z.object({ name: z.string(), box: Box });
 
 /** The boxes of a choice question, as they were read. */
-export const Reading = z.object({ questionId: z.string(), marked: z.array(z.int()), isSure: z.boolean() });
+export const Reading = z.object({
+  questionId: z.string(),
+  marked: z.array(z.int()),
+  isSure: z.boolean(),
+  /** How much of the fullest box is covered with ink, from 0 to 1. Pages that 0.4 read don't have it. */
+  coverage: z.number().optional(),
+});
+export type Reading = z.output<typeof Reading>;
 
 export const PageNote = z
   .strictObject({

@@ -57,10 +57,14 @@ function drawn(markOf: (at: number) => Mark): Pixels {
 
 const [blank, blurred] = [drawn(() => outline(0.4)), drawn(() => outline(1))];
 
+function readingOf(...marks: Mark[]) {
+  const scan = drawn((at) => both(outline(0.4), marks[at] ?? none));
+  return readBoxes({ scan, blank, blurred, point }, boxes, sizeOf(scan));
+}
+
 /** The boxes that count, or null if a person has to look. */
 function read(...marks: Mark[]): number[] | null {
-  const scan = drawn((at) => both(outline(0.4), marks[at] ?? none));
-  const { marked, isSure } = readBoxes({ scan, blank, blurred, point }, boxes, sizeOf(scan));
+  const { marked, isSure } = readingOf(...marks);
   return isSure ? marked : null;
 }
 
@@ -104,4 +108,10 @@ test("a box that was erased goes to a person", () => {
   assert.equal(read(filled(6, 205)), null);
   assert.equal(read(filled(), none, filled(6, 205)), null);
   assert.equal(read(cross(), none, cross(5, 205)), null);
+});
+
+test("a reading says how much of its fullest box is covered", () => {
+  assert.equal(readingOf().coverage, 0);
+  assert.ok(readingOf(cross()).coverage < 0.5);
+  assert.equal(readingOf(cross(), filled()).coverage, 1);
 });

@@ -88,6 +88,8 @@ export interface Marked {
   readonly marked: number[];
   /** False if a person should look: a faint mark, marks of two kinds, none at all, one that is crossed out, or writing next to them. */
   readonly isSure: boolean;
+  /** How much of the fullest box is covered with ink, from 0 to 1. A cross covers about 0.3. */
+  readonly coverage: number;
 }
 
 /** A cross with a thick pen can cover most of a small box, and so can a scribble. */
@@ -205,7 +207,7 @@ export function readBoxes(overlay: Overlay, boxes: readonly Box[], region: Box):
     // A faint mark could be a streak, which goes on outside its box.
     (Math.min(...darks) < 0.14 ? elsewhere.faint : elsewhere.dark) <
       20 * point ** 2 + 0.0005 * elsewhere.free;
-  return { marked, isSure };
+  return { marked, isSure, coverage: Math.round(100 * Math.max(0, ...faints)) / 100 };
 }
 
 /** `columns` has the cells for 0 to 9 of each digit. Returns an empty text unless every digit is clear. */

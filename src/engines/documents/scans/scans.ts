@@ -1,6 +1,7 @@
 /** Prints copies of an exam, and reads them again from scans. Each function runs a process of the reader, and throws `UnreadableFile`. */
 import { devNull } from "node:os";
 import type { DocumentReader } from "../port.ts";
+import type { Marked } from "./boxes.ts";
 import type { Affine, Box } from "./geometry.ts";
 import type { BlankPage, NumberGrid } from "./sheet.ts";
 
@@ -130,7 +131,7 @@ export interface CutOrder {
 export interface CutPage {
   /** JPEG files: `page`, `name` and the regions, each with the part of the page that it shows. */
   readonly pictures: { readonly name: string; readonly box: Box; readonly jpeg: Uint8Array }[];
-  readonly choices: { readonly questionId: string; readonly marked: number[]; readonly isSure: boolean }[];
+  readonly choices: ({ readonly questionId: string } & Marked)[];
   /** Empty if it wasn't filled in clearly. */
   readonly studentNumber: string;
 }

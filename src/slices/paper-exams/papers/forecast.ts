@@ -4,9 +4,10 @@ import type { ForecastPoints, GradeForecast } from "#kernel/contributions/grade-
 import { loadAnswerScores } from "#slices/grading/api.ts";
 import { questionsOf } from "../exam/exams.ts";
 import type { Db, ExamRow, PaperRow } from "../tables.ts";
+import { automaticPoints } from "./automatic-points.ts";
 import { isPlaced, papersByStudent, papersOf } from "./papers.ts";
 import { scaledAnswer } from "./scaled-answer.ts";
-import { automaticPoints, totalOf } from "./settle.ts";
+import { totalOf } from "./settle.ts";
 
 /** The paper that counts for each student, by the student's id, if it was returned. */
 export async function returnedPapers(db: Db, exam: Pick<ExamRow, "id">): Promise<[string, PaperRow][]> {

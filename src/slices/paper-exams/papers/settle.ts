@@ -10,7 +10,8 @@ import { examById, questionsOf } from "../exam/exams.ts";
 import { ofOwner, paperFiles } from "../files.ts";
 import { placeOf, writeAnswer } from "../grading/scores.ts";
 import { isHomework } from "../policy.ts";
-import type { AnswerRow, Db, PageRow, PaperRow, QuestionRow, Writing } from "../tables.ts";
+import type { AnswerRow, Db, PageRow, PaperRow, Writing } from "../tables.ts";
+import { automaticPoints } from "./automatic-points.ts";
 import { paperEventData } from "./hidden-names.ts";
 import {
   isIncomplete,
@@ -73,23 +74,6 @@ export async function reopenAnswers(step: Writing, paperId: string, page: PageRo
   for (const answer of graded)
     if (shown.some(({ id }) => id === answer.question_id))
       await writeAnswer(step, answer, { score: null, columns: ungraded });
-}
-
-/** What the boxes earn. Null if a person has to look. */
-export function automaticPoints(question: QuestionRow, pages: readonly PageRow[]): number | null {
-  const reading = pages
-    .flatMap(({ readings }) => readings)
-    .find(({ questionId }) => questionId === question.id);
-  const { correct } = question;
-  if (
-    correct.length === 0 ||
-    !reading?.isSure ||
-    pages.some((page) => page.question_ids.includes(question.id))
-  )
-    return null;
-  // One mark too many is often a correction.
-  if (reading.marked.length > correct.length) return null;
-  return isSameJson(reading.marked, correct) ? question.hundredths_max : 0;
 }
 
 /** A paper only has points once all its questions have. */
