@@ -109,6 +109,7 @@ test("tests are imported and recorded after the rubric, a student chooses the fi
 
   await ines.goto(`${path}/grade`);
   await ines.getByRole("textbox", { name: "echo.py" }).focus();
+  await ines.getByRole("radio", { name: say("grading.levelPoints", { count: 4, points: 4 }) }).waitFor();
   await ines.keyboard.press("1");
   await ines.getByLabel(say("grading.testsByHand")).fill("5");
   await saveGrade(ines);
@@ -136,7 +137,7 @@ test("leaving the page cancels a recording", async () => {
   ]);
 });
 
-test("Release warns of a grade without tests, without their score, or with an old one", async () => {
+test("Release warns of a grade without tests, without their score, or with an old one, which the tests' page offers to update", async () => {
   const { assignmentId, path } = await assignmentWithRubric(6);
   const uploadId = await uploadAs(demo, "lena", "work.zip", await zipOf({ "a.py": "<<<1>>>", "b.py": "" }));
   const { version } = await demo.call<{ version: number }>("lena", "assignments.addDraftFile", {
@@ -170,6 +171,12 @@ test("Release warns of a grade without tests, without their score, or with an ol
   await grader.getByText(say("grading.draft"), { exact: true }).waitFor();
   await setTests(2, "3");
   await warning("outdated");
+
+  await ines.goto(`${path}/tests`);
+  const outdated = ines.getByText(say("scores.outdated", { count: 1 }));
+  await outdated.waitFor();
+  await button(ines, say("scores.rerun")).click();
+  await outdated.waitFor({ state: "hidden" });
 });
 
 test("points typed after a rubric was removed are saved, and Release warns of a later attempt's score", async () => {

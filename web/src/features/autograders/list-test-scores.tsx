@@ -13,10 +13,11 @@ import { Button } from "../../ui/button.tsx";
 import { ConfirmDialog } from "../../ui/dialog.tsx";
 import { Badge } from "../../ui/elements.tsx";
 import { limitOf } from "../../ui/forms/form-for.ts";
-import { ErrorNotice, Notice } from "../../ui/notice.tsx";
+import { Notice } from "../../ui/notice.tsx";
 import { Table } from "../../ui/table.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import { RerunButton } from "./rerun.tsx";
 import type { TestsProps } from "./tests-frame.tsx";
 import "./messages.ts";
 
@@ -54,7 +55,6 @@ function Actions({
   needsRubric,
 }: ScoresProps & { readonly needsRubric: boolean }) {
   const { look } = useActivityPage();
-  const rerun = useCommand("autograders.rerunTests");
   const apply = useCommand("autograders.applyTestScores");
   const [asked, setAsked] = useState<readonly { submissionId: string; newGrade: number }[] | null>(null);
   const changes = scores.flatMap(({ submissionId, newGrade, hasMoreTime }) =>
@@ -87,19 +87,12 @@ function Actions({
       {outdated > 0 && <Notice tone="warm">{text("scores.outdated", { count: outdated })}</Notice>}
       {failed > 0 && <Notice tone="warm">{text("scores.failed", { count: failed })}</Notice>}
       {leftOut > 0 && <Notice>{text("scores.leftOut", { count: leftOut })}</Notice>}
-      <ErrorNotice error={rerun.error} />
       <div className="row">
         <IfOpen>
           <Button look={look} isDisabled={changes.length === 0} onPress={() => setAsked(changes)}>
             {text("scores.apply")}
           </Button>
-          <Button
-            icon="again"
-            isPending={rerun.isPending}
-            onPress={() => void rerun.run({ assignmentId }).catch(() => undefined)}
-          >
-            {text("scores.rerun")}
-          </Button>
+          <RerunButton assignmentId={assignmentId} />
         </IfOpen>
         <span className="soft" role="status">
           {waiting > 0

@@ -6,6 +6,7 @@ import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
+import { OutdatedScores } from "./rerun.tsx";
 import type { TestsProps } from "./tests-frame.tsx";
 
 /** For an autograder, only a trial can tell. Null without one. */
@@ -71,6 +72,7 @@ export function Warnings({ assignment, tests }: TestsProps) {
   return (
     <>
       {assignment.state !== "published" && <Notice>{text("tests.draft")}</Notice>}
+      <OutdatedScores assignmentId={assignmentId} />
       <RubricWarning assignment={assignment} tests={tests} />
       {!rubric && points !== null && points !== pointsMax && (
         <Notice title={text("tests.otherMax", { points: pointsText(points), max: pointsText(pointsMax) })}>

@@ -29,7 +29,7 @@ export function CommentLibrary({ feedback, onAdd }: CommentLibraryProps) {
                 {comment}
               </button>
               <IconButton
-                icon="close"
+                icon="trash"
                 label={text("grading.commentRemove", { comment: comment.slice(0, 60) })}
                 onPress={() => void remove.run({ commentId }).catch(() => undefined)}
               />

@@ -94,9 +94,11 @@ export function RubricLevels({ rubric, chosen, isRequired, onChange, adviceFor, 
                 <span className="grow">
                   <span className="row row-apart">
                     <span>
-                      <span className="level-key number">{index + 1}</span> {level.title}
+                      <kbd className="level-key">{index + 1}</kbd> {level.title}
                     </span>
-                    <span className="number">{pointsText(level.points)}</span>
+                    <span className="number">
+                      {text("grading.levelPoints", { count: level.points, points: pointsText(level.points) })}
+                    </span>
                   </span>
                   {showsDescriptions && level.description !== "" && (
                     <span className="faint rubric-text">{level.description}</span>

@@ -52,7 +52,7 @@ export function AnnotationRow(props: AnnotationRowProps) {
         </span>
       </button>
       {onRemove !== null && (
-        <IconButton icon="close" label={text("notes.remove", { number })} onPress={onRemove} />
+        <IconButton icon="trash" label={text("notes.remove", { number })} onPress={onRemove} />
       )}
       {refusal !== undefined && (
         <p className="field-error" role="alert">

@@ -33,7 +33,7 @@ export function LineNote({ annotation, lines, refusal, onEdit, onRemove, editor 
           <IconButton icon="edit" label={text("code.edit", { line: lines.last })} onPress={onEdit} />
         )}
         {onRemove !== null && (
-          <IconButton icon="close" label={text("code.remove", { line: lines.last })} onPress={onRemove} />
+          <IconButton icon="trash" label={text("code.remove", { line: lines.last })} onPress={onRemove} />
         )}
       </div>
       {shape.kind === "drawing" && <Stroke coordinates={shape.coordinates} />}

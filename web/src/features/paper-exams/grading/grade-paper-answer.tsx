@@ -216,7 +216,7 @@ function Desk(props: GradeAnswerProps & { readonly onReset: () => void }) {
                       onChange={(written) => setNotes(notes.with(at, { ...note, text: written }))}
                     />
                     <IconButton
-                      icon="close"
+                      icon="trash"
                       label={text("paper.removeNote", { number: label })}
                       onPress={() => setNotes(notes.toSpliced(at, 1))}
                     />

@@ -47,7 +47,7 @@ export function GenerationList({
             </div>
             <IfOpen>
               <IconButton
-                icon="close"
+                icon="trash"
                 label={text("generation.deleteNamed", { title: each.title })}
                 onPress={() => setDeleting(each)}
               />

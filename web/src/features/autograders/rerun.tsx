@@ -1,0 +1,46 @@
+/** Runs the tests again on all submissions. It's offered with the scores, and next to tests that were changed. */
+import { useCommand, useRead } from "../../client/data.ts";
+import { IfOpen } from "../../shared/course/if-open.tsx";
+import { Button } from "../../ui/button.tsx";
+import { ErrorNotice, Notice } from "../../ui/notice.tsx";
+import { text } from "../../ui/text.ts";
+import { toast } from "../../ui/toast.tsx";
+import "./messages.ts";
+
+interface RerunProps {
+  readonly assignmentId: string;
+}
+
+export function RerunButton({ assignmentId }: RerunProps) {
+  const rerun = useCommand("autograders.rerunTests");
+  const start = () =>
+    rerun.run({ assignmentId }).then(
+      () => toast(text("scores.rerunStarted")),
+      () => undefined,
+    );
+  return (
+    <>
+      <Button icon="again" isPending={rerun.isPending} onPress={() => void start()}>
+        {text("scores.rerun")}
+      </Button>
+      <ErrorNotice error={rerun.error} />
+    </>
+  );
+}
+
+/** Shows nothing unless some scores are from an earlier version of the tests. */
+export function OutdatedScores({ assignmentId }: RerunProps) {
+  const scores = useRead("autograders.listTestScores", { assignmentId }).data?.scores ?? [];
+  const count = scores.filter(({ isOutdated }) => isOutdated).length;
+  if (count === 0) return null;
+  return (
+    <Notice tone="warm">
+      <p>{text("scores.outdated", { count })}</p>
+      <IfOpen>
+        <div className="row">
+          <RerunButton assignmentId={assignmentId} />
+        </div>
+      </IfOpen>
+    </Notice>
+  );
+}
