@@ -1,9 +1,9 @@
 /** Runs each container as a Job, in a namespace whose network policies the chart has made. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { Unavailable } from "../../errors.ts";
-import { requireSuccess } from "../command.ts";
+import { collectOutput, requireSuccess } from "../command.ts";
 import { type Container, type ContainerEngine, type ContainerSpec, processMebibytes } from "../engine.ts";
-import { diskMebibytes, type Execution, outputBytesMax, processesMax, SandboxLimit } from "../port.ts";
+import { diskMebibytes, type Execution, processesMax, SandboxLimit } from "../port.ts";
 import type { Exec, KubernetesApi } from "./api.ts";
 import { type Job, startJob } from "./job.ts";
 import { layerMebibytesMax, layerScripts, layersIn } from "./layers.ts";
@@ -40,23 +40,10 @@ function commandsIn(api: KubernetesApi, job: Job, limits: string, signal: AbortS
   let exceeded: "memory" | "disk" | null = null;
 
   async function exec(script: string, options: RunOptions & Streams): Promise<Execution> {
-    const {
-      args = [],
-      stdin = "",
-      input = [],
-      seconds = 120,
-      bytesMax = outputBytesMax,
-      keepsEnd,
-      write,
-    } = options;
+    const { args = [], stdin = "", input = [], seconds = 120, write } = options;
     const stop = new AbortController();
-    const texts = { stdout: Buffer.alloc(0), stderr: Buffer.alloc(0) };
-    const ended = (ending: Execution["ending"], status: number) => ({
-      ending,
-      status,
-      stdout: String(texts.stdout),
-      stderr: String(texts.stderr),
-    });
+    const output = collectOutput(options);
+    const ended = (ending: Execution["ending"], status: number) => ({ ending, status, ...output.texts() });
     async function* allInput() {
       yield Buffer.from(`${limits} exec sh -c ${[script, "sh", ...args].map(quoted).join(" ")}\n`);
       yield typeof stdin === "string" ? Buffer.from(stdin) : stdin;
@@ -64,9 +51,7 @@ function commandsIn(api: KubernetesApi, job: Job, limits: string, signal: AbortS
     }
     const onOutput: Exec["onOutput"] = (stream, chunk) => {
       if (write !== undefined && stream === "stdout") return write(chunk);
-      const all = Buffer.concat([texts[stream], chunk]);
-      texts[stream] = keepsEnd ? all.subarray(-bytesMax) : all.subarray(0, bytesMax);
-      return all.length > bytesMax && !keepsEnd ? stop.abort("output") : undefined;
+      return output.add(stream, chunk) ? undefined : stop.abort("output");
     };
     const timer = setTimeout(() => stop.abort("time"), 1_000 * seconds);
     try {

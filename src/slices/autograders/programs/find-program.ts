@@ -1,11 +1,13 @@
 /** Which of a submission's files is the program. The page before submitting and the run both ask here. */
 
+import { isUtf8 } from "node:buffer";
 import { basename, extname } from "node:path/posix";
 import { languages } from "#engines/sandbox/languages.ts";
 import { isFolder, type NamedFile, UnusableFiles, withoutTopFolder } from "#engines/sandbox/pack-files.ts";
 import type { ProgrammingLanguage } from "#engines/sandbox/port.ts";
 import { translatable } from "#shared/languages.ts";
 import { isInHiddenFolder } from "#shared/left-out-files.ts";
+import { decodeText } from "#shared/text/text-kinds.ts";
 import type { ProgramTests } from "../stored-values.ts";
 
 /** They are read in the server's own process, and are the arguments of a compiler. */
@@ -39,6 +41,16 @@ const stemOf = (path: string) =>
 export const isSource = (language: ProgrammingLanguage, file: NamedFile) =>
   !isFolder(file) && languages[language].endings.includes(extname(file.path));
 
+export const isHeader = ({ path }: NamedFile) => /\.h(pp|h)?$/.test(path);
+
+/** Editors on Windows also save code in other encodings, and the compilers here expect UTF-8. */
+function inUtf8(language: ProgrammingLanguage, file: NamedFile): NamedFile {
+  const isCompiled =
+    languages[language].compile !== undefined && (isSource(language, file) || isHeader(file));
+  if (!isCompiled || file.content.length > compiledBytesMax || isUtf8(file.content)) return file;
+  return { ...file, content: Buffer.from(decodeText(file.content)) };
+}
+
 export interface FoundProgram {
   readonly files: readonly NamedFile[];
   /** If the folder around the files is a Python package: its modules under their full paths, so that it can import itself. */
@@ -55,7 +67,7 @@ export function findProgram(
   { language, mainFile, isForFunction }: Pick<ProgramTests, "language" | "mainFile" | "isForFunction">,
   chosen: string | null = null,
 ): FoundProgram {
-  const own = submitted.filter(({ path }) => !isInHiddenFolder(path));
+  const own = submitted.filter(({ path }) => !isInHiddenFolder(path)).map((file) => inUtf8(language, file));
   const isPackage = own.some(({ path }) => /^[^/]+\/__init__\.py$/.test(path));
   const files = withoutTopFolder(own);
   const packageFiles = isPackage && files !== own ? own.filter(({ path }) => path.endsWith(".py")) : [];

@@ -6,7 +6,7 @@ import type { ProgrammingLanguage, ProgramOrder } from "#engines/sandbox/port.ts
 import { translatable } from "#shared/languages.ts";
 import type { ProgramTests } from "../stored-values.ts";
 import { callers } from "./calls.ts";
-import { depthOf, type FoundProgram, hasEntry, isSource } from "./find-program.ts";
+import { depthOf, type FoundProgram, hasEntry, isHeader, isSource } from "./find-program.ts";
 import { javaNamesOf } from "./java-names.ts";
 import { promptMarker, pythonDriver } from "./python-driver.ts";
 
@@ -65,7 +65,6 @@ function sourcesToTry(
   return [...new Map(lists.map((list) => [list.length, list])).values()];
 }
 
-const isHeader = ({ path }: NamedFile) => /\.h(pp|h)?$/.test(path);
 const headerFoldersMax = 20;
 
 /** Tells the compiler where the student's own headers or classes are, as their build tool would. */

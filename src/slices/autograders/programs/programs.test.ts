@@ -36,6 +36,19 @@ test("functions aren't assumed to be in main, and too much code is refused befor
   assert.throws(() => findProgram([...files, ...files], tests), /too much code/);
 });
 
+test("code in an encoding of Windows is compiled as UTF-8, and its data files stay as they are", () => {
+  const code = "// Gómez\nint main() {}";
+  const contents = [Buffer.from(code, "latin1"), Buffer.from(`\ufeff${code}`, "utf16le")];
+  for (const content of contents) {
+    const submitted = ["main.c", "main.h", "names.txt"].map((path) => ({ path, content }));
+    const { files } = findProgram(submitted, { language: "c", mainFile: "" });
+    assert.deepEqual(
+      files.map((file) => file.content),
+      [Buffer.from(code), Buffer.from(code), content],
+    );
+  }
+});
+
 test("Java starts the class that has the main method", () => {
   const source = `package a.b; /* public class No { */ public final class Shapes { class Inner {} }
     class Start { String s = "}"; static class App { public static void main (String[] x) {} } }`;

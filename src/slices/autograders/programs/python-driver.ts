@@ -21,6 +21,7 @@ class Shell:
         self.flags = ast.PyCF_ALLOW_TOP_LEVEL_AWAIT
         self.cells = 0
         self.goes_on = False
+        self.displayed = []
 
     def getoutput(self, command, shell="sh"):
         if re.search(r"\b(pip3?|conda|apt|apt-get)\b.*\binstall\b", command):
@@ -127,7 +128,7 @@ sys.excepthook = lambda _type, error, _traceback: report(error)
 def open_shell(name):
     shell = Shell(name)
     builtins.get_ipython = lambda: shell
-    builtins.display = lambda *values, **options: print("".join(repr(each) + "\n" for each in values if each is not None), end="")
+    builtins.display = lambda *values, **options: shell.displayed.extend(repr(each) for each in values if each is not None)
     if importlib.util.find_spec("IPython") is None:
         # There is no screen, so pictures and the like are skipped.
         screen = types.ModuleType("IPython")
@@ -146,10 +147,13 @@ class Output(io.TextIOWrapper):
         return super().write(text)
 
 def run_notebook(path):
-    """Jupyter shows a cell's last value. That only counts as output if nothing is printed, or looking at a value would fail a test."""
+    """Jupyter shows what is displayed, and a cell's last value. They only count as output if nothing is printed, or looking at a value would fail a test."""
     sys.stdout = output = Output(sys.stdout.buffer, encoding="utf-8")
-    value = open_shell("__main__").load(path)
-    if value is not None and not output.is_used: print(value)
+    shell = open_shell("__main__")
+    value = shell.load(path)
+    if output.is_used: return
+    if shell.displayed: print(*shell.displayed, sep="\n")
+    elif value is not None: print(value)
 
 def plain(value):
     if isinstance(value, dict): return {key: plain(each) for key, each in value.items()}

@@ -140,6 +140,15 @@ export const rightPrograms: Readonly<Record<string, RightProgram>> = {
       ).join(""),
     },
   },
+  "a notebook that displays a value before it prints the answer": {
+    language: "python",
+    files: notebook("display([1])", `print(${sum})`),
+  },
+  "a notebook that only displays the answer": { language: "python", files: notebook(`display(${sum})`) },
+  "a megabyte of debugging output on standard error": {
+    language: "python",
+    files: { "a.py": `import sys\nprint('x' * 10**6, file=sys.stderr)\nprint(${sum})` },
+  },
   "a Python function above a loop that asks again": {
     language: "python",
     isForFunction: true,
