@@ -3,20 +3,15 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { conventionsOf } from "./conventions.ts";
 import { proposeMarks } from "./find-marks.ts";
-import { Mark, type SheetFiles } from "./marks.ts";
-import { type Line, outlineText, pdfFiles } from "./testing.ts";
+import type { Mark, SheetFiles } from "./marks.ts";
+import { type Line, outlineText, pdfFiles, teach } from "./testing.ts";
 
 const ink = { text: "", drawing: 2_000 };
 const blue = (text: string) => ({ text, hue: 5 });
 const question = "Find the mass of the cube.";
 
-/** Marks the line `at` as the solution to what is above it, and takes the proposal. */
-function solve(files: SheetFiles, at: number): Mark[] {
-  const found = proposeMarks(files, {});
-  const solves = found.findLast((mark) => mark.at < at)?.markId;
-  const example = Mark.parse({ markId: 100, file: "problems", at, kind: "solution", solves });
-  return proposeMarks(files, { marks: [...found, example], example });
-}
+const solve = (files: SheetFiles, at: number) =>
+  teach(files, proposeMarks(files, {}), at, { kind: "solution" });
 
 const placesOf = (marks: readonly Mark[], kind: Mark["kind"]) =>
   marks.flatMap((mark) => (mark.kind === kind ? mark.at : []));

@@ -2,6 +2,7 @@
 
 import type { Strip } from "#engines/documents/cutting/strips.ts";
 import { inAnyLanguage } from "#engines/text-analysis/languages.ts";
+import { romans } from "#shared/sheets/labels.ts";
 import { beginningOf, type Opening } from "./openings.ts";
 
 /** A strip that begins with a number. */
@@ -217,8 +218,6 @@ export function partLabelIn(text: string, problemLabel: string): string | null {
     );
   return own?.[1] ?? own?.[2] ?? found?.[1] ?? null;
 }
-
-const romans = ["i", "ii", "iii", "iv", "v", "vi", "vii", "viii", "ix", "x"];
 
 /** The label of the next part. Without any so far, null. */
 export function nextPartLabel(labels: readonly string[]): string | null {

@@ -2,51 +2,19 @@
  * Learns from one line how its siblings begin. It knows no words and no way of numbering: "1-", "Oppgave 2.3" and a blue
  * paragraph are all only compared with the example. Pure.
  */
-import { foldText } from "#base/folding.ts";
 import type { Strip } from "#engines/documents/cutting/strips.ts";
+import { type Beginning, type Likeness, shapeOf } from "#shared/sheets/first-words.ts";
 
 /** What lines that begin alike have in common. */
 export interface Opening {
-  /** `number`: the same words and signs around a number or letter. `word`: the same first word. `look`: only the same look. */
-  readonly by: "number" | "word" | "look";
+  readonly by: Likeness;
   /** Such as "aufgabe 0.0", "a)" or "sol". */
   readonly shape: string;
   readonly example: Strip;
 }
 
-/** The number or letter of a line, which can be empty, and what follows it. */
-export interface Beginning {
-  readonly label: string;
-  readonly rest: string;
-}
-
-/** A letter only counts with a sign after it, or "A train" would begin a series. */
-const numbered =
-  /^(?<lead>[^\p{L}\p{N}]{0,3})(?<words>(?:\p{L}{1,20}[.°º]? ?[#№-]? ?){0,3}?)\(?(?<label>\d{1,3}(?:\.\d{1,3}){0,2}(?!\d|,\d)|(?<!\p{L})(?:[IVX]{2,5}|[ivx]{2,5}|\p{L})(?= ?[^\p{L}\p{N}\s'’,=(]|$))(?<close>(?: ?[.):\]/°º–—-]){0,3})(?<rest>.*)/su;
-const firstWord = /^(?<word>[^\p{L}\p{N}\s]|\p{L}{1,30})(?<close> ?[.:)–—-]|$)?(?<rest>.*)/su;
 /** A share of the width. Numbers with two digits stick out, and handwriting drifts. */
 const indentTolerance = 0.026;
-
-function shapeOf(text: string, by: Opening["by"]): (Beginning & { readonly shape: string }) | null {
-  const line = text.slice(0, 200).trim();
-  if (by === "look") return { shape: "", label: "", rest: line };
-  const found = (by === "number" ? numbered : firstWord).exec(line)?.groups;
-  if (found === undefined) return null;
-  const { lead = "", words = "", word = "", label = "", close, rest = "" } = found;
-  if (by === "word") {
-    const isSetOff = close !== undefined || !/\p{L}/u.test(word);
-    return { shape: `${foldText(word)}${isSetOff ? ":" : ""}`, label, rest: rest.trim() };
-  }
-  const letters = foldText(words).replaceAll(/\P{L}/gu, "");
-  const counter = /\d/.test(label)
-    ? label.replaceAll(/\d+/g, "0")
-    : label === label.toLowerCase()
-      ? "a"
-      : "A";
-  // People type "1.", "1-" and "1.-" on the same sheet.
-  const sign = letters !== "" || !close ? "" : close.includes(")") ? ")" : ".";
-  return { shape: `${lead.replaceAll(/[\s(]/g, "")}${letters} ${counter}${sign}`, label, rest: rest.trim() };
-}
 
 function looksLike(strip: Strip, { by, shape, example }: Opening): boolean {
   const isAligned =

@@ -31,15 +31,20 @@ export function outlineText(marks: readonly Mark[]): string {
     .join(" ");
 }
 
-/** Adds the instructor's mark at the line with this beginning, and takes the proposal. */
+/**
+ * Adds the instructor's mark at a line, given by its index or its beginning, and takes the proposal. A solution belongs to what is
+ * above it, unless `fields` say otherwise.
+ */
 export function teach(
   files: SheetFiles,
   marks: readonly Mark[],
-  begins: string,
+  line: number | string,
   fields: Partial<Mark>,
 ): Mark[] {
   const { file = "problems" } = fields;
-  const at = files[file].strips.findIndex(({ text }) => text.startsWith(begins));
-  const example = Mark.parse({ markId: 100 + marks.length, file, at, kind: "problem", ...fields });
+  const at =
+    typeof line === "number" ? line : files[file].strips.findIndex(({ text }) => text.startsWith(line));
+  const solves = fields.kind === "solution" ? marks.findLast((mark) => mark.at < at)?.markId : 0;
+  const example = Mark.parse({ markId: 100 + marks.length, file, at, kind: "problem", solves, ...fields });
   return proposeMarks(files, { marks: [...marks, example], example });
 }

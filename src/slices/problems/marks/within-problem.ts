@@ -1,5 +1,6 @@
 /** Finds the parts and solutions inside one problem. Pure. */
 import type { Strip } from "#engines/documents/cutting/strips.ts";
+import { labelsAfter } from "#shared/sheets/labels.ts";
 import type { Convention } from "./conventions.ts";
 import { isGrayInk, sideOf } from "./looks.ts";
 import type { Found, Mark } from "./marks.ts";
@@ -66,7 +67,7 @@ function labelLike(opening: Opening, { strip, text, parts }: Line): string | nul
 function marksLabeledBy(
   labelIn: (line: Line) => string | null,
   source: Source,
-  { at: first, rest }: Start,
+  { at: first, label: problemLabel, rest }: Start,
   end: number,
 ): Found[] {
   const { strips } = source;
@@ -75,6 +76,8 @@ function marksLabeledBy(
   const solved: string[] = [];
   /** The last announcement of a solution, while we are in that solution. */
   let solution: Found | null = null;
+  /** The labels that would continue a part of the instructor's that lies outside the numbering. */
+  let continuing: string[] = [];
   for (let at = first; at < end; at++) {
     const strip = strips[at];
     if (strip === undefined) break;
@@ -95,6 +98,7 @@ function marksLabeledBy(
     }
     if (kept !== undefined) continue;
     const side = sideOf(strip, source.conventions.looks);
+    const printed = label ?? partLabelIn(text, problemLabel) ?? "";
     if (
       solution !== null &&
       parts.length > 1 &&
@@ -115,9 +119,11 @@ function marksLabeledBy(
       parts.push(label);
       found.push({ at, kind: "part", label });
       solution = null;
-    } else if (source.ownParts.has(at)) {
+      continuing = [];
+    } else if (source.ownParts.has(at) || (side !== "solution" && continuing.includes(printed))) {
       // The instructor's part can lie outside the numbering, as (ii) does inside part a. It keeps the label that they gave it.
-      found.push({ at, kind: "part", label: `at ${at}` });
+      found.push({ at, kind: "part", label: source.ownParts.has(at) ? `at ${at}` : printed });
+      continuing = source.parts === null ? labelsAfter(printed) : [];
       solution = null;
     }
   }
