@@ -27,7 +27,13 @@ export async function buildProblem(
       .insertInto("problem_sheets")
       .values({
         ...{ id: sheetId, course_id: courseId, title: "Sheet 1", module_id: "", activity_id: null },
-        ...{ material_ids: null, earlier_hashes: null, last_mark_id: 0, is_released: false },
+        ...{
+          material_ids: null,
+          earlier_hashes: null,
+          removed_marks: null,
+          last_mark_id: 0,
+          is_released: false,
+        },
         ...{ state: "confirmed", failure: "", marks: [], texts: null, problem_strips: 1, solution_strips: 0 },
         ...{ job_token: null, removed_at: null, version: 1, updated_by: by, updated_at: clock.now() },
       })

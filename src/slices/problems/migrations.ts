@@ -86,4 +86,7 @@ export const migrations = [
   migration("problems/0005-last-mark-id", [
     { addColumn: "last_mark_id", to: "problem_sheets", as: "integer not null default 0" },
   ]),
+  migration("problems/0006-removed-marks", [
+    { addColumn: "removed_marks", to: "problem_sheets", as: "json" },
+  ]),
 ];

@@ -96,6 +96,18 @@ eachCourse("problems", used, (built) => {
     assert.equal(proposed.marks[1]?.markId, marks.length + 1);
   });
 
+  onSqlite().test("a mark whose removal was saved isn't proposed again", async () => {
+    const { sheetId, version, title, marks } = await addSheet("Gone.md", Buffer.from(lines.join("\n\n")));
+    const { file, at, kind } = present(marks.at(-1), "a solution");
+    const [kept, removed] = [marks.slice(0, -1), [{ file, at, kind }]];
+    await send("instructor", "problems.saveSheet", { sheetId, version, title, marks: kept, removed });
+    assert.deepEqual((await send("instructor", "problems.getSheet", { sheetId })).removed, removed);
+    assert.deepEqual(
+      (await send("instructor", "problems.proposeMarks", { sheetId, marks: kept })).marks,
+      kept,
+    );
+  });
+
   onSqlite().test("a student gets cuts of a PDF, and those of a solution only after a try", async () => {
     await confirm(
       await addSheet("Printed.pdf", printedPdf([lines.map((line, at) => [60, 100 + 40 * at, line])])),

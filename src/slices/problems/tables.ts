@@ -5,7 +5,7 @@ import { flag, integer, json, text, versioned } from "#kernel/declare/column.ts"
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
-import { type FileRole, Mark, SheetText } from "./marks/marks.ts";
+import { type FileRole, Mark, Removed, SheetText } from "./marks/marks.ts";
 import type { SheetState } from "./schema.ts";
 import { Part, PartWork, PictureText } from "./stored-values.ts";
 
@@ -32,6 +32,8 @@ export const problemsTables = declareTables({
       /** Why the last file couldn't be read or cut. Empty if it could. */
       failure: text,
       marks: json(z.array(Mark)),
+      /** Where an instructor has removed marks, so that they aren't proposed again. */
+      removed_marks: json(z.array(Removed)).orNull,
       /** Its PDFs as a model wrote them down, in reading order. */
       texts: json(z.array(SheetText)).orNull,
       /** The number of strips in each file. */
@@ -113,7 +115,7 @@ export const problemsTables = declareTables({
 export type ProblemsTables = RowsOf<typeof problemsTables>;
 export type ProblemSheetsTable = ProblemsTables["problem_sheets"];
 /** What lists need of a sheet. */
-export type SheetSummary = Omit<ProblemSheetsTable, "last_mark_id" | "marks" | "texts">;
+export type SheetSummary = Omit<ProblemSheetsTable, "last_mark_id" | "marks" | "removed_marks" | "texts">;
 export type ProblemFilesTable = ProblemsTables["problem_files"];
 export type ProblemsTable = ProblemsTables["problems"];
 export type ProblemAttemptsTable = ProblemsTables["problem_attempts"];

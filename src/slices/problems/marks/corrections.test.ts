@@ -1,9 +1,11 @@
 /** What stays, and what is listed, after the instructor has moved, added or confirmed bars. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { present } from "#base/assert.ts";
 import { warningsOf } from "#shared/sheets/warnings.ts";
+import { keepingConfirmed } from "./confirmed.ts";
 import { proposeMarks } from "./find-marks.ts";
-import { Mark } from "./marks.ts";
+import { Mark, proposedMark } from "./marks.ts";
 import { type Line, outlineText, pdfFiles, teach } from "./testing.ts";
 
 test("a part that the instructor finds inside a solution gets the solution that follows it", () => {
@@ -103,4 +105,53 @@ test("problems aren't taken for solutions without a bar because an answer key be
     }),
   );
   assert.deepEqual(warningsOf(marks, files), []);
+});
+
+test("a part that the instructor marks outside the numbering is continued, however long the numerals get", () => {
+  const files = pdfFiles([
+    ...[
+      "Problem 1",
+      "(a) Take a cube.",
+      "(i) Weigh it.",
+      "(ii) Measure it.",
+      "(iii) Paint it.",
+      "(iv) Dry it.",
+    ],
+    ...["(b) Take a ball.", "Problem 2"],
+  ]);
+  const marks = teach(files, proposeMarks(files, {}), "(ii)", { kind: "part", label: "ii" });
+  assert.equal(outlineText(marks), "1 a ii iii iv b 2");
+});
+
+test("a proposal leaves confirmed problems as they are, except the one that the instructor is correcting", () => {
+  const files = pdfFiles(
+    [1, 2, 3].flatMap((n) => [`Problem ${n}`, "Weigh it.", "Svar: 3 kg", "Svar: Or 3000 g"]),
+  );
+  const marks = confirmed(proposeMarks(files, {}));
+  const proposed = teach(files, marks, "Svar", { kind: "solution" });
+  const example = present(
+    proposed.find(({ at }) => at === 2),
+    "the example",
+  );
+  const keeping = (confirmedIds: number[]) =>
+    outlineText(keepingConfirmed(proposed, { marks: [...marks, example], example, confirmedIds }, files));
+  assert.equal(keeping([]), "1 =1 2 =2 3 =3");
+  assert.equal(keeping([1, 2]), "1 =1 2 3 =3");
+});
+
+test("a proposal neither splits a confirmed problem nor takes its solution away", () => {
+  const files = pdfFiles(["Problem 1", "Weigh it.", "Solution: 3 kg", "Or 3000 g", "Problem 2", "Add."]);
+  const marks = confirmed(proposeMarks(files, {}));
+  const split = [
+    { kind: "problem", at: 3, label: "7" },
+    { kind: "solution", at: 5, solves: 10 },
+  ] as const;
+  const proposed = [
+    ...marks.filter(({ kind }) => kind !== "solution"),
+    ...split.map((mark, at) => proposedMark({ markId: 10 + at, file: "problems", ...mark })),
+  ];
+  assert.deepEqual(
+    keepingConfirmed(proposed, { marks, example: undefined, confirmedIds: [1] }, files),
+    marks,
+  );
 });

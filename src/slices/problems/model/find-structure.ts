@@ -18,6 +18,7 @@ import {
   labelLengthMax,
   type Mark,
   marksMax,
+  type Removed,
   type SheetFiles,
   type SheetText,
   spansIn,
@@ -44,6 +45,8 @@ interface Sheet {
   readonly files: SheetFiles;
   readonly texts: readonly SheetText[];
   readonly marks: readonly Mark[];
+  /** These aren't proposed again. */
+  readonly removed: readonly Removed[];
   /** New marks get higher ids. */
   readonly lastId?: number;
 }
@@ -68,7 +71,7 @@ export async function findStructure(
     thinking: "high",
     signal,
   });
-  const marker = createMarker(sheet.marks, sheet.files, { lastId: sheet.lastId });
+  const marker = createMarker(sheet.marks, sheet.files, { removed: sheet.removed, lastId: sheet.lastId });
   const placed = { ...sheet, marker, paragraphs };
   const ids = problems.map((problem) => addProblem(problem, placed));
   if (ids.every((id) => id === 0)) return null;

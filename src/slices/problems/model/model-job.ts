@@ -76,7 +76,13 @@ async function read(run: Run): Promise<Result> {
   run.progress(pages.length / (pages.length + 1), "Finding problems, steps and hints");
   const marks = await findStructure(
     chat,
-    { files, texts: sheet.texts ?? [], marks: storedMarks(sheet), lastId: lastMarkIdOf(sheet) },
+    {
+      files,
+      texts: sheet.texts ?? [],
+      marks: storedMarks(sheet),
+      removed: sheet.removed_marks ?? [],
+      lastId: lastMarkIdOf(sheet),
+    },
     signal,
   );
   if (marks === null) return { failure: "The model found no problems in this sheet." };

@@ -165,6 +165,7 @@ async function newSheet(
     state: "draft",
     failure: "",
     marks: [],
+    removed_marks: null,
     texts: null,
     problem_strips: 0,
     solution_strips: 0,

@@ -7,7 +7,7 @@ import { JobProgress, jobAbout } from "#kernel/jobs/progress.ts";
 import { workInCourse } from "#slices/activities/api.ts";
 import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { moduleTitles } from "#slices/skills/api.ts";
-import { type FileRole, lastMarkIdOf, Mark, SheetText, storedMarks } from "../marks/marks.ts";
+import { type FileRole, lastMarkIdOf, Mark, Removed, SheetText, storedMarks } from "../marks/marks.ts";
 import { readWithModel } from "../model/model-job.ts";
 import { editsSheet } from "../policy.ts";
 import { ProblemImage, SheetState, SheetWait, sheetIdField } from "../schema.ts";
@@ -82,6 +82,7 @@ export const getSheet = operation({
       activityId: z.string().nullable(),
       isReleased: z.boolean(),
       marks: z.array(Mark),
+      removed: z.array(Removed),
       lastMarkId: z.int().meta({ description: "Give a new mark a higher `markId` than this." }),
       texts: z.array(SheetText).meta({ description: "Empty unless a model has read its PDFs." }),
       modelJob: JobProgress.nullable().meta({ description: "Null unless a model is reading it." }),
@@ -104,6 +105,7 @@ export const getSheet = operation({
       activityId: row.activity_id,
       isReleased: row.is_released,
       marks: storedMarks(row),
+      removed: row.removed_marks ?? [],
       texts: row.texts ?? [],
       modelJob: row.job_token === null ? null : await jobAbout(db, [readWithModel], row.job_token),
       fileNames: { problems: nameOf("problems"), solutions: nameOf("solutions") },

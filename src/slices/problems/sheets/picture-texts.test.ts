@@ -56,7 +56,7 @@ test("a figure only gets a description that is about nothing else", () => {
   assert.equal(descriptionOf(paragraph(1, 3, "A circle, and below it its area", true)), undefined);
 });
 
-test("a model can't put a figure of the solution with the problem", async (t) => {
+test("a model can't put a figure of the solution with the problem, or bring back one that was removed", async (t) => {
   const problem = {
     label: "1",
     begins: "P1",
@@ -70,10 +70,16 @@ test("a model can't put a figure of the solution with the problem", async (t) =>
   t.after(server.close);
   const files = pdfFiles(["Find the area.", handwriting, "It equals pi.", handwriting]);
   const texts = [paragraph(1, 2, "A circle", true), paragraph(3, 4, "The shaded area", true)];
-  const marks = await findStructure(server.model(), { files, texts, marks: [] }, t.signal);
+  const marks = await findStructure(server.model(), { files, texts, marks: [], removed: [] }, t.signal);
   assert.deepEqual(
     marks?.flatMap(({ kind, at }) => (kind === "figure" ? at : [])),
     [1],
+  );
+  const removed = [{ file, at: 1, kind: "figure" } as const];
+  const again = await findStructure(server.model(), { files, texts, marks: [], removed }, t.signal);
+  assert.deepEqual(
+    again?.map(({ kind }) => kind),
+    ["problem", "solution"],
   );
 });
 

@@ -7,7 +7,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { PortablePart } from "#kernel/imports/portable-part.ts";
 import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
 import { problemsChanged } from "../events.ts";
-import { FileRole, Mark, marksMax, SheetText, textsMax } from "../marks/marks.ts";
+import { FileRole, Mark, marksMax, Removed, SheetText, textsMax } from "../marks/marks.ts";
 import { courseProblemsMax, partsMax, problemsMax, SheetState, sheetsMax } from "../schema.ts";
 import { Part, PictureText } from "../stored-values.ts";
 import {
@@ -32,6 +32,7 @@ export const portableSheets: PortablePart<ProblemsTables, ProblemSheetsTable, Pr
   schema: rowSchema(problemsTables.problem_sheets, {
     state: SheetState,
     marks: z.array(Mark).max(marksMax),
+    removed_marks: z.array(Removed).max(marksMax).nullable().default(null),
     texts: z.array(SheetText).max(textsMax).nullable().default(null),
     failure: reset(""),
     is_released: reset(false),

@@ -3,13 +3,14 @@
 import { z } from "zod";
 import type { BlobStore } from "#engines/blobs/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
+import { keepingConfirmed } from "../marks/confirmed.ts";
 import { type Conventions, conventionsOf } from "../marks/conventions.ts";
 import { proposeMarks as propose } from "../marks/find-marks.ts";
 import { lastMarkIdOf, Mark, marksMax, Removed, storedMarks } from "../marks/marks.ts";
 import { editsSheet } from "../policy.ts";
 import { sheetIdField } from "../schema.ts";
 import { operation, type ProblemSheetsTable } from "../tables.ts";
-import { loadStrips, type Reading } from "./files.ts";
+import { loadStrips, ofSheet, type Reading } from "./files.ts";
 
 /** A command only because its input is too long for an address. It changes nothing: send the result to `saveSheet`. */
 export const proposeMarks = operation({
@@ -19,9 +20,14 @@ export const proposeMarks = operation({
   kind: "command",
   input: z.strictObject({
     sheetId: sheetIdField,
-    marks: z.array(Mark).max(marksMax).meta({ description: "Those that aren't `isProposed` stay." }),
+    marks: z.array(Mark).max(marksMax).meta({
+      description:
+        "Those that aren't `isProposed` stay, and so do all of a confirmed problem, unless it has the example.",
+    }),
     exampleId: z.int().optional().meta({ description: "The `markId` of the one whose siblings you want." }),
-    removed: z.array(Removed).max(marksMax).optional().meta({ description: "These aren't proposed again." }),
+    removed: z.array(Removed).max(marksMax).optional().meta({
+      description: "These aren't proposed again. Without it, those that were saved with the sheet.",
+    }),
   }),
   output: z.object({ marks: z.array(Mark) }),
   policy: editsSheet,
@@ -31,9 +37,18 @@ export const proposeMarks = operation({
     requireFit(input.marks, found.row);
     const example = input.marks.find(({ markId }) => markId === input.exampleId);
     const conventions = await courseConventions(context, blobs, found.row);
-    const { marks, removed } = input;
+    const { marks, removed = found.row.removed_marks ?? [] } = input;
     const known = { marks, removed, example, conventions, lastId: lastMarkIdOf(found.row) };
-    return propose(await loadStrips(context, blobs, found.row), known);
+    const files = await loadStrips(context, blobs, found.row);
+    const confirmed = await context.read((db) =>
+      db
+        .selectFrom("problems")
+        .select("mark_id")
+        .where((row) => row.and(ofSheet(found.row)))
+        .execute(),
+    );
+    const confirmedIds = confirmed.map(({ mark_id }) => mark_id);
+    return keepingConfirmed(propose(files, known), { marks, example, confirmedIds }, files);
   },
   async handle({ facts: marks, skipAudit }) {
     skipAudit();

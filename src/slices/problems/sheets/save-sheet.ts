@@ -12,6 +12,7 @@ import {
   lastMarkIdOf,
   Mark,
   marksMax,
+  Removed,
   SheetText,
   sheetTextCharactersMax,
   textsMax,
@@ -37,6 +38,11 @@ export const saveSheet = operation({
     moduleId: moduleIdField.nullable().default(null),
     activityId: idField("graded work that asks these problems").nullable().default(null),
     marks: z.array(Mark).max(marksMax),
+    removed: z
+      .array(Removed)
+      .max(marksMax)
+      .optional()
+      .meta({ description: "These aren't proposed again. Without it, the sheet keeps its list." }),
     corrections: z
       .array(SheetText)
       .max(textsMax)
@@ -103,6 +109,7 @@ export const saveSheet = operation({
       activity_id: activityId,
       is_released: isReleased,
       last_mark_id: lastMarkIdOf(row),
+      removed_marks: input.removed ?? row.removed_marks,
       // Students work on these now, so no proposal may replace them.
       marks: marks.map((mark) =>
         isConfirmed && (mark.kind === "problem" || mark.kind === "part")

@@ -121,7 +121,10 @@ export const readSheet = job<z.output<typeof ReadOrder>, Read | Failed, { files:
     const count =
       input.role === "problems" ? { problem_strips: result.count } : { solution_strips: result.count };
     const texts = sheet.texts?.filter(({ file }) => file !== input.role) ?? null;
-    await release(tx, sheet, { marks: result.marks, texts, ...count, ...earlier });
+    // Removals only count in a file whose marks have stayed.
+    const removed =
+      sheet.removed_marks?.filter(({ file }) => file === "problems" && input.role !== file) ?? null;
+    await release(tx, sheet, { marks: result.marks, removed_marks: removed, texts, ...count, ...earlier });
   },
 });
 
