@@ -52,13 +52,15 @@ function Work({ address, problem }: { readonly address: Address; readonly proble
   const { parts, images, texts } = problem;
   const isByModel = texts.some((each) => each.isByModel);
   const [chosen, setChosen] = useState<ReadonlySet<number>>(new Set());
-  const [isLarge, setLarge] = useState(false);
-  const [isText, setText] = useState(() => isByModel && matchMedia("(width < 40rem)").matches);
+  // A page is too small to read at a phone's width. A model's text wraps, and without one the pictures scroll sideways.
+  const [isPhone] = useState(() => matchMedia("(width < 40rem)").matches);
+  const [isLarge, setLarge] = useState(isPhone && !isByModel);
+  const [isText, setText] = useState(isPhone && isByModel);
   const current = parts.find(({ credit }) => credit === null);
   const imageUrl = imageUrlOf(images);
   const original = (source: string) =>
     source !== "" && (
-      <div className="problem-original" dir="auto" tabIndex={isLarge ? 0 : undefined}>
+      <div className="problem-original" dir="auto" tabIndex={isLarge && images.length > 0 ? 0 : undefined}>
         <Markdown source={isText ? asText(source, texts) : source} imageUrl={imageUrl} />
       </div>
     );
