@@ -88,6 +88,13 @@ export function contentOf(strips: readonly Strip[], span: Stretch): Piece[] {
 export const isBlank = ({ text, markdown, drawing }: Strip) =>
   text === "" && markdown === "" && drawing === 0;
 
+/** Fewer letters are a formula, or were recognized by mistake. */
+const lettersMin = 10;
+
+/** Whether a line has words that were read reliably. */
+export const hasWords = ({ text, prose = text }: Strip) =>
+  prose.replaceAll(/\P{L}/gu, "").length >= lettersMin;
+
 /** Whether two rectangles on the same page share some of it. */
 export function intersect(one: Omit<PageArea, "page">, other: Omit<PageArea, "page">): boolean {
   return (

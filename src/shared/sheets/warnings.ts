@@ -1,31 +1,34 @@
 /** What an instructor should look at before they confirm a sheet: all that students wouldn't get, or would get in pieces. */
 
-import type { PageArea, Strip } from "#engines/documents/cutting/strips.ts";
-import { firstWordOf } from "./first-words.ts";
+import type { PageArea, Strip, StrippedFile } from "#engines/documents/cutting/strips.ts";
+import { firstWordOf, kindLike } from "./first-words.ts";
 import { repeatOf } from "./repeats.ts";
 import {
   type ByFile,
   contentOf,
   figureCutBy,
+  hasWords,
   isBlank,
   outlineOf,
   overlap,
   type Piece,
   type PlacedMark,
   reachesSolution,
+  type Span,
   spansOf,
 } from "./spans.ts";
 
+/** `runningHeads` includes the letterhead. `answerInside` means that students may see an answer before they try. */
 export type SheetWarning = Pick<PlacedMark, "file" | "at"> &
   (
     | { readonly kind: "leftOut" | "repeats" | "runningHeads"; readonly strips: readonly Strip[] }
     | { readonly kind: "unmarkedSolution" }
-    | { readonly kind: "noSolution"; readonly markId: number }
+    | { readonly kind: "noSolution" | "answerInside"; readonly markId: number }
     | { readonly kind: "figureInSolution"; readonly markId: number }
     | { readonly kind: "cutFigure"; readonly markId: number; readonly figure: PageArea }
   );
 
-type Files = ByFile<{ readonly strips: readonly Strip[]; readonly figures: readonly PageArea[] }>;
+type Files = ByFile<StrippedFile>;
 
 /** In reading order. A problem that the instructor has dropped gets none. */
 export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWarning[] {
@@ -40,11 +43,26 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
     solutions.flatMap((span) => (contentOf(files[span.file].strips, span).every(isBlank) ? [] : span.solves)),
   );
 
-  const unsolved = outline.flatMap(({ problem, parts }) => {
+  const hasOwnSolutions = solutions.some(({ file }) => file === "problems");
+  const canHaveAnswers = hasOwnSolutions || counts.solutions === 0;
+  const ofProblems = outline.flatMap(({ problem, parts }) => {
     if (problem.isDropped) return [];
-    const open = parts.filter(({ markId }) => !solved.has(markId));
     // Without a solution to any single part, the problem is worked as a whole.
-    return open.length < parts.length ? open : solved.has(problem.markId) ? [] : [problem];
+    const isDivided = parts.some(({ markId }) => solved.has(markId));
+    return (isDivided ? [problem, ...parts] : [problem]).flatMap((span): SheetWarning[] => {
+      const { file, at, markId } = span;
+      const isUnsolved = !solved.has(markId) && !(isDivided && span === problem);
+      const asked = isDivided ? [span] : [problem, ...parts];
+      const pieces = asked.flatMap((each) => contentOf(files.problems.strips, each));
+      // In a file with solutions, the answer may have been drawn into the question's figure.
+      const hasFigure =
+        marks.some(({ kind, solves }) => kind === "figure" && asked.some((each) => each.markId === solves)) ||
+        pieces.some((piece) => isInFigure(piece, files.problems.figures));
+      const hasInk = asked.some((each) => hasUnreadInk(each, files.problems));
+      if ((hasOwnSolutions && (isUnsolved || hasFigure)) || (canHaveAnswers && hasInk))
+        return [{ kind: "answerInside", file, at, markId }];
+      return isUnsolved ? [{ kind: "noSolution", file, at, markId }] : [];
+    });
   });
 
   function inFile(file: PlacedMark["file"]): SheetWarning[] {
@@ -65,17 +83,20 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
       area === null ? taken.some((mark) => mark.at === at) : text === "" && isFramed(area);
     const before = { at: 0, offset: 0, end: own[0]?.at ?? strips.length, endOffset: own[0]?.offset ?? 0 };
     const unused = [before, ...own.filter((span) => !statements.includes(span) && !solutions.includes(span))];
+    const letterhead = letterheadOf(contentOf(strips, before), own, files[file]);
+    const isLetterhead = (at: number) => letterhead.some((piece) => piece.at === at);
     const leftOut = unused.flatMap((span): SheetWarning[] => {
       const lost = contentOf(strips, span).filter(
-        (piece) => !piece.isRunningHead && !isRepeat(piece) && !isFigure(piece),
+        (piece) => !piece.isRunningHead && !isLetterhead(piece.at) && !isRepeat(piece) && !isFigure(piece),
       );
       return lost.slice(0, 1).map(({ at }) => ({ kind: "leftOut", file, at, strips: lost }));
     });
     const repeats = unused
       .flatMap((span) => contentOf(strips, span))
-      .filter((piece) => !isBlank(piece) && isRepeat(piece));
+      .filter((piece) => !isBlank(piece) && !isLetterhead(piece.at) && isRepeat(piece));
     const isLostHead = (strip: Strip, at: number) =>
-      strip.isRunningHead === true && !own.some((span) => span.at === at && span.kind !== "skip");
+      isLetterhead(at) ||
+      (strip.isRunningHead === true && !own.some((span) => span.at === at && span.kind !== "skip"));
     const heads = strips.filter(isLostHead);
     const cuts = own.flatMap(({ markId, at, offset }) => {
       const figure = figureCutBy({ at, offset }, files[file]);
@@ -106,12 +127,47 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
         ? []
         : [{ kind: "runningHeads" as const, file, at: strips.findIndex(isLostHead), strips: heads }]),
       ...cuts.filter((cut, at) => cuts.findIndex(({ figure }) => figure === cut.figure) === at),
-      ...unsolved.flatMap(({ markId, at }) =>
-        file === "problems" ? { kind: "noSolution" as const, file, at, markId } : [],
-      ),
+      ...ofProblems.filter((warning) => warning.file === file),
     ].sort((one, other) => one.at - other.at);
   }
   return [...inFile("problems"), ...inFile("solutions")];
+}
+
+const isInFigure = ({ text, area }: Piece, figures: readonly PageArea[]) =>
+  text === "" && area !== null && figures.some((figure) => overlap(figure, area));
+
+/** Less than this share of a question's ink is usually one of its formulas. */
+const unreadShareMin = 0.15;
+
+/** Whether much of the ink in a scanned question is in lines without recognized words, as handwriting is. */
+function hasUnreadInk(span: Span<PlacedMark>, { strips, pages }: StrippedFile): boolean {
+  const scanned = contentOf(strips, span).filter(({ area }) => area && pages[area.page - 1]?.isScan);
+  const inkOf = (pieces: readonly Piece[]) => pieces.reduce((sum, { drawing = 0 }) => sum + drawing, 0);
+  return inkOf(scanned.filter((piece) => !hasWords(piece))) > unreadShareMin * inkOf(scanned);
+}
+
+/**
+ * The first of the lines before the first mark, in the top third of the first page. A sentence, a figure or a line that begins
+ * like a marked one ends a letterhead, because it could be a problem that was missed.
+ */
+function letterheadOf(
+  before: readonly Piece[],
+  marks: readonly PlacedMark[],
+  { strips, pages, figures }: StrippedFile,
+): Piece[] {
+  // A drawing beside the first line is a logo.
+  const [first] = strips;
+  const drawings = figures.filter((figure) => !(first?.text && first.area && overlap(figure, first.area)));
+  const end = before.findIndex((piece) => {
+    const { at, area, text, style, isWhole } = piece;
+    if (kindLike(at, marks, strips) !== undefined) return true;
+    if (area === null) return style !== "heading";
+    if (!isWhole || area.page > 1 || area.top > (pages[0]?.height ?? 0) / 3) return true;
+    return isInFigure(piece, drawings) || /\p{Sentence_Terminal}$/u.test(text);
+  });
+  const lines = end < 0 ? before : before.slice(0, end);
+  // Ink under the last line could be handwriting.
+  return lines.slice(0, lines.findLastIndex(({ text }) => text !== "") + 1);
 }
 
 /** The word, such as "Solution:", with which several solutions and most of them begin. Null if there is none. */

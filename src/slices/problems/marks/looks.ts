@@ -3,24 +3,23 @@
  * Unlike an opening, that also tells where a solution ends. Pure.
  */
 import type { Strip } from "#engines/documents/cutting/strips.ts";
+import { hasWords } from "#shared/sheets/spans.ts";
 
 /** The looks that only solutions have, and those that questions have. */
 export type Looks = Readonly<Record<"solution" | "question", ReadonlySet<string>>>;
 
 /** In square points. Less gray ink is a speck, or a piece of a formula. */
 const inkMin = 300;
-/** Fewer letters are a formula, or were recognized by mistake. */
-const lettersMin = 10;
 const grayInk = "ink";
 
 /** Null if a line could be either, as a black formula could. */
-function lookOf({ text, prose = text, drawing = 0, hue = 0, style, font = "", area }: Strip): string | null {
+function lookOf(strip: Strip): string | null {
+  const { text, drawing = 0, hue = 0, style, font = "", area } = strip;
   if (area === null) return null;
-  const hasWords = prose.replaceAll(/\P{L}/gu, "").length >= lettersMin;
   // People change pens, and a scan can have a few signs that were recognized in handwriting.
-  if (hue > 0) return drawing > 0 && !hasWords ? `color ${grayInk}` : `color ${hue} ${style}`;
+  if (hue > 0) return drawing > 0 && !hasWords(strip) ? `color ${grayInk}` : `color ${hue} ${style}`;
   if (text === "") return drawing < inkMin ? null : grayInk;
-  return hasWords ? `print ${font}` : null;
+  return hasWords(strip) ? `print ${font}` : null;
 }
 
 /** Such ink can be handwriting, a figure, or a formula on a scan. */

@@ -6,7 +6,7 @@ import { inOrder } from "../../../../../src/shared/sheets/spans.ts";
 import { warningsOf } from "../../../../../src/shared/sheets/warnings.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { draftOf, forgetDraft, keepField } from "../../../client/drafts.ts";
+import { forgetDraft } from "../../../client/drafts.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { imageUrlOf } from "../../../shared/markdown/markdown-image.tsx";
@@ -21,6 +21,7 @@ import { MarkedFile } from "./marked-file.tsx";
 import {
   hasProposedAnswer,
   type Mark,
+  type Removed,
   removedIn,
   type Sheet,
   type SheetText,
@@ -31,11 +32,12 @@ import { Proposal } from "./propose-marks.tsx";
 import { type Fields, SheetFields } from "./sheet-fields.tsx";
 import { Warnings } from "./sheet-warnings.tsx";
 import { ModelProgress, StartSheetModel } from "./start-sheet-model.tsx";
+import { useHistory } from "./use-history.ts";
 import { waitingText } from "./waiting-text.ts";
 import "../messages.ts";
 import "../problems.css";
 
-type Edited = Fields & Readonly<{ marks: Mark[]; corrections: SheetText[] }>;
+type Edited = Fields & Readonly<{ marks: Mark[]; removed: Removed[]; corrections: SheetText[] }>;
 
 const isSameParagraph = (one: SheetText, other: SheetText) =>
   one.file === other.file && one.at === other.at && one.isFigure === other.isFigure;
@@ -79,32 +81,20 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
   const { sheetId, version, fileNames } = sheet;
   const navigate = useNavigate();
   const draft = `sheet-marks:${sheetId}:${version}`;
-  // Every earlier state is kept, for Undo. The last one also outlives the page.
   const [saved] = useState<Edited>(() => {
-    const { title, moduleId, activityId, isReleased, marks } = sheet;
-    return { title, moduleId, activityId, isReleased, marks: inOrder(marks), corrections: [] };
+    const { title, moduleId, activityId, isReleased, marks, removed } = sheet;
+    return { title, moduleId, activityId, isReleased, marks: inOrder(marks), removed, corrections: [] };
   });
-  const [kept] = useState(() => draftOf(draft).edited as Edited | undefined);
-  const [history, setHistory] = useState<readonly Edited[]>(kept === undefined ? [] : [kept]);
+  const { edited, isKept, isChanged, canRedo, step, change } = useHistory(draft, saved);
   const [exampleId, setExampleId] = useState<number | null>(null);
   const [isChecking, setChecking] = useState(false);
-  const edited = history.at(-1) ?? saved;
-  const { marks, corrections } = edited;
-  const isChanged = history.length > 0;
-  const removed = useMemo(() => removedIn([saved, ...history].map((each) => each.marks)), [saved, history]);
+  const { marks, removed, corrections } = edited;
   const strips = useRead("problems.getSheetStrips", { sheetId });
   const imageUrl = useMemo(() => imageUrlOf(strips.data?.images ?? []), [strips.data]);
   const listed = useRead("problems.listSheets", { courseId }).data?.sheets.find(
     (each) => each.sheetId === sheetId,
   );
   const saving = useCommand("problems.saveSheet");
-
-  function show(next: readonly Edited[]) {
-    setHistory(next);
-    if (next.length > 0) keepField(draft, "edited", next.at(-1));
-    else forgetDraft(draft);
-  }
-  const change = (changes: Partial<Edited>) => show([...history, { ...edited, ...changes }]);
 
   async function save(isConfirmed: boolean): Promise<number> {
     const result = await saving.run({ sheetId, version, ...edited, isConfirmed });
@@ -126,9 +116,7 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
       .map(({ problem }) => problem),
   ).size;
   const warnings = useMemo(() => (strips.data ? warningsOf(marks, strips.data) : []), [marks, strips.data]);
-  const unsolved = new Set(
-    warnings.flatMap((warning) => (warning.kind === "noSolution" ? warning.markId : [])),
-  );
+  const toCheck = warnings.filter(({ kind }) => kind !== "runningHeads").length;
   const answerCount = marks.filter(hasProposedAnswer).length;
   const texts = sheet.texts.map((each) => corrections.find((other) => isSameParagraph(each, other)) ?? each);
   const correct = (paragraph: SheetText) =>
@@ -138,7 +126,7 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
     marks,
     lastId: sheet.lastMarkId,
     onChange(next: readonly Mark[], example?: Mark) {
-      change({ marks: inOrder(next) });
+      change({ marks: inOrder(next), removed: [...removed, ...removedIn([marks, next])] });
       // Typing the new mark's label keeps the proposal for it.
       const hasOthersChanged = next.some((mark) => mark.markId !== exampleId && !marks.includes(mark));
       if (example !== undefined || hasOthersChanged) setExampleId(example?.markId ?? null);
@@ -170,7 +158,9 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
         <IfOpen>
           <StartSheetModel sheetId={sheetId} save={async () => (isChanged ? save(false) : version)} />
         </IfOpen>
-        {isUntouched && strips.data && <Proposal {...editing} sheetId={sheetId} files={strips.data} />}
+        {isUntouched && strips.data && (
+          <Proposal {...editing} {...{ sheetId, removed }} files={strips.data} />
+        )}
         {texts.length > 0 && <Notice>{text("sheet.byModel")}</Notice>}
       </div>
       <Loaded of={strips}>
@@ -185,7 +175,7 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
                     </h3>
                     <MarkedFile
                       {...editing}
-                      {...{ role, texts, unsolved }}
+                      {...{ role, texts, warnings }}
                       file={files[role]}
                       onCorrect={correct}
                       noteAt={({ markId, kind }) =>
@@ -214,13 +204,16 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
                 {text("sheet.useAnswers", { count: answerCount })}
               </Button>
             )}
-            {warnings.length > 0 && (
+            {toCheck > 0 && (
               <Button look="quiet" icon="warn" onPress={() => setChecking(true)}>
-                {text("sheet.toCheck", { count: warnings.length })}
+                {text("sheet.toCheck", { count: toCheck })}
               </Button>
             )}
-            <Button look="quiet" isDisabled={!isChanged} onPress={() => show(history.slice(0, -1))}>
-              {text(edited === kept ? "sheet.discard" : "undo")}
+            <Button look="quiet" isDisabled={!isChanged} onPress={() => step("undo")}>
+              {text(isKept ? "sheet.discard" : "undo")}
+            </Button>
+            <Button look="quiet" isDisabled={!canRedo} onPress={() => step("redo")}>
+              {text("sheet.redo")}
             </Button>
             <Button
               isDisabled={!isChanged}
@@ -252,9 +245,6 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
         cancelLabel={text("sheet.goOn")}
         onConfirm={confirm}
       >
-        {marks.some(({ file, kind }) => file === "problems" && kind === "solution") && (
-          <Notice>{text("sheet.hasSolutions")}</Notice>
-        )}
         {strips.data && (
           <Warnings {...editing} warnings={warnings} files={strips.data} onLeave={() => setChecking(false)} />
         )}

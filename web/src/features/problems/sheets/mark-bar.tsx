@@ -31,7 +31,7 @@ interface MarkBarProps extends Editing {
   readonly room: Readonly<Record<"from" | "to", number>>;
   /** Of a solution, from 1. */
   readonly step: number;
-  readonly isUnsolved: boolean;
+  readonly warning: "noSolution" | "answerInside" | undefined;
   readonly onDivide: (() => void) | null;
 }
 
@@ -46,7 +46,7 @@ export function MarkBar({
   targets,
   room,
   step,
-  isUnsolved,
+  warning,
   onDivide,
 }: MarkBarProps) {
   const { kind, markId, at, offset } = mark;
@@ -109,7 +109,7 @@ export function MarkBar({
           <TargetSelect targets={targets} value={mark.solves} onChange={(solves) => place({ solves })} />
         )}
         {kind === "solution" && step > 1 && <Badge>{text("sheet.step", { number: step })}</Badge>}
-        {isUnsolved && <Badge tone="warm">{text("sheet.noSolution")}</Badge>}
+        {warning && <Badge tone="warm">{text(`sheet.${warning}`)}</Badge>}
         <span className="grow" />
         {kind === "problem" && (
           <Button look="quiet" onPress={() => set({ isDropped: !mark.isDropped })}>

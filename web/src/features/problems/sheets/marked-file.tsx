@@ -2,6 +2,7 @@
 
 import { Fragment, type ReactNode } from "react";
 import { overlap, type Place, piecesOf, spansOf } from "../../../../../src/shared/sheets/spans.ts";
+import type { SheetWarning } from "../../../../../src/shared/sheets/warnings.ts";
 import { FigureBar } from "./figure-bar.tsx";
 import { MarkBar } from "./mark-bar.tsx";
 import {
@@ -22,18 +23,22 @@ interface MarkedFileProps extends Editing {
   /** Shown beside the pictures. */
   readonly texts: readonly SheetText[];
   readonly onCorrect: (text: SheetText) => void;
-  /** The ids of the problems and parts that have no solution. */
-  readonly unsolved: ReadonlySet<number>;
+  readonly warnings: readonly SheetWarning[];
   /** What to show under a mark's bar. */
   readonly noteAt: (mark: Mark) => ReactNode;
 }
 
-export function MarkedFile({ role, file, texts, onCorrect, unsolved, noteAt, ...editing }: MarkedFileProps) {
+export function MarkedFile({ role, file, texts, onCorrect, warnings, noteAt, ...editing }: MarkedFileProps) {
   const { marks, onChange, imageUrl } = editing;
   const own = marks.filter((mark) => mark.file === role);
   const spans = spansOf(own, { problems: file.strips.length, solutions: file.strips.length });
   const figures = own.filter(({ kind }) => kind === "figure");
   const targets = targetsOf(marks);
+  const warned = new Map(
+    warnings.flatMap((each) =>
+      each.kind === "noSolution" || each.kind === "answerInside" ? [[each.markId, each.kind] as const] : [],
+    ),
+  );
 
   function divide(place: Place) {
     const mark = newMark(marks, role, place, file, editing.lastId);
@@ -112,7 +117,7 @@ export function MarkedFile({ role, file, texts, onCorrect, unsolved, noteAt, ...
             <MarkBar
               {...editing}
               {...{ mark, file, targets, room, step }}
-              isUnsolved={unsolved.has(mark.markId)}
+              warning={warned.get(mark.markId)}
               onDivide={end - mark.at > 1 ? () => divide({ at: mark.at + 1, offset: 0 }) : null}
             />
             {noteAt(mark)}

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { asKind, type Mark, newMark, removedIn, withoutMark } from "./marks.ts";
+import { asKind, changesBy, type Mark, newMark, removedIn, withoutMark } from "./marks.ts";
 
 test("a mark counts as removed if the instructor took it out, and not if a proposal did", () => {
   const file = { strips: [], pages: [], figures: [] };
@@ -41,4 +41,14 @@ test("a new mark is of the kind that lines like its own have, and a removed part
     [2, 2],
   );
   assert.deepEqual(removedIn([marks, joined]), [{ file: "problems", at: 3, kind: "part" }]);
+});
+
+test("an offer names the problems that it changes, also by a label or by leaving lines out", () => {
+  const file = { strips: [], pages: [], figures: [] };
+  const marks: Mark[] = [];
+  for (const at of [0, 5, 9]) marks.push(newMark(marks, "problems", { at, offset: 0 }, file, 0));
+  const skip = asKind(marks, newMark(marks, "problems", { at: 3, offset: 0 }, file, 0), "skip", file);
+  const renamed = marks.map((mark) => (mark.label === "3" ? { ...mark, label: "7" } : mark));
+  const { added, removed, problems } = changesBy(renamed.toSpliced(1, 0, skip), marks);
+  assert.deepEqual([added.length, removed.length, problems.map(({ label }) => label)], [2, 1, ["1", "3"]]);
 });

@@ -1,10 +1,12 @@
 /** Changes to the marks of a sheet. Marks are kept in reading order. */
 import { kindLike } from "../../../../../src/shared/sheets/first-words.ts";
+import { labelsAfter } from "../../../../../src/shared/sheets/labels.ts";
 import { overlap, type Place } from "../../../../../src/shared/sheets/spans.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 
 export type Sheet = ReadOutput<"problems.getSheet">;
 export type Mark = Sheet["marks"][number];
+export type Removed = Sheet["removed"][number];
 export type SheetText = Sheet["texts"][number];
 export type SheetFile = ReadOutput<"problems.getSheetStrips">["problems"];
 
@@ -42,12 +44,7 @@ export function targetsOf(marks: readonly Mark[]): Target[] {
   });
 }
 
-/** 4 after 3, and c after b. */
-function following(label: string): string {
-  return label.replace(/\d{1,6}$|[a-y]$/i, (last) =>
-    /\d/.test(last) ? String(Number(last) + 1) : String.fromCharCode(last.charCodeAt(0) + 1),
-  );
-}
+const following = (label: string) => labelsAfter(label)[0] ?? label;
 
 /** A mark as this kind, with the label or the problem that most likely follows from the marks before it. */
 export function asKind(marks: readonly Mark[], mark: Mark, kind: Mark["kind"], file: SheetFile): Mark {
@@ -112,7 +109,7 @@ export function withoutMark(marks: readonly Mark[], { markId }: Mark): Mark[] {
 }
 
 /** Where the marks were that the instructor has removed one by one. `history` has the marks after each change. */
-export function removedIn(history: readonly (readonly Mark[])[]): Pick<Mark, "file" | "at" | "kind">[] {
+export function removedIn(history: readonly (readonly Mark[])[]): Removed[] {
   return history.flatMap((marks, step) => {
     const before = history[step - 1] ?? [];
     if (marks.length !== before.length - 1) return [];
@@ -125,6 +122,30 @@ export function removedIn(history: readonly (readonly Mark[])[]): Pick<Mark, "fi
       ? []
       : { file: gone.file, at: gone.at, kind: gone.kind };
   });
+}
+
+/** What a proposal would change. A bar that gets another label, or solves something else, counts as removed and added. */
+export function changesBy(proposed: readonly Mark[], marks: readonly Mark[]) {
+  const named = (all: readonly Mark[]) => {
+    const targets = new Map(targetsOf(all).map((target) => [target.markId, target]));
+    return all.map((mark) => {
+      const { file, at, offset, kind, markId, solves, label } = mark;
+      const key = `${file} ${at} ${offset} ${kind} ${solves} ${label}`;
+      return { mark, key, target: targets.get(solves || markId) };
+    });
+  };
+  const [before, after] = [named(marks), named(proposed)];
+  const missingIn = (some: typeof before, others: typeof before) => {
+    const keys = new Set(some.map(({ key }) => key));
+    return others.filter(({ key }) => !keys.has(key));
+  };
+  const [added, removed] = [missingIn(before, after), missingIn(after, before)];
+  const divided = added.flatMap(
+    ({ mark: { file, at } }) =>
+      before.findLast(({ mark }) => mark.file === file && mark.at <= at && mark.kind !== "figure") ?? [],
+  );
+  const touched = new Set([...added, ...removed, ...divided].map(({ target }) => target?.problem.markId));
+  return { added, removed, problems: marks.filter(({ markId }) => touched.has(markId)) };
 }
 
 export const hasProposedAnswer = ({ answer, proposedAnswer }: Mark) => answer === "" && proposedAnswer !== "";

@@ -24,14 +24,15 @@ export function Warnings({ warnings, files, marks, lastId, onChange, onLeave }: 
       warning.kind === "unmarkedSolution"
     )
       return text(`sheet.warning.${warning.kind}`);
-    if (warning.kind === "noSolution")
-      return text("sheet.warning.noSolution", {
+    if ("markId" in warning)
+      return text(`sheet.warning.${warning.kind}`, {
         name: targets.find(({ markId }) => markId === warning.markId)?.name ?? "",
       });
     const words = [...new Set(warning.strips.map((strip) => strip.text).filter(Boolean))].join(" · ");
     const excerpt = words.length > excerptLength ? `${words.slice(0, excerptLength).toWellFormed()}…` : words;
     if (warning.kind === "repeats") return text("sheet.warning.repeats", { count: warning.strips.length });
-    if (warning.kind === "runningHeads") return text("sheet.warning.runningHeads", { excerpt });
+    // These are folded away, so there is room for all their words.
+    if (warning.kind === "runningHeads") return text("sheet.warning.leftOut", { excerpt: words });
     const hasDrawing = warning.strips.some(({ drawing, markdown }) => drawing || markdown.includes("]("));
     if (words === "") return text("sheet.warning.inkLeftOut");
     return text(hasDrawing ? "sheet.warning.drawingLeftOut" : "sheet.warning.leftOut", { excerpt });
@@ -62,9 +63,9 @@ export function Warnings({ warnings, files, marks, lastId, onChange, onLeave }: 
     show(warning);
   }
 
-  return (
+  const listOf = (some: readonly SheetWarning[]) => (
     <ul className="sheet-warnings bare">
-      {warnings.map((warning) => {
+      {some.map((warning) => {
         const page = files[warning.file].strips[warning.at]?.area?.page;
         return (
           <li
@@ -85,5 +86,17 @@ export function Warnings({ warnings, files, marks, lastId, onChange, onLeave }: 
         );
       })}
     </ul>
+  );
+  const heads = warnings.filter(({ kind }) => kind === "runningHeads");
+  return (
+    <>
+      {heads.length < warnings.length && listOf(warnings.filter((warning) => !heads.includes(warning)))}
+      {heads.length > 0 && (
+        <details className="soft">
+          <summary>{text("sheet.heads")}</summary>
+          {listOf(heads)}
+        </details>
+      )}
+    </>
   );
 }

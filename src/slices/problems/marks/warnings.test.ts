@@ -1,0 +1,63 @@
+/** What the instructor is told before they confirm a sheet. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { repeatOf } from "#shared/sheets/repeats.ts";
+import { warningsOf } from "#shared/sheets/warnings.ts";
+import { proposeMarks } from "./find-marks.ts";
+import type { SheetFiles } from "./marks.ts";
+import { type Line, pdfFiles } from "./testing.ts";
+
+const listed = (files: SheetFiles) =>
+  warningsOf(proposeMarks(files, {}), files).map(({ kind, at }) => `${kind} ${at}`);
+
+function onPage({ problems, solutions }: SheetFiles, isScan: boolean): SheetFiles {
+  return { problems: { ...problems, pages: [{ imageId: "", width: 500, height: 800, isScan }] }, solutions };
+}
+
+test("a problem without a solution may have its answer inside if its file has the other solutions", () => {
+  const asked = ["Problem 1", "Weigh it.", "Problem 2", "Halve it."];
+  assert.deepEqual(listed(pdfFiles([...asked, "Solution: 3 kg"])), ["answerInside 0"]);
+  assert.deepEqual(listed(pdfFiles(asked)), ["noSolution 0", "noSolution 2"]);
+});
+
+test("a scanned question with much ink that isn't recognized may have its answer inside, although it has a solution", () => {
+  const question = { text: "Find the mass of the cube.", drawing: 3_000 };
+  const beside = { text: "m = ox 3", prose: "[…] ox […]", drawing: 2_000 };
+  const files = pdfFiles([
+    ...["Problem 1", question, beside, "Solution: 3 kg"],
+    ...["Problem 2", question, { ...beside, drawing: 200 }, "Solution: 4 kg"],
+  ]);
+  assert.deepEqual(listed(onPage(files, true)), ["answerInside 0"]);
+  assert.deepEqual(listed(onPage(files, false)), []);
+});
+
+test("a question's figure may show the answer if the file has solutions", () => {
+  const { problems, solutions } = pdfFiles(["Problem 1", { text: "", drawing: 900 }, "Solution: As drawn."]);
+  const figures = [{ page: 1, left: 100, top: 22, right: 300, bottom: 38 }];
+  assert.deepEqual(listed({ problems: { ...problems, figures }, solutions }), ["answerInside 0"]);
+});
+
+test("a letterhead is listed with the page numbers, but a sentence or ink under it is left out", () => {
+  const withFirst = (...lines: Line[]) => {
+    const problems = [1, 2].flatMap((n) => [`Problem ${n}`, "Weigh it.", "Solution: 3 kg"]);
+    return listed(onPage(pdfFiles(["Hill College", "Physics, sheet 4", ...lines, ...problems]), false));
+  };
+  assert.deepEqual(withFirst(), ["runningHeads 0"]);
+  assert.deepEqual(withFirst("All cubes are iron.", "Good luck"), ["runningHeads 0", "leftOut 2"]);
+  assert.deepEqual(withFirst({ text: "", drawing: 900 }), ["runningHeads 0", "leftOut 2"]);
+});
+
+test("a repeat is found wherever its lines are broken, but not with other words or more ink", () => {
+  const axes = { text: "x y", drawing: 1_000 };
+  const { problems, solutions } = pdfFiles(
+    ["1. Take a cube.", "(a) Find its mass", "and its volume.", axes],
+    [
+      "cube. (a) Find its",
+      "(b) mass and its volume.",
+      axes,
+      "Its mass is 3 kg.",
+      { ...axes, drawing: 1_300 },
+    ],
+  );
+  assert.deepEqual(solutions.strips.map(repeatOf(problems.strips)), [true, true, true, false, false]);
+});
