@@ -155,7 +155,7 @@ function letterheadOf(
   marks: readonly PlacedMark[],
   { strips, pages, figures }: StrippedFile,
 ): Piece[] {
-  // A drawing beside the first line is a logo.
+  // A drawing next to the first line is a logo.
   const [first] = strips;
   const drawings = figures.filter((figure) => !(first?.text && first.area && overlap(figure, first.area)));
   const end = before.findIndex((piece) => {
