@@ -103,7 +103,11 @@ export async function rubricFirst(settings: Partial<InputOf<"assignments.updateA
           await send("autograders.applyTestScores", { assignmentId, changes: [{ submissionId, newGrade }] });
     },
     criteria: rubric.criteria,
-    async changeRubric(criteria: InputOf<"assignments.setRubric">["criteria"], testPoints: number) {
+    async changeRubric(
+      criteria: InputOf<"assignments.setRubric">["criteria"],
+      testPoints: number,
+      { scalesGrades = true } = {},
+    ) {
       rubric = await send("assignments.setRubric", {
         assignmentId,
         version: rubric.version,
@@ -111,7 +115,8 @@ export async function rubricFirst(settings: Partial<InputOf<"assignments.updateA
         testPoints,
         takesPoints: true,
       });
-      await send("assignments.applyRubric", { assignmentId, version: rubric.version });
+      if (rubric.state === "proposed")
+        await send("assignments.applyRubric", { assignmentId, version: rubric.version, scalesGrades });
       await settle();
     },
   };

@@ -25,7 +25,7 @@ const randoms = new WeakMap<object, Random>();
 
 const size = { width: 595, height: 842 };
 
-function write<Result>(
+export function write<Result>(
   { kernel, clock }: Builder,
   work: (step: Writing) => Promise<Result>,
 ): Promise<Result> {

@@ -5,7 +5,7 @@ import { pointsOfAttempts } from "#shared/grade-totals/attempt-points.ts";
 import { deduct, startOf } from "#slices/grading/api.ts";
 import { graderPart } from "./grader-part.ts";
 
-type Part = ReturnType<typeof graderPart> & { readonly attempt: number };
+type Part = ReturnType<typeof graderPart> & { readonly attempt: number; readonly hundredths_max: number };
 interface Form {
   readonly points: number;
   readonly deducted: number;
@@ -37,7 +37,8 @@ function save({ points, deducted, own }: Form, testScore: number | undefined, be
   function partFor(who: keyof Saved): Part {
     const ownPart = before?.[who].is_adjusted ? before[who] : undefined;
     const facts = { attempt: 1, testScore, hundredthsMax, groupPart: before?.group, ownPart };
-    return { ...graderPart({ grade, waivesLateness: false, adjusted }, who, facts), attempt: 1 };
+    const part = graderPart({ grade, waivesLateness: false, adjusted }, who, facts);
+    return { ...part, attempt: 1, hundredths_max: hundredthsMax };
   }
   return { group: partFor("group"), member: partFor("member") };
 }

@@ -29,7 +29,7 @@ export interface GraderDecision {
   readonly adjusted: ReadonlyMap<string, number>;
 }
 
-type StoredPart = Pick<Score, "attempt" | "hundredths" | "deductions" | "replaces_tests">;
+type StoredPart = Pick<Score, "attempt" | "hundredths" | "hundredths_max" | "deductions" | "replaces_tests">;
 
 /** How one student's attempt stands before the save. */
 interface PartFacts {
@@ -87,8 +87,11 @@ function partOf(
   // Points that the grader has left as they were are no new decision, so they stay what they were: final, or on top of the tests.
   // The sum stops at 0 and at the maximum, so a part on top can't always be calculated from the total.
   const wasOnTop = (stored: StoredPart) => isOnTop && !stored.replaces_tests;
+  // Under a rubric that adds to the tests, only points that couldn't be on top of them stay final.
   const wasFinal = (stored: StoredPart) =>
-    (hasPoints || grade.addsToTests) && stored.replaces_tests && stored.attempt === attempt;
+    stored.replaces_tests &&
+    stored.attempt === attempt &&
+    (hasPoints || (grade.addsToTests && startOf(stored) > stored.hundredths_max));
   const sumWith = (stored: StoredPart) => tests + startOf(stored);
   if (own !== undefined && ownPart !== undefined) {
     const total = own + deducted;

@@ -81,8 +81,8 @@ export async function loadScoreMover(
     const deducted = sumOf(applied);
     const { difference, total } = adjustmentOf(score);
     // A zero in spite of the levels or the tests is a verdict.
-    const isOwnZero = score.is_adjusted && score.replaces_tests && (difference === 0 || addsToTests(current));
-    if ((difference < 0 || isOwnZero) && total <= deducted) return moved;
+    const isOwnZero = score.is_adjusted && (difference === 0 || addsToTests(current));
+    if (score.replaces_tests && (difference < 0 || isOwnZero) && total <= deducted) return moved;
     const whole = (start: number) => ({
       ...moved,
       ...scorePoints(Math.min(Math.max(0, start), max + deducted), applied),
@@ -91,7 +91,8 @@ export async function loadScoreMover(
     const start = startOf(move) + difference;
     if (isWholeGrade) return whole(start);
     // Points on top of tests stop at the maximum, so they can't make up for the group's deductions.
-    if (score.replaces_tests && difference > 0 && total > score.hundredths_max) return whole(total);
+    const isAboveMax = total > Math.max(score.hundredths_max, max);
+    if (score.replaces_tests && difference > 0 && isAboveMax) return whole(total);
     return { ...moved, ...scorePoints(start, applied), replaces_tests: false };
   };
 }

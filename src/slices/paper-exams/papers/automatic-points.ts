@@ -1,7 +1,7 @@
 /** Decides which answers to choice questions get their points without a grader. */
 import { isSameJson } from "#base/json.ts";
 import type { Reading } from "../stored-values.ts";
-import type { PageRow, QuestionRow } from "../tables.ts";
+import type { AnswerRow, PageRow, QuestionRow } from "../tables.ts";
 
 /** How much more of its box an answer may cover than the student's usual one. */
 const extraCoverageMax = 0.25;
@@ -23,10 +23,14 @@ function mayBeCanceled({ coverage }: Reading, others: readonly Reading[]): boole
     : coverage > usual + extraCoverageMax;
 }
 
-/** What the boxes earn, in hundredths. Null if a person has to look. `pages` are all placed pages of the paper. */
+/**
+ * What the boxes earn, in hundredths. Null if a person has to look. `pages` are all placed pages of the paper.
+ * `returned` is the answer as its student has it, if the paper was returned.
+ */
 export function automaticPoints(
   question: Pick<QuestionRow, "id" | "correct" | "hundredths_max">,
   pages: readonly Pick<PageRow, "readings" | "question_ids">[],
+  returned?: Pick<AnswerRow, "hundredths">,
 ): number | null {
   const readings = pages.flatMap((page) => page.readings);
   const reading = readings.find(({ questionId }) => questionId === question.id);
@@ -41,6 +45,8 @@ export function automaticPoints(
   if (reading.marked.length > correct.length) return null;
   // A wrong answer earns nothing, whether or not it was canceled.
   if (!isSameJson(reading.marked, correct)) return 0;
+  // Reading the pages again can change what is usual, and no one would be asked first.
+  if ((returned?.hundredths ?? 0) > 0) return question.hundredths_max;
   const others = readings.filter((other) => other !== reading);
   return mayBeCanceled(reading, others) ? null : question.hundredths_max;
 }

@@ -28,11 +28,18 @@ export async function forecastPapers(db: Db, exam: Pick<ExamRow, "id">): Promise
   const scoreOf = await loadAnswerScores(db, paperIds);
   const pages = await db.selectFrom("paper_pages").selectAll().where("paper_id", "in", paperIds).execute();
   const pagesOf = Map.groupBy(pages.filter(isPlaced), (page) => page.paper_id);
+  const answers = await db
+    .selectFrom("paper_answers")
+    .select(["paper_id", "question_id", "hundredths"])
+    .where("paper_id", "in", paperIds)
+    .execute();
+  const answersOf = Map.groupBy(answers, (answer) => answer.paper_id);
   for (const [studentId, paper] of papers) {
     const hundredths = totalOf(
       questions.map((question) => {
         const score = scoreOf({ work_id: paper.id, part_id: question.id });
-        if (!score) return automaticPoints(question, pagesOf.get(paper.id) ?? []);
+        const answer = answersOf.get(paper.id)?.find((each) => each.question_id === question.id);
+        if (!score) return automaticPoints(question, pagesOf.get(paper.id) ?? [], answer);
         const isCurrent = score.hundredths_max === question.hundredths_max;
         return (isCurrent ? score : scaledAnswer(score, question.hundredths_max)).hundredths;
       }),

@@ -94,8 +94,8 @@ async function settleAnswers(
   const points: (number | null)[] = [];
   for (const question of await questionsOf(tx, { id: paper.exam_id })) {
     const { id: question_id, course_id, exam_id, hundredths_max } = question;
-    const hundredths = automaticPoints(question, pages);
     let answer = stale.get(question_id);
+    const hundredths = automaticPoints(question, pages, paper.returned_at === null ? undefined : answer);
     stale.delete(question_id);
     const score = answer && scoreOf(placeOf(answer));
     if (answer === undefined) {
