@@ -2,6 +2,7 @@
  * Cuts an excerpt from a text with marked hits. FTS5 has a function for this, but its time grows with the square of the
  * hits, and a text can consist of one word.
  */
+import { formulaPattern } from "#shared/text/plain-text.ts";
 import type { Marked } from "./port.ts";
 import { readable, wordBreak } from "./words.ts";
 
@@ -20,9 +21,10 @@ interface Hit {
 /** The part with the most different words, or the beginning if there are no hits. */
 export function excerptOf(marked: string): Marked {
   const { text, hits } = partsOf(marked);
-  const start = startAt(text, Math.max(0, bestOf(text, hits) - charactersBefore));
-  const end =
-    text.length - start <= excerptCharactersMax ? text.length : endAt(text, start + excerptCharactersMax);
+  const first = startAt(text, Math.max(0, bestOf(text, hits) - charactersBefore));
+  const last =
+    text.length - first <= excerptCharactersMax ? text.length : endAt(text, first + excerptCharactersMax);
+  const [start, end] = [formulaAround(text, first)?.from ?? first, formulaAround(text, last)?.to ?? last];
   const segments: { text: string; isHit: boolean }[] = [{ text: start > 0 ? "…" : "", isHit: false }];
   let at = start;
   for (const { from, to } of hits) {
@@ -67,6 +69,15 @@ function bestOf(text: string, hits: readonly Hit[]): number {
     else counts.delete(word);
   }
   return best.from;
+}
+
+/** Half a formula can't be drawn, so an excerpt grows to have all of it, unless it's longer than an excerpt itself. */
+function formulaAround(text: string, at: number): Hit | undefined {
+  for (const { 0: formula, index: from } of text.matchAll(new RegExp(formulaPattern, "g"))) {
+    const to = from + formula.length;
+    if (to > at) return from < at && formula.length <= excerptCharactersMax ? { from, to } : undefined;
+  }
+  return undefined;
 }
 
 /** The next beginning of a word. */

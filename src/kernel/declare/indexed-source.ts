@@ -73,6 +73,11 @@ export interface IndexedKind {
     database: Database,
     file: { readonly sourceId: string; readonly sha256: string },
   ): Promise<ReadonlyMap<number, string>>;
+  /** Which of these pages have such a text in their current file, and whether AI wrote it. */
+  pagesWithText?(
+    database: Database,
+    among: { readonly sourceIds: readonly string[]; readonly pages: readonly number[] },
+  ): Promise<readonly { readonly sourceId: string; readonly page: number; readonly isByModel: boolean }[]>;
   /** The ids of the people whose words these things have. For a kind that the tutor reads and students can write. */
   authorsOf?(database: Database, sourceIds: readonly string[]): Promise<readonly string[]>;
 }

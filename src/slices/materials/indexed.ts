@@ -59,6 +59,14 @@ export const indexedMaterials = searchable({
       .execute();
     return new Map(rows.map(({ page, markdown }) => [page, markdown]));
   },
+  async pagesWithText(database, { sourceIds, pages }) {
+    const rows = await currentPdfTexts(database, sourceIds)
+      .select(["material_id", "page", "is_by_model"])
+      .where("page", "in", pages)
+      .where("markdown", "!=", "")
+      .execute();
+    return rows.map((row) => ({ sourceId: row.material_id, page: row.page, isByModel: row.is_by_model }));
+  },
   idsAfter: idsOf<MaterialsTables>()("materials", { kept: true }),
   async readable({ database, actor, now, slices }, sourceIds) {
     const open = await openMaterials(database, actor, { materialIds: sourceIds, now, slices });
@@ -97,19 +105,23 @@ async function firstCaptions(
   return new Map(rows.map((row) => [row.material_id, row]));
 }
 
+/** A query for the texts of the pages of these materials' current files. */
+const currentPdfTexts = (database: Database, materialIds: readonly string[]) =>
+  tablesOf<MaterialsTables>(database)
+    .selectFrom("material_pdf_texts as texts")
+    .innerJoin("materials", (join) =>
+      join.onRef("materials.id", "=", "material_id").onRef("sha256", "=", "file_hash"),
+    )
+    .where("material_id", "in", materialIds);
+
 /** For each material with texts of its pages, a number that grows with each new or corrected one. */
 async function pdfTextVersions(
   database: Database,
   materialIds: readonly string[],
 ): Promise<ReadonlyMap<string, number>> {
   if (materialIds.length === 0) return new Map();
-  const rows = await tablesOf<MaterialsTables>(database)
-    .selectFrom("material_pdf_texts as texts")
-    .innerJoin("materials", (join) =>
-      join.onRef("materials.id", "=", "material_id").onRef("sha256", "=", "file_hash"),
-    )
+  const rows = await currentPdfTexts(database, materialIds)
     .select(({ fn }) => ["material_id", fn.sum("texts.version").as("versions")])
-    .where("material_id", "in", materialIds)
     .groupBy("material_id")
     .execute();
   return new Map(rows.map((row) => [row.material_id, Number(row.versions)]));

@@ -1,7 +1,7 @@
 /** Finds what the person may see: the index suggests results, and each is checked again on the read's snapshot. */
 import type { Database } from "#engines/store/port.ts";
 import type { AllowedSource, Hits, IndexHit, Marked, TextQuestion } from "#engines/text-index/port.ts";
-import { type ReadableSource, searchable } from "#kernel/declare/indexed-source.ts";
+import { type IndexedKind, type ReadableSource, searchable } from "#kernel/declare/indexed-source.ts";
 import { eventLogEnd } from "#kernel/events/event-log-ends.ts";
 import { courseNames } from "#slices/courses/api.ts";
 import { allowedOf, audiencesOf, type Readable, readableOf, type Search, versionsOf } from "./access.ts";
@@ -142,13 +142,34 @@ export async function resultsOf(
     shown.map(({ source }) => source.courseId),
   );
   const declared = new Map(searchable.of(slices).map((each) => [each.kind, each]));
+  const markPageText = await loadPageTextMarker(database, declared, shown);
   return shown.flatMap(({ kind, sourceId, source, places }): SearchResult[] => {
     const course = names.get(source.courseId);
     const path = declared.get(kind)?.path({ courseId: source.courseId, id: sourceId });
-    return course === undefined || path === undefined
-      ? []
-      : [{ kind, sourceId, course, title: source.title, places: [...places], path }];
+    if (course === undefined || path === undefined) return [];
+    const marked = places.map((place) => markPageText(sourceId, place));
+    return [{ kind, sourceId, course, title: source.title, places: marked, path }];
   });
+}
+
+/** Returns a function that adds `pageText` to a place of these results, if its page was found by a text written for it. */
+async function loadPageTextMarker(
+  database: Database,
+  declared: ReadonlyMap<string, IndexedKind>,
+  results: readonly Placed[],
+) {
+  const isByModel = new Map<string, boolean>();
+  for (const [kind, own] of Map.groupBy(results, (result) => result.kind)) {
+    const pages = own.flatMap(({ places }) => places.flatMap(({ page }) => page ?? []));
+    if (pages.length === 0) continue;
+    const among = { sourceIds: own.map(({ sourceId }) => sourceId), pages };
+    for (const text of (await declared.get(kind)?.pagesWithText?.(database, among)) ?? [])
+      isByModel.set(`${text.sourceId} ${text.page}`, text.isByModel);
+  }
+  return (sourceId: string, place: HitLocation): HitLocation => {
+    const found = isByModel.get(`${sourceId} ${place.page}`);
+    return found === undefined ? place : { ...place, pageText: { isByModel: found } };
+  };
 }
 
 function placeOf(

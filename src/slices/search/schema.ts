@@ -54,6 +54,10 @@ export const HitLocation = z
     excerpt: z.array(z.object({ text: z.string(), isHit: z.boolean() }).meta({ id: "ExcerptSegment" })).meta({
       description: "Plain text in parts, with the found words marked.",
     }),
+    pageText: z.object({ isByModel: z.boolean() }).meta({ id: "FoundPageText" }).optional().meta({
+      description:
+        "Set if the excerpt is from a text that AI or an instructor wrote for this page of a PDF. Its formulas are TeX between dollar signs.",
+    }),
   })
   .meta({ id: "Place" });
 export type HitLocation = z.output<typeof HitLocation>;

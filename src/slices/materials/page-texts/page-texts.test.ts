@@ -57,6 +57,10 @@ eachCourse("texts of pages", used, (built) => {
       isByModel: true,
       version: 1,
     });
+    const input = { courseId: built().course.courseId, text: "resistor" };
+    assert.partialDeepStrictEqual(await send("student", "search.search", input), {
+      items: [{ places: [{ page: 1, pageText: { isByModel: true } }] }],
+    });
     // The draft has the same file.
     assert.deepEqual(await found("instructor", "resistor"), ["Filters"]);
 

@@ -6,10 +6,14 @@ import type { SearchPlace, SearchResult } from "../../client/contract.ts";
 import { iconOf } from "../../shared/features.ts";
 import { addressOf } from "../../shared/links/place-address.ts";
 import { placeLabel } from "../../shared/links/place-label.ts";
+import { Formula } from "../../shared/markdown/formula.tsx";
 import { hasOriginal, Original } from "../../shared/originals/original.tsx";
+import { Badge } from "../../ui/elements.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { labelOf, text } from "../../ui/text.ts";
+import { type ExcerptPart, withFormulas } from "./excerpt-parts.ts";
 import "./messages.ts";
+import "../../shared/markdown/markdown.css";
 import "./search.css";
 
 export function ResultList({
@@ -59,7 +63,9 @@ function PlaceOf({ result, place }: { readonly result: SearchResult; readonly pl
     place.replyId === null
       ? [placeLabel(place.place), heading].filter(Boolean).join(" · ")
       : text("search.answer");
-  const lines = createElement(Fragment, null, ...place.excerpt.map(segmentOf));
+  // In other texts, such as code, dollar signs needn't be formulas.
+  const parts = place.pageText ? withFormulas(place.excerpt) : place.excerpt;
+  const lines = createElement(Fragment, null, ...parts.map(segmentOf));
   // A place without a name, such as a chat message, is opened by its text.
   if (name === "")
     return (
@@ -72,7 +78,7 @@ function PlaceOf({ result, place }: { readonly result: SearchResult; readonly pl
       <Link to={addressOf(result, place)} className="result-place">
         {name}
       </Link>{" "}
-      {lines}
+      {lines} {place.pageText?.isByModel && <Badge>{text("search.byModel")}</Badge>}
     </p>
   );
 }
@@ -99,6 +105,7 @@ function PictureOf({ result, place }: { readonly result: SearchResult; readonly 
   );
 }
 
-function segmentOf({ text, isHit }: SearchPlace["excerpt"][number]): ReactNode {
-  return isHit ? <mark>{text}</mark> : text;
+function segmentOf({ text, isHit, isFormula }: ExcerptPart): ReactNode {
+  const shown = isFormula ? <Formula tex={text} isBlock={false} /> : text;
+  return isHit ? <mark>{shown}</mark> : shown;
 }

@@ -7,11 +7,14 @@ export interface Destination {
   readonly place: Place | null;
   /** The text to highlight. Can be empty. */
   readonly quote: string;
+  /** Whether to show the page of a PDF as text too. */
+  readonly isAsText: boolean;
 }
 
 const destinationOf = (fragment: string): Destination => ({
   place: readPlace(fragment),
   quote: readQuote(fragment),
+  isAsText: new URLSearchParams(fragment).has("text"),
 });
 
 /** A new object each time people follow a link, so that the same citation brings them back after they scrolled away. */

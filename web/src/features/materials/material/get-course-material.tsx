@@ -1,7 +1,7 @@
 /** Shows a material. Files that browsers can't display are offered as a download. */
 
 import { useLocation, useParams } from "@tanstack/react-router";
-import { useCallback, useEffect, useRef, useState } from "react";
+import { useCallback, useEffect, useEffectEvent, useRef, useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useMe } from "../../../app/frame/me.ts";
 import { isNotFound, read } from "../../../client/client.ts";
@@ -111,6 +111,10 @@ function Reader({ material, contents, isRevisionGone }: ReaderProps) {
   useEffect(() => {
     if (place?.kind === "page") setStart({ page: Math.max(1, place.number) });
   }, [place]);
+  const showText = useEffectEvent(() => panel.show("text"));
+  useEffect(() => {
+    if (destination.isAsText) showText();
+  }, [destination]);
   const getUrl = useCallback(
     async () => atNode((await read("materials.getCourseMaterial", { materialId, revision })).url),
     [materialId, revision],
