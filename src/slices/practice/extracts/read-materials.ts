@@ -139,11 +139,7 @@ async function saveSource(
 }
 
 /** Until it's complete, the row only makes sure that its extracts are deleted with the course. */
-export async function storeSource(
-  tx: Kysely<PracticeTables>,
-  source: PracticeSourcesTable,
-  isComplete: boolean,
-) {
+async function storeSource(tx: Kysely<PracticeTables>, source: PracticeSourcesTable, isComplete: boolean) {
   const { revision, edition, reading_minutes } = source;
   await tx
     .insertInto("practice_sources")
@@ -155,6 +151,10 @@ export async function storeSource(
     )
     .execute();
 }
+
+/** Makes the next job write a material's extracts again, even if nothing that it reads has changed. */
+export const markUnread = (tx: Kysely<PracticeTables>, course_id: string, material_id: string) =>
+  storeSource(tx, { course_id, material_id, revision: 0, reading_minutes: 0, edition: "" }, false);
 
 /** Deletes some of what was made from one material. Returns whether there is more. */
 async function dropSource(

@@ -110,6 +110,21 @@ eachCourse("the study guide", practiceSlices, (school) => {
     assert.deepEqual(await waiting(), [["Fetch", "automatic", true]]);
   });
 
+  test("keeping can be undone, which leaves an instructor's own wording alone", async () => {
+    const { courseId, call, idOf, review, derive, shown } = await buildGuide();
+    const own = { termId: idOf("Fjord"), term: "Fjord", definition: "A valley that the sea has flooded." };
+    await call("practice.saveTerm", { courseId, ...own }, "instructor");
+    await derive();
+    const state = async () => [await shown(), (await review()).waiting];
+    const before = await state();
+    const termIds = ["Spit", "Lagoon", "Fjord"].map(idOf);
+    for (const isApproved of [true, false])
+      await call("practice.approveTerms", { courseId, termIds, isApproved }, "instructor");
+    assert.doesNotMatch((await shown()).join(), /Spit/);
+    await derive();
+    assert.deepEqual(await state(), before);
+  });
+
   test("edits show at once and outlive a new version of the file, but a changed definition needs another look", async () => {
     const { courseId, call, idOf, setRule, replace, derive, shown, review } = await buildGuide();
     const save = (input: object) =>

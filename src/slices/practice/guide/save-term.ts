@@ -10,7 +10,7 @@ import { courseSkills } from "#slices/skills/api.ts";
 import { keyTermSaved } from "../events.ts";
 import { currentExtracts, type Extract } from "../extracts/extracts.ts";
 import { termIdOf } from "../extracts/make-extracts.ts";
-import { requestReading, storeSource } from "../extracts/read-materials.ts";
+import { markUnread, requestReading } from "../extracts/read-materials.ts";
 import { termsMax } from "../schema.ts";
 import { operation, type PracticeTables, type PracticeTermsTable } from "../tables.ts";
 import { decisionsIn, storeDecision } from "./decisions.ts";
@@ -97,11 +97,7 @@ export async function writeTerm(
     .where((each) => each.and({ course_id: courseId, subject_id: id }))
     .execute();
   // Even if the wording is the same as before, the question has to come back.
-  await storeSource(
-    tx,
-    { course_id: courseId, material_id: row.material_id, revision: 0, reading_minutes: 0, edition: "" },
-    false,
-  );
+  await markUnread(tx, courseId, row.material_id);
   emit(keyTermSaved, { courseId, termId: id });
   await requestReading({ tx, enqueue }, courseId);
   return id;

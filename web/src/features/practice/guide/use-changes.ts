@@ -38,18 +38,20 @@ export function useChanges() {
       if ("draftId" in card) await reviewDraft.run({ courseId, draftId: card.draftId, isAccepted });
   }
   const restore = (skillId: string) => () => setRemoved.run({ skillId, isRemoved: false });
-  async function approve(ids: readonly string[]) {
+  async function approve(ids: readonly string[], isApproved = true) {
     for (let start = 0; start < ids.length; start += termsAtOnce)
-      await approveTerms.run({ courseId, termIds: ids.slice(start, start + termsAtOnce) });
+      await approveTerms.run({ courseId, termIds: ids.slice(start, start + termsAtOnce), isApproved });
   }
   return {
     approve: (terms: readonly Term[]) =>
       announce(approve(terms.map(({ termId }) => termId)), text("guide.approved")),
+    /** A kept draft is deleted and becomes the instructor's own term, so that can't be undone. */
     keep(cards: readonly Waiting[]) {
-      const kept = approve(cards.flatMap((card) => ("termId" in card ? card.termId : [])));
+      const ids = cards.flatMap((card) => ("termId" in card ? card.termId : []));
       announce(
-        kept.then(() => decideDrafts(cards, true)),
+        approve(ids).then(() => decideDrafts(cards, true)),
         text("guide.kept", { count: cards.length }),
+        ids.length === cards.length ? () => approve(ids, false) : undefined,
       );
     },
     /** A card that students already get only loses its question. A dropped draft is deleted, so that can't be undone. */
