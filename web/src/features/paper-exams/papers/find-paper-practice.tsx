@@ -1,13 +1,16 @@
 /** Under an answer that lost points: the slide that teaches it, and a problem to try. */
 
+import { useLocation } from "@tanstack/react-router";
 import { useRead } from "../../../client/data.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { passageName, TeachingPassage } from "../../../shared/originals/teaching-passage.tsx";
 import { text } from "../../../ui/text.ts";
+import { withWayBack } from "../../problems/work/way-back.ts";
 
 export function Practice(question: Readonly<Record<"examId" | "questionId", string>>) {
   // The grade is complete without it, so it shows neither a wait nor an error.
   const { passage, problem } = useRead("paper-exams.findPaperPractice", question, { live: false }).data ?? {};
+  const { pathname } = useLocation();
   if (!passage && !problem) return null;
   return (
     <div className="paper-practice">
@@ -30,7 +33,7 @@ export function Practice(question: Readonly<Record<"examId" | "questionId", stri
           </p>
           <p dir="auto">{problem.excerpt}</p>
           <div>
-            <PlaceLink look="plain" href={problem.path}>
+            <PlaceLink look="plain" href={withWayBack(problem.path, pathname)}>
               {text("paper.tryProblem")}
             </PlaceLink>
           </div>

@@ -1,6 +1,6 @@
 /** A student works on one problem, part by part. */
 
-import { useParams } from "@tanstack/react-router";
+import { useLocation, useParams } from "@tanstack/react-router";
 import { useState } from "react";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { runCommand, useRead } from "../../../client/data.ts";
@@ -12,6 +12,7 @@ import { Badge, relativeText } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import { Footer, Screen, StepHeading, Waiting } from "../../practice/screen.tsx";
+import { wayBackIn } from "./way-back.ts";
 import { PartWork } from "./work-on-part.tsx";
 import "../messages.ts";
 import "../problems.css";
@@ -28,15 +29,18 @@ function asText(source: string, texts: Problem["texts"]): string {
   });
 }
 
+const useWayBack = () => useLocation({ select: ({ searchStr }) => wayBackIn(searchStr) });
+
 export function ProblemPage() {
   const { courseId = "", problemId = "" } = useParams({ strict: false });
   const { data: problem, error, refetch } = useRead("problems.getProblem", { courseId, problemId });
+  const wayBack = useWayBack();
   const total = problem?.parts.length ?? 0;
   const done = problem?.parts.filter(({ credit }) => credit !== null).length ?? 0;
   return (
     <Screen
       title={text("problem.title")}
-      exit={`/courses/${courseId}/practice`}
+      exit={wayBack ?? `/courses/${courseId}/practice`}
       progress={total > 1 ? { done, total } : undefined}
     >
       {problem === undefined || error !== null ? (
@@ -121,9 +125,12 @@ function End({
 }) {
   const { courseId, problemId } = address;
   const study = useRead("practice.getStudy", { courseId }).data;
-  // Someone who works through a past exam goes on with it, unless they have a plan.
+  const wayBack = useWayBack();
+  // Someone who works through a past exam goes on with it, unless they have a plan or came for this one problem.
   const onSheet =
-    nextProblemId === null || study?.plan ? null : `/courses/${courseId}/practice/problems/${nextProblemId}`;
+    nextProblemId === null || study?.plan || wayBack !== null
+      ? null
+      : `/courses/${courseId}/practice/problems/${nextProblemId}`;
   const planned = study?.plan?.days.flatMap((day) => day.tasks).filter((task) => !task.isDone) ?? [];
   const useful = [...planned, study?.next].find((task) => task && !task.path.endsWith(problemId))?.path;
   return (
@@ -141,7 +148,7 @@ function End({
         >
           {text("problem.restart")}
         </Button>
-        <PlaceLink look="primary" href={onSheet ?? useful ?? `/courses/${courseId}/practice`}>
+        <PlaceLink look="primary" href={wayBack ?? onSheet ?? useful ?? `/courses/${courseId}/practice`}>
           {text(onSheet === null ? "problem.continue" : "problem.next")}
         </PlaceLink>
       </div>
