@@ -14,9 +14,6 @@ export const bankQuestionsMax = 1_000;
 export const termsMax = 1_500;
 export const interestsMax = 8;
 
-export const isAutomaticField = z
-  .boolean()
-  .meta({ description: "Whether it was made from the materials, and no instructor has reviewed it." });
 export const roundIdField = idField("the round");
 export const positionField = z
   .int()
@@ -54,7 +51,10 @@ export const RoundQuestion = z
     position: z.int(),
     skillTitle: z.string().meta({ description: "Empty if it belongs to no skill." }),
     reason: z.enum(questionReasons).meta({ id: "PracticeReason", description: "Why it's asked." }),
-    isAutomatic: isAutomaticField,
+    isAutomatic: z.boolean().meta({
+      description:
+        "Always false: a question that is made from the materials waits until an instructor keeps it.",
+    }),
     item: ShownItem,
     images: z.array(ItemImage),
     result: AnswerResult.nullable().meta({ description: "Null until it's answered." }),

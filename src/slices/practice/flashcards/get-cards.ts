@@ -7,7 +7,7 @@ import { openExtracts } from "../extracts/extracts.ts";
 import { practicesInCourse } from "../policy.ts";
 import { loadCatalog } from "../questions/catalog.ts";
 import { practicingOf } from "../rounds/rounds.ts";
-import { CardRating, isAutomaticField, Passage } from "../schema.ts";
+import { CardRating, Passage } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { loadDeck, ownCards, reviewsOf, sessionLength } from "./deck.ts";
 import { loadScheduler } from "./schedule.ts";
@@ -22,7 +22,9 @@ const Flashcard = z
       .object({ materialId: z.string(), place: z.string() })
       .nullable()
       .meta({ description: "The slide that defines it, for its back." }),
-    isAutomatic: isAutomaticField,
+    isAutomatic: z
+      .boolean()
+      .meta({ description: "Whether it was made from the materials, and no instructor has reviewed it." }),
     isNew: z.boolean(),
     intervals: z
       .array(z.object({ rating: CardRating, days: z.int() }))

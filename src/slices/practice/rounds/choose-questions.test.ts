@@ -16,7 +16,7 @@ const fromMaterial = (id: string): Question => ({
     kind: "question",
     termId: id,
     skillId: "",
-    status: "automatic",
+    status: "approved",
     prompt: id,
     heading: "",
     place: "",

@@ -40,7 +40,7 @@ export const getRound = operation({
   async handle(context) {
     const practicing = practicingOf(context.db, context);
     const { db, courseId } = practicing;
-    const { round, questions: sources, rows } = await loadRound(practicing, context.input.roundId);
+    const { round, rows } = await loadRound(practicing, context.input.roundId);
     const keys = await requireRoundKeys(practicing, context, rows);
     const titles = new Map(
       (await skillsOfStudent(db, practicing)).map(({ skillId, title }) => [skillId, title]),
@@ -53,7 +53,7 @@ export const getRound = operation({
         position: row.position,
         skillTitle: titles.get(row.skill_id) ?? "",
         reason: row.reason,
-        isAutomatic: sources.get(row.question_id)?.extract?.status === "automatic",
+        isAutomatic: false,
         item,
         images: await imagesFor(db, courseId, item),
         result:

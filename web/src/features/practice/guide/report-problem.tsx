@@ -8,10 +8,11 @@ import { reasonOf, toast } from "../../../ui/toast.tsx";
 
 interface ReportProps {
   readonly about: CommandInput<"practice.reportProblem">;
-  readonly isAutomatic: boolean;
+  /** Only a card can reach students without review. */
+  readonly isAutomatic?: boolean;
 }
 
-export function ReportProblem({ about, isAutomatic }: ReportProps) {
+export function ReportProblem({ about, isAutomatic = false }: ReportProps) {
   const [isSent, setSent] = useState(false);
   const send = () =>
     command("practice.reportProblem", about).then(

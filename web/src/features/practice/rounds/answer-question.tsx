@@ -115,7 +115,7 @@ export function AnswerQuestion(props: AnswerProps) {
         />
         {beginsWithOther && result === null && <MistakesPlan courseId={address.courseId} />}
         {isOffline && result === null && <p className="faint">{text("practice.offlineHint")}</p>}
-        <ReportProblem about={address} isAutomatic={question.isAutomatic} />
+        <ReportProblem about={address} />
         <ErrorNotice error={error} />
       </div>
       {result === null ? (
