@@ -88,6 +88,7 @@ export async function chatFor(
     personId,
     courseId,
     purpose: "grading",
+    isWorkToGrade: true,
     ability,
     quotesOthers: true,
     quotesPhotos: isHandwritten,
