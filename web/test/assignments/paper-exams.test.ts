@@ -54,3 +54,26 @@ test("the blank exam downloads without leaving the page, an answer takes one key
   await page.getByRole("button", { name: say("grading.releaseConfirm"), exact: true }).click();
   await page.getByText(say("paper.returned")).waitFor();
 });
+
+test("a question that is added by hand has a field for its topic, which is saved", async (t) => {
+  const demo = await openDemo();
+  t.after(() => demo.close());
+  const { courseId } = demo;
+  const { examId } = await buildPaperExam(builderOf(demo), await demo.tokenOf("ines"), { courseId });
+  const page = await demo.openAs("ines", `/courses/${courseId}/papers/${examId}/questions`);
+  await page.getByRole("button", { name: say("paper.addTo", { number: 1 }) }).click();
+  await page.getByRole("menuitem", { name: say("paper.addQuestion") }).click();
+  await page.getByLabel(say("paper.topic")).pressSequentially("Tides");
+  await page.getByRole("button", { name: say("save"), exact: true }).click();
+  await soon(async () => {
+    const { questions } = await demo.call<{ questions: { text: string }[] }>(
+      "ines",
+      "paper-exams.getPaperExamLayout",
+      { examId },
+    );
+    assert.deepEqual(
+      questions.map(({ text }) => text),
+      ["Why?", "Tides"],
+    );
+  });
+});

@@ -5,7 +5,8 @@ import { Menu } from "../../../ui/menu.tsx";
 import { text } from "../../../ui/text.ts";
 import { PaperPicture, pageName } from "../exam-page.tsx";
 import type { Edited, Layout, Question } from "./layout.ts";
-import { letterOfBox, withNewQuestion, withQuestion } from "./layout.ts";
+import { letterOfBox, withQuestion } from "./layout.ts";
+import { withNewQuestion } from "./new-question.ts";
 
 interface BlankPageProps {
   readonly page: Layout["pages"][number];

@@ -59,24 +59,6 @@ export const withQuestion = (edited: Edited, key: string, changes: Partial<Quest
   questions: edited.questions.map((each) => (each.key === key ? { ...each, ...changes } : each)),
 });
 
-/** It goes before the first question that begins on a later page. */
-export function withNewQuestion(edited: Edited, key: string, area: Area | null): Edited {
-  const { questions } = edited;
-  const label = String(1 + Math.max(0, ...questions.map((each) => Number.parseInt(each.label, 10) || 0)));
-  const later = questions.findIndex(({ areas }) => (areas[0]?.page ?? 0) > (area?.page ?? Infinity));
-  const question = {
-    key,
-    isNew: true,
-    label,
-    text: "",
-    points: "",
-    areas: area ? [area] : [],
-    boxes: [],
-    correct: [],
-  };
-  return { ...edited, questions: questions.toSpliced(later < 0 ? questions.length : later, 0, question) };
-}
-
 /** The boxes that were found in its first region. Without any, two to move into place. */
 export function boxesFor({ areas: [area] }: Question, found: readonly Area[]): Box[] {
   if (area === undefined) return [];

@@ -14,6 +14,7 @@ import { Menu } from "../../../ui/menu.tsx";
 import { text } from "../../../ui/text.ts";
 import type { Area, Question } from "./layout.ts";
 import { boxesFor, letterOfBox, nextBox, pointsIn } from "./layout.ts";
+import { needsTopic } from "./new-question.ts";
 import "./question-fields.css";
 
 interface QuestionFieldsProps {
@@ -40,8 +41,8 @@ export function QuestionFields({
   const { label, points, areas, boxes, correct } = question;
   const [last] = boxes.slice(-1);
   const [editsRubric, setEditsRubric] = useState(false);
-  // A question that was found in the blank exam has its printed text. Practice is suggested by that.
-  const [needsTopic] = useState(foundBoxes === null || question.text === "");
+  // Decided once, so that the field stays while a topic is typed.
+  const [showsTopic] = useState(needsTopic(question, { isHomework: foundBoxes === null }));
   const actions = [
     rubric.length === 0 && { id: "rubric", label: text("paper.addRubric"), run: () => setEditsRubric(true) },
     foundBoxes !== null &&
@@ -87,7 +88,7 @@ export function QuestionFields({
         />
         <Menu label={text("paper.questionMenu", { label })} actions={actions} />
       </fieldset>
-      {needsTopic && (
+      {showsTopic && (
         <TextField
           label={text("paper.topic")}
           maxLength={limitOf("paper-exams.savePaperQuestions", "questions.text")}

@@ -20,7 +20,8 @@ import { toast } from "../../../ui/toast.tsx";
 import { useExam } from "../exam-page.tsx";
 import { BlankPage } from "./blank-page.tsx";
 import type { Edited, Layout } from "./layout.ts";
-import { editedOf, inputOf, pointsIn, questionsDraftOf, withNewQuestion, withQuestion } from "./layout.ts";
+import { editedOf, inputOf, pointsIn, questionsDraftOf, withQuestion } from "./layout.ts";
+import { withNewQuestion } from "./new-question.ts";
 import { QuestionFields } from "./question-fields.tsx";
 
 export function QuestionEditor({ isHomework }: { readonly isHomework: boolean }) {
