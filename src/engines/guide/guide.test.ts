@@ -90,6 +90,20 @@ test("a heading that every file has is no topic, unless its text speaks of it", 
   );
 });
 
+test("a heading that every file has below such a heading is no topic either", async () => {
+  const subjects = ["Erosion", "Glaciers", "Deserts", "Coasts"];
+  const files = subjects.map((subject, at) =>
+    [
+      at === 0 ? "" : `## ${subject}`,
+      about(subject, 30),
+      "## Going deeper",
+      "### Videos",
+      about("video", 130),
+    ].join("\n\n"),
+  );
+  assert.doesNotMatch((await topics(...files)).join(), /Videos|Going deeper/);
+});
+
 test("bare titles, exercises and empty files give nothing", async () => {
   const files = ["## Erosion\n\n## Glaciers\n\n## Deserts", `## Exercises\n\n${delta} ${about("delta")}`, ""];
   assert.deepEqual([await topics(...files), await terms(...files)], [[], []]);

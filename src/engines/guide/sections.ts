@@ -1,6 +1,5 @@
 /** The outline of one file: its sections, how much each teaches, and how they nest. */
 import { setImmediate } from "node:timers/promises";
-import { ownHeading } from "../text-analysis/parts.ts";
 import { teachingPartsOf } from "../text-analysis/statements.ts";
 import { isExerciseSection } from "./exercises.ts";
 import { type GuidePassage, isAsideTitle, nameOf } from "./headings.ts";
@@ -12,6 +11,8 @@ export interface Section<Passage = GuidePassage> {
   readonly name: string;
   /** With the headings above it. */
   readonly heading: string;
+  /** The name of each of those headings, from the top to its own. */
+  readonly names: readonly string[];
   readonly place: string;
   readonly passages: readonly Passage[];
   /** What it teaches, as a `termKey`. */
@@ -47,9 +48,10 @@ export async function sectionsOf<Passage extends GuidePassage>(
       size += texts.join(" ").length;
     }
     const isAside = heading.split(" › ").some(isAsideTitle) || isExerciseSection(passages);
-    const name = nameOf(ownHeading(heading));
+    const names = heading.split(" › ").map(nameOf);
     sections.push({
-      name,
+      name: names.at(-1) ?? "",
+      names,
       heading,
       place: passages[0]?.place ?? "",
       passages,
@@ -63,8 +65,8 @@ export async function sectionsOf<Passage extends GuidePassage>(
 /** Groups sections by their heading at this depth, from 0. Text above those headings is a branch without a name. */
 export function branchesOf<Passage>(sections: readonly Section<Passage>[], depth: number): Branch<Passage>[] {
   const groups = Map.groupBy(sections, ({ heading }) => heading.split(" › ")[depth] ?? "");
-  return [...groups].map(([title, own]) => ({
-    name: own.find(({ heading }) => ownHeading(heading) === title)?.name ?? nameOf(title),
+  return [...groups.values()].map((own) => ({
+    name: own[0]?.names[depth] ?? "",
     sections: own,
   }));
 }

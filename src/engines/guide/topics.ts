@@ -12,7 +12,7 @@ import { isAboutItsText, nameFromFile, nameFromHeadings, subjectWordsOf } from "
 import { hasKey, termKey } from "./usage.ts";
 
 /** Raise it when the same files give another guide. Every course is then read again. */
-export const guideVersion = 4;
+export const guideVersion = 5;
 
 export interface Topic<Passage = GuidePassage> extends Branch<Passage> {
   readonly sourceId: string;
@@ -39,14 +39,10 @@ export async function topicsOf<Passage extends GuidePassage>(
   for (const [sourceId, file] of Map.groupBy(passages, (passage) => passage.sourceId))
     files.push([sourceId, await sectionsOf(file)]);
   const filesWith = Map.groupBy(
-    files.flatMap(([, sections]) => [...new Set(sections.map(({ name }) => name))]),
+    files.flatMap(([, sections]) => [...new Set(sections.flatMap(({ names }) => names))]),
     (name) => name,
   );
-  // A heading that many files have, and that its text never speaks of, is part of their layout: "Footnotes".
-  const withoutLayout = (section: Section<Passage>) =>
-    (filesWith.get(section.name)?.length ?? 0) > editionsMax && !hasKey(section.words, termKey(section.name))
-      ? { ...section, name: "" }
-      : section;
+  const isCommon = (name: string) => name !== "" && (filesWith.get(name)?.length ?? 0) > editionsMax;
   // The same title on many files is that of the course.
   const titles = Map.groupBy(files, ([, sections]) => titleOf(sections));
   const named = (sections: readonly Section<Passage>[]) => {
@@ -59,7 +55,10 @@ export async function topicsOf<Passage extends GuidePassage>(
   for (const coarseness of [0, 1, 3, 9]) {
     topics = [];
     for (const [sourceId, sections] of files)
-      for (const branch of await topicsOfFile(named(sections.map(withoutLayout)), coarseness * sizes.long)) {
+      for (const branch of await topicsOfFile(
+        named(withoutLayout(sections, isCommon)),
+        coarseness * sizes.long,
+      )) {
         const title = sections[0]?.passages[0]?.title ?? "";
         const name = branch.name || nameFromFile(title, { sections });
         topics.push({ ...branch, name: name || title, isUnnamed: name === "", sourceId, objectives: [] });
@@ -73,12 +72,38 @@ export async function topicsOf<Passage extends GuidePassage>(
 const topHeadingsOf = (sections: readonly Section[]) =>
   new Set(sections.flatMap(({ heading }) => heading.split(" › ")[0] || []));
 
+/**
+ * A heading that many files have, and that its text never speaks of, is part of their layout: "Footnotes". So is one that
+ * they have below such a heading, even if its text speaks of it: "Going deeper › Videos". Neither names a topic.
+ */
+function withoutLayout<Passage>(
+  sections: readonly Section<Passage>[],
+  isCommon: (name: string) => boolean,
+): Section<Passage>[] {
+  // A heading above all others may be the course's title, which doesn't make a layout of what is below it.
+  const above = sizeOf({ sections: sections.filter(({ heading }) => heading === "") });
+  const top = topHeadingsOf(sections).size === 1 && above < sizes.least ? 1 : 0;
+  const spoken = new Set(
+    sections.flatMap(({ names, words }) =>
+      names.filter((name) => isCommon(name) && hasKey(words, termKey(name))),
+    ),
+  );
+  const isLayout = (name: string) => isCommon(name) && !spoken.has(name);
+  return sections.map((section) => {
+    const names = section.names.map((name, depth, all) =>
+      isLayout(name) || (isCommon(name) && all.slice(top, depth).some(isLayout)) ? "" : name,
+    );
+    return { ...section, names, name: names.at(-1) ?? "" };
+  });
+}
+
 /** What a file calls itself: in its front matter, in the heading above all others, or on a title slide. Otherwise empty. */
 function titleOf(sections: readonly Section[]): string {
   const declared = declaredTitleOf(sections[0]?.passages[0]?.markdown ?? "");
   const [first = "", ...others] = topHeadingsOf(sections);
   const own = sections.filter(({ heading }) => heading.split(" › ")[0] === first);
-  return declared ?? (others.length === 0 || sizeOf({ sections: own }) < sizes.least ? first : "");
+  const isTitle = own[0]?.names[0] !== "" && (others.length === 0 || sizeOf({ sections: own }) < sizes.least);
+  return declared ?? (isTitle ? first : "");
 }
 
 async function topicsOfFile<Passage extends GuidePassage>(
