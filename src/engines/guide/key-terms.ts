@@ -10,6 +10,8 @@ import {
 import { inAnyLanguage, wholly } from "../text-analysis/languages.ts";
 import { ownHeading } from "../text-analysis/parts.ts";
 import { isHedged, type Statement, statementsOf } from "../text-analysis/statements.ts";
+import { isGoodCard } from "./card-checks.ts";
+import { type GuideStatement, withEntryRead } from "./definition-lists.ts";
 import { type Definition, definitionOf } from "./definitions.ts";
 import { choiceQuestionsIn } from "./exercises.ts";
 import { type GuidePassage, isAsideTitle, nameOf } from "./headings.ts";
@@ -35,7 +37,7 @@ export interface KeyTerm<Passage = GuidePassage>
 interface Candidate<Passage> extends Omit<DefinedTerm, "meaning">, Definition {
   readonly key: string;
   readonly passage: Passage;
-  readonly statement: Statement;
+  readonly statement: GuideStatement;
   /** Whether it's one of several entries that look like a glossary. */
   readonly isListed: boolean;
 }
@@ -89,7 +91,7 @@ export async function keyTermsOf<Passage extends GuidePassage>(
     const isLabel =
       entries.size > 2 ||
       [...entries.values()].some((own) => new Set(own.map(({ quote }) => quote.slice(0, 60))).size > 1);
-    const scored = all
+    const rated = all
       .filter(({ form }) => form !== "entry" || !isLabel)
       .map((candidate) => ({
         candidate,
@@ -99,7 +101,15 @@ export async function keyTermsOf<Passage extends GuidePassage>(
         candidate,
         score: candidate.isClear ? score : Math.min(score - 1, scoreMin.certain - 0.5),
       }));
-    scored.sort((one, other) => other.score - one.score);
+    // An entry of a definition list has to wait, so it must not replace a card that students would get.
+    const shown = rated.filter(
+      ({ candidate, score }) => isCertain(candidate, score) && isGoodCard(candidate),
+    );
+    const isShownBeside = ({ passage }: Candidate<Passage>) =>
+      shown.some(({ candidate }) => scope === "course" || candidate.passage.sourceId === passage.sourceId);
+    const scored = rated
+      .filter(({ candidate }) => signOf(candidate) !== "definitionList" || !isShownBeside(candidate))
+      .sort((one, other) => other.score - one.score);
     const least = Math.max(scoreMin.suggested, scope === "course" ? (scored[0]?.score ?? 0) : 0);
     const sources = new Set<string>();
     for (const { candidate, score } of scored) {
@@ -107,7 +117,6 @@ export async function keyTermsOf<Passage extends GuidePassage>(
       if (score < least || sources.has(passage.sourceId)) continue;
       sources.add(passage.sourceId);
       const heading = homeOf(passage, uses);
-      const sign = signOf(candidate);
       chosen.set(candidate, {
         term,
         alias,
@@ -117,8 +126,8 @@ export async function keyTermsOf<Passage extends GuidePassage>(
         passage,
         heading,
         score,
-        sign,
-        isCertain: score >= scoreMin.certain && isReliable(sign),
+        sign: signOf(candidate),
+        isCertain: isCertain(candidate, score),
       });
     }
   }
@@ -180,7 +189,10 @@ async function* withStatements<Passage extends GuidePassage>(passages: readonly 
     }
     const isDecorated = hasLeadIns([...all.values()].flat());
     for (const [passage, statements] of all)
-      yield { passage, statements: isDecorated ? statements.map(withoutLeadIn) : statements };
+      yield {
+        passage,
+        statements: (isDecorated ? statements.map(withoutLeadIn) : statements).map(withEntryRead),
+      };
   }
 }
 
@@ -202,7 +214,11 @@ function titleAsTerm({ heading }: GuidePassage, { markdown, text }: Statement): 
   ];
 }
 
+const isCertain = (candidate: Candidate<GuidePassage>, score: number) =>
+  score >= scoreMin.certain && isReliable(signOf(candidate));
+
 function signOf({ form, emphasis, meaning, statement, passage }: Candidate<GuidePassage>): Sign {
+  if (form === "entry" && statement.isInDefinitionList) return "definitionList";
   if (form === "entry") return glossaryTitle.test(ownHeading(passage.heading)) ? "glossary" : "entry";
   if (form === "named") return "naming";
   if (form === "apposition") return "apposition";

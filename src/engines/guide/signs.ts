@@ -24,6 +24,8 @@ const cards = {
   naming: { kept: 13, rated: 25 },
   /** "Delta: …", which is also how a label looks. */
   entry: { kept: 8, rated: 25 },
+  /** An entry of a definition list in Markdown or HTML. None has been rated yet. */
+  definitionList: { kept: 0, rated: 0 },
 };
 
 export type Sign = keyof typeof cards;
@@ -34,5 +36,5 @@ const keptShareMin = 0.85;
 /** Whether students may get a card with this sign before an instructor has seen it. */
 export function isReliable(sign: Sign): boolean {
   const { kept, rated } = cards[sign];
-  return kept >= keptShareMin * rated;
+  return rated > 0 && kept >= keptShareMin * rated;
 }

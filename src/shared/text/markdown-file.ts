@@ -9,6 +9,8 @@ const layoutMarks = new RegExp(
     // A fence of Pandoc or MyST. Its title stays.
     /^[ \t]{0,12}:{3,40} ?(?:\{(?:[^{}\n]{0,200}title="(?<title>[^"\n]{1,200})")?.{0,600}\}|[\w-]{1,40})? ?:{0,40}/
       .source,
+    // kramdown's end of a block, which stands between the entries of a definition list.
+    /^\^$/.source,
     // Commands for TeX or another output format.
     /^ {0,12}\\[a-z]{3,20}$|`[^`\n]{1,200}`\{=\w{1,9}\}/.source,
     `(?<literal>\`[^\`]{1,2000}\`|${formulaPattern.source})`,

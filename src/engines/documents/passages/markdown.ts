@@ -3,7 +3,7 @@
 import type { IndexEntry } from "#engines/text-index/port.ts";
 import { cellsOf, markdownBlocks } from "#shared/text/markdown-blocks.ts";
 import { plainInlineText } from "#shared/text/plain-text.ts";
-import { type Block, rowBlocks } from "./blocks.ts";
+import { type Block, rowBlocks, withDefinitionsJoined } from "./blocks.ts";
 import { passagesOfBlocks } from "./passages.ts";
 
 /** The passages of a Markdown text. */
@@ -11,7 +11,11 @@ export function passagesOf(markdown: string): IndexEntry[] {
   return [...passagesOfBlocks(blocksOfMarkdown(markdown))];
 }
 
-export function* blocksOfMarkdown(markdown: string): Generator<Block> {
+export function blocksOfMarkdown(markdown: string): Generator<Block> {
+  return withDefinitionsJoined(blocksIn(markdown));
+}
+
+function* blocksIn(markdown: string): Generator<Block> {
   let headings = 0;
   for (const block of markdownBlocks(markdown)) {
     if (block.kind === "heading") headings++;
