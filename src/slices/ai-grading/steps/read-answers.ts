@@ -29,7 +29,7 @@ export async function readAnswers(run: Run): Promise<Work> {
       return { ...task, entries: (await loadEntries(db, task)).slice(0, answersMax) };
     });
   const before = await load();
-  const redactor = new Redactor(await read((db) => namesAround(db, input)), { isWorkToGrade: true });
+  const redactor = new Redactor(await read((db) => namesAround(db, input)));
   const blank = (text: string) =>
     redactor.blank(text.slice(0, keptLengthMax)).toWellFormed().replaceAll("\0", "");
 

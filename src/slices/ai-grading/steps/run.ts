@@ -88,7 +88,6 @@ export async function chatFor(
     personId,
     courseId,
     purpose: "grading",
-    isWorkToGrade: true,
     ability,
     quotesOthers: true,
     quotesPhotos: isHandwritten,

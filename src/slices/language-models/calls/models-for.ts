@@ -43,8 +43,6 @@ export interface ModelUse {
   readonly quotesOthers?: boolean;
   /** If the quoted work is on photos or scans. `quoting` then sends those, and a hosted model needs each author's consent to photos. */
   readonly quotesPhotos?: boolean;
-  /** If the text is students' work to grade. It keeps ordinary words that are also a part of someone's name. */
-  readonly isWorkToGrade?: boolean;
   /** For a feature that needs one ability: it gets no chat model unless that has passed the trial. */
   readonly ability?: string;
 }
@@ -113,9 +111,7 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
   const meter = createMeter({ command: context.command, account, purpose: use.purpose, keepsText });
   let redactor: Promise<Redactor> | null = null;
   const loadRedactor = () => {
-    redactor ??= context
-      .read((database) => namesAround(database, use))
-      .then((names) => new Redactor(names, use));
+    redactor ??= context.read((database) => namesAround(database, use)).then((names) => new Redactor(names));
     return redactor;
   };
   const searchOn =

@@ -39,13 +39,3 @@ test("a placeholder can't be used to ask for someone else's name", () => {
 test("a pile of accents, which would block the node for seconds, is shortened", () => {
   assert.equal(new Redactor(names).blank(`x${"\u0301\u0316".repeat(500)}`).length, 31);
 });
-
-test("work to grade keeps a word that is also a name, unless it's written as one", () => {
-  const redactor = new Redactor(["Miles Stone", "Will Long"], { isWorkToGrade: true });
-  const kept = "Will the stone roll for miles? It will, on a long slope (in miles).";
-  assert.equal(redactor.blank(kept), kept);
-  assert.equal(
-    redactor.blank("Stone asked Miles: miles stone, stone, miles, WILL LONG, mstone, stone.py, /home/miles"),
-    "[…] asked […]: […] […], […], […], […] […], […], […].py, /home/[…]",
-  );
-});

@@ -56,39 +56,26 @@ const placeholders = /\[((?:NAME|EMAIL|PHONE|ADDRESS)_\d{1,6})\]|\b((?:NAME|EMAI
 /** One for each answer, so that a name has the same placeholder in all its calls. */
 export class Redactor {
   readonly #words = new Set<string>();
-  /** Names that are run together, such as `jweber`. */
-  readonly #userNames = new Set<string>();
   /** Words that follow each other in a name. */
   readonly #pairs = new Set<string>();
   /** Names in scripts without capitals. Most of those also join words without a space. */
   readonly #uncased: RegExp | null;
   readonly #keys = new Map<string, string>();
   readonly #originals = new Map<string, string>();
-  readonly #isWorkToGrade: boolean;
 
-  /**
-   * In work to grade, a part of a name stays where it stands alone in lower case, because a missing "stone" or "miles"
-   * changes the grade. Elsewhere it goes, because people type names that way in a chat.
-   */
-  constructor(
-    names: readonly string[],
-    { isWorkToGrade = false }: { readonly isWorkToGrade?: boolean } = {},
-  ) {
-    this.#isWorkToGrade = isWorkToGrade;
+  constructor(names: readonly string[]) {
     const uncased = new Set<string>();
     for (const name of new Set([...names, ...names.map(withoutUmlauts)])) {
       const words = (name.match(casedWord) ?? []).map(folded);
       for (const word of words) this.#words.add(word);
       for (let at = 1; at < words.length; at++) this.#pairs.add(`${words[at - 1]} ${words[at]}`);
-      if (words.length > 1) this.#userNames.add(words.join(""));
+      if (words.length > 1) this.#words.add(words.join(""));
       const last = words.at(-1) ?? "";
       // User names such as `jweber`. With short names, they would be ordinary words.
-      if (words.length > 1 && last.length > 4 && isOnlyName(last))
-        this.#userNames.add(`${words[0]?.[0]}${last}`);
+      if (words.length > 1 && last.length > 4 && isOnlyName(last)) this.#words.add(`${words[0]?.[0]}${last}`);
       const parts = plain(name).match(/\p{Lo}[\p{Lo}\p{Lm}\p{M}]*/gu) ?? [];
       for (const part of [parts.join(" "), parts.join(""), ...parts]) if (part.length > 1) uncased.add(part);
     }
-    for (const userName of this.#userNames) this.#words.add(userName);
     const longestFirst = [...uncased].sort((a, b) => b.length - a.length);
     this.#uncased = uncased.size === 0 ? null : new RegExp(longestFirst.join("|"), "gu");
   }
@@ -105,11 +92,6 @@ export class Redactor {
       const isPlaceholder = /^\[[A-Z]+_\d+\]/.test(text.slice(at - 1, at + 16));
       if (isPlaceholder) return found;
       if (!this.#words.has(word)) return this.#hasNameInside(found) ? this.#hide("NAME", found) : found;
-      const isAlone = ![words[index - 1], words[index + 1]].some(
-        (other = "") => this.#pairs.has(`${other} ${word}`) || this.#pairs.has(`${word} ${other}`),
-      );
-      if (this.#isWorkToGrade && isAlone && !this.#userNames.has(word) && isOrdinaryWord(found, text, at))
-        return found;
       const isInFullName =
         this.#pairs.has(`${words[index - 1]} ${word}`) || this.#pairs.has(`${word} ${words[index + 1]}`);
       const isCapitalMidSentence = /^[\p{L},] \p{Lu}\p{Ll}/u.test(text.slice(at - 2, at + 2));
@@ -161,13 +143,6 @@ export function withoutPlaceholders(text: string): string {
 export function splitUnfinished(text: string): [finished: string, rest: string] {
   const at = text.search(/\[?[A-Z_\d]{0,14}$/);
   return [text.slice(0, at), text.slice(at)];
-}
-
-/** Whether the word at `at` is in lower case, and no part of a path or a file's name. */
-function isOrdinaryWord(word: string, text: string, at: number): boolean {
-  const end = at + word.length;
-  const isJoined = /[\w/\\@.]/.test(text.charAt(at - 1)) || /^(?:[\w@]|\.\w)/.test(text.slice(end, end + 2));
-  return word === word.toLowerCase() && !isJoined;
 }
 
 const isOnlyName = (word: string) => word.length > 2 && !everyday.has(word);
