@@ -76,7 +76,7 @@ const topHeadingsOf = (sections: readonly Section[]) =>
  * A heading that many files have, and that its text never speaks of, is part of their layout: "Footnotes". So is one that
  * they have below such a heading, even if its text speaks of it: "Going deeper › Videos". Neither names a topic.
  */
-function withoutLayout<Passage>(
+function withoutLayout<Passage extends GuidePassage>(
   sections: readonly Section<Passage>[],
   isCommon: (name: string) => boolean,
 ): Section<Passage>[] {

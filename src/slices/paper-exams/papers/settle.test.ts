@@ -20,7 +20,11 @@ eachCourse("papers that are read again", used, (built) => {
       write(built().test, async (step) => {
         const { tx } = step;
         const readings = [{ questionId, marked: [0], isSure: true, ...ink }];
-        await tx.updateTable("paper_questions").set({ correct: [0] }).where("id", "=", questionId).execute();
+        await tx
+          .updateTable("paper_questions")
+          .set({ correct: [0] })
+          .where("id", "=", questionId)
+          .execute();
         await tx.updateTable("paper_pages").set({ readings }).where("id", "=", pageId).execute();
         await settlePaper(step, paperId);
         return forecastPapers(tx, { id: examId });

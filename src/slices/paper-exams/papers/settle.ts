@@ -10,7 +10,7 @@ import { examById, questionsOf } from "../exam/exams.ts";
 import { ofOwner, paperFiles } from "../files.ts";
 import { placeOf, writeAnswer } from "../grading/scores.ts";
 import { isHomework } from "../policy.ts";
-import type { AnswerRow, Db, PageRow, PaperRow, Writing } from "../tables.ts";
+import type { AnswerRow, Db, PageRow, PaperRow, QuestionRow, Writing } from "../tables.ts";
 import { automaticPoints } from "./automatic-points.ts";
 import { paperEventData } from "./hidden-names.ts";
 import {
