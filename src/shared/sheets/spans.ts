@@ -92,7 +92,7 @@ export const isBlank = ({ text, markdown, drawing }: Strip) =>
 const lettersMin = 10;
 
 /** Whether a line has words that were read reliably. */
-export const hasWords = ({ text, prose = text }: Strip) =>
+export const hasWords = ({ text, prose = text }: Pick<Strip, "text" | "prose">) =>
   prose.replaceAll(/\P{L}/gu, "").length >= lettersMin;
 
 /** Whether two rectangles on the same page share some of it. */

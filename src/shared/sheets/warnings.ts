@@ -22,7 +22,7 @@ import {
 export type SheetWarning = Pick<PlacedMark, "file" | "at"> &
   (
     | { readonly kind: "leftOut" | "repeats" | "runningHeads"; readonly strips: readonly Strip[] }
-    | { readonly kind: "unmarkedSolution" }
+    | { readonly kind: "unmarkedSolution" | "cutInk" | "unreadPage" }
     | { readonly kind: "noSolution" | "answerInside"; readonly markId: number }
     | { readonly kind: "figureInSolution"; readonly markId: number }
     | { readonly kind: "cutFigure"; readonly markId: number; readonly figure: PageArea }
@@ -104,6 +104,9 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
         ? []
         : { kind: "cutFigure" as const, file, at, markId, figure };
     });
+    const throughInk = own.filter(
+      (span) => span.offset === 0 && strips[span.at]?.cutsInk && figureCutBy(span, files[file]) === undefined,
+    );
     // A line that begins like the solutions but has no bar is inside a problem, or follows a question that is inside a solution.
     const announcing = file === "problems" ? announcingWord(own, strips) : null;
     const unmarked = own
@@ -116,6 +119,8 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
       );
     return [
       ...leftOut,
+      ...[...new Set(throughInk.map(({ at }) => at))].map((at) => ({ kind: "cutInk" as const, file, at })),
+      ...unreadPagesOf(own, files[file]).map((at) => ({ kind: "unreadPage" as const, file, at })),
       ...unmarked.map(({ at }) => ({ kind: "unmarkedSolution" as const, file, at })),
       ...taken.flatMap((mark) =>
         reachesSolution(mark, spans, strips)
@@ -131,6 +136,20 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
     ].sort((one, other) => one.at - other.at);
   }
   return [...inFile("problems"), ...inFile("solutions")];
+}
+
+/**
+ * The first strip of each scanned page that has no recognized text and no bar. All of it went to the bar above it,
+ * although other problems or solutions may begin there.
+ */
+function unreadPagesOf(marks: readonly PlacedMark[], { strips, pages }: StrippedFile): number[] {
+  const marked = new Set(marks.map(({ at }) => strips[at]?.area?.page));
+  const [first] = marks;
+  return [...Map.groupBy(strips.keys(), (at) => strips[at]?.area?.page ?? 0)].flatMap(([page, own]) => {
+    const [start = 0] = own;
+    const isUnread = pages[page - 1]?.isScan && own.every((at) => strips[at]?.text === "");
+    return isUnread && !marked.has(page) && first !== undefined && start > first.at ? start : [];
+  });
 }
 
 const isInFigure = ({ text, area }: Piece, figures: readonly PageArea[]) =>

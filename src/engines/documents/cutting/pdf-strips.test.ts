@@ -79,3 +79,32 @@ test("two columns are read one after the other, even if a line seems to begin in
   const firstWords = strips.flatMap(({ text }) => /^(?:Left|Right)/.exec(text) ?? []);
   assert.deepEqual(firstWords, [...lines.map(() => "Left"), ...lines.map(() => "Right")]);
 });
+
+test("the upper rows of a matrix stay with its line, and a cut through other ink is noted", async () => {
+  const rule = (x: number, top: number, bottom: number) => `${x} ${842 - top} m ${x} ${842 - bottom} l S`;
+  const { strips } = await stripsOf([
+    [
+      [60, 100, "Problem 4. Find the kernel of each of these matrices"],
+      [100, 120, "1 0"],
+      [100, 134, "2 1"],
+      [60, 148, "(a)"],
+      [100, 148, "3 5"],
+      [100, 162, "4 7"],
+      rule(96, 110, 166),
+      // The rows of a table all begin at its margin.
+      [60, 200, "5. B"],
+      [60, 214, "6. C"],
+      rule(90, 188, 220),
+    ],
+  ]);
+  assert.deepEqual(
+    strips.map(({ text, cutsInk = false }) => [text.slice(0, 4), cutsInk]),
+    [
+      ["Prob", false],
+      ["(a) ", false],
+      ["4 7", false],
+      ["5. B", false],
+      ["6. C", true],
+    ],
+  );
+});

@@ -13,6 +13,7 @@ import { type Picture, stripLimits } from "./cut.ts";
 import { type Drawings, drawingsOf } from "./drawings.ts";
 import { withRunningHeads } from "./running-heads.ts";
 import type { Strip, StrippedFile } from "./strips.ts";
+import { withUpperRows } from "./tall-formulas.ts";
 import { linesOf, type TextLine } from "./text-lines.ts";
 
 const pixelsPerPoint = 1.6;
@@ -54,7 +55,7 @@ export async function* stripsOfPdf(bytes: Buffer): AsyncGenerator<Picture, Strip
     if (!isScan) file.figures.push(...drawings.figures.map((figure) => ({ ...figure, page })));
     const columns = columnsOf(fragments, width, direction.isRightToLeft);
     for (const column of direction.isRightToLeft ? columns.toReversed() : columns) {
-      const lines = linesOf(column.fragments, direction);
+      const lines = withUpperRows(linesOf(column.fragments, direction), bitmap, direction);
       file.strips.push(
         ...stripsOfColumn({ ...column, lines }, { page, bitmap, drawings, isScan, ...direction }),
       );
@@ -144,6 +145,13 @@ function stripsOfColumn(
   const starts = [...ofLines, ...others.map((top) => ({ line: null, top }))].sort(
     (one, other) => one.top - other.top,
   );
+  /** A rule in the margin before the line doesn't count, and neither does a frame. A scan has ink in almost every row. */
+  const cutsInk = (top: number, start: Box) => {
+    const left = isRightToLeft ? inked.left + margin : start.left;
+    const right = isRightToLeft ? start.right : inked.right - margin;
+    const hasInk = (row: number) => bitmap.inked({ left, right, top: row, bottom: row + 1 }) !== null;
+    return !isScan && hasInk(top - 1) && hasInk(top);
+  };
   return starts.map(({ line, top }, at) => {
     const bottom = starts[at + 1]?.top ?? Math.min(bitmap.height, Math.ceil(inked.bottom) + margin);
     const area = { ...sides, top: at === 0 ? Math.min(top, first) : top, bottom };
@@ -156,6 +164,7 @@ function stripsOfColumn(
       area,
       ...(line && { prose: line.prose, baseline: Math.round(line.baseline), size: Math.round(line.size) }),
       ...(line?.font && { font: line.font }),
+      ...(cutsInk(area.top, start) && { cutsInk: true }),
       hue: bitmap.hue(start),
       drawing: drawings.inkIn(area, line !== null && !isScan),
     };

@@ -27,6 +27,10 @@ export const Strip = z
       .optional()
       .meta({ description: "Of its ink: from 1 to 6 around the color wheel, or 0 for gray." }),
     drawing: z.number().optional().meta({ description: "How much of its ink isn't text, in square points." }),
+    cutsInk: z
+      .boolean()
+      .optional()
+      .meta({ description: "Whether its top edge goes through ink, such as a table or a tall formula." }),
     isRunningHead: z.boolean().optional().meta({ description: "Page numbers and footers count too." }),
   })
   .meta({ id: "Strip" });

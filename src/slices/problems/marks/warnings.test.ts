@@ -61,3 +61,26 @@ test("a repeat is found wherever its lines are broken, but not with other words 
   );
   assert.deepEqual(solutions.strips.map(repeatOf(problems.strips)), [true, true, true, false, false]);
 });
+
+test("a bar that goes through ink is listed, but not a line without a bar", () => {
+  const lines = [
+    { text: "Problem 2", cutsInk: true },
+    { text: "Halve it.", cutsInk: true },
+  ];
+  const warnings = listed(pdfFiles(["Problem 1", "Weigh it.", ...lines]));
+  assert.deepEqual(warnings, ["noSolution 0", "cutInk 2", "noSolution 2"]);
+});
+
+test("a scanned page without any recognized text is listed, because problems may begin on it", () => {
+  const { problems, solutions } = pdfFiles([
+    "Problem 1",
+    "Weigh it.",
+    "Solution: 3 kg",
+    { text: "", drawing: 900 },
+  ]);
+  const strips = problems.strips.map((strip, at) =>
+    at === 3 && strip.area ? { ...strip, area: { ...strip.area, page: 2 } } : strip,
+  );
+  const pages = [1, 2].map(() => ({ imageId: "", width: 500, height: 800, isScan: true }));
+  assert.deepEqual(listed({ problems: { ...problems, strips, pages }, solutions }), ["unreadPage 3"]);
+});

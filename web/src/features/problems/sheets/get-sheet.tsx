@@ -117,6 +117,7 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
   ).size;
   const warnings = useMemo(() => (strips.data ? warningsOf(marks, strips.data) : []), [marks, strips.data]);
   const toCheck = warnings.filter(({ kind }) => kind !== "runningHeads").length;
+  const hasOwnSolutions = marks.some(({ file, kind }) => file === "problems" && kind === "solution");
   const answerCount = marks.filter(hasProposedAnswer).length;
   const texts = sheet.texts.map((each) => corrections.find((other) => isSameParagraph(each, other)) ?? each);
   const correct = (paragraph: SheetText) =>
@@ -230,7 +231,9 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
               look="primary"
               isPending={saving.isPending || sheet.state === "cutting"}
               isDisabled={strips.data === undefined}
-              onPress={() => (warnings.length > 0 ? setChecking(true) : void confirm().catch(() => {}))}
+              onPress={() =>
+                warnings.length > 0 || hasOwnSolutions ? setChecking(true) : void confirm().catch(() => {})
+              }
             >
               {text("sheet.confirm")}
             </Button>
@@ -245,6 +248,7 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
         cancelLabel={text("sheet.goOn")}
         onConfirm={confirm}
       >
+        {hasOwnSolutions && <Notice>{text("sheet.hasSolutions")}</Notice>}
         {strips.data && (
           <Warnings {...editing} warnings={warnings} files={strips.data} onLeave={() => setChecking(false)} />
         )}

@@ -52,3 +52,12 @@ test("an offer names the problems that it changes, also by a label or by leaving
   const { added, removed, problems } = changesBy(renamed.toSpliced(1, 0, skip), marks);
   assert.deepEqual([added.length, removed.length, problems.map(({ label }) => label)], [2, 1, ["1", "3"]]);
 });
+
+test("an offer with the same bars changes nothing, although they have other ids", () => {
+  const file = { strips: [], pages: [], figures: [] };
+  const sheetAfter = (lastId: number) => {
+    const marks = [newMark([], "problems", { at: 0, offset: 0 }, file, lastId)];
+    return [...marks, newMark(marks, "solutions", { at: 0, offset: 0 }, file, lastId)];
+  };
+  assert.deepEqual(changesBy(sheetAfter(10), sheetAfter(0)), { added: [], removed: [], problems: [] });
+});

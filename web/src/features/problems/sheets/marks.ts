@@ -129,9 +129,10 @@ export function changesBy(proposed: readonly Mark[], marks: readonly Mark[]) {
   const named = (all: readonly Mark[]) => {
     const targets = new Map(targetsOf(all).map((target) => [target.markId, target]));
     return all.map((mark) => {
-      const { file, at, offset, kind, markId, solves, label } = mark;
-      const key = `${file} ${at} ${offset} ${kind} ${solves} ${label}`;
-      return { mark, key, target: targets.get(solves || markId) };
+      const { file, at, offset, kind, markId, solves } = mark;
+      const target = targets.get(solves || markId);
+      // A proposal for the whole sheet has new ids, so the names are compared.
+      return { mark, key: `${file} ${at} ${offset} ${kind} ${target?.name}`, target };
     });
   };
   const [before, after] = [named(marks), named(proposed)];
