@@ -12,6 +12,7 @@ export interface PlacedMark extends Place {
   readonly solves: number;
   readonly area: PageArea | null;
   readonly isDropped: boolean;
+  readonly lacksFigure?: boolean | undefined;
 }
 
 export type ByFile<Value> = Readonly<Record<PlacedMark["file"], Value>>;

@@ -24,7 +24,7 @@ export type SheetWarning = Pick<PlacedMark, "file" | "at"> &
     | { readonly kind: "leftOut" | "repeats" | "runningHeads"; readonly strips: readonly Strip[] }
     | { readonly kind: "unmarkedSolution" | "cutInk" | "unreadPage" }
     | { readonly kind: "noSolution" | "answerInside"; readonly markId: number }
-    | { readonly kind: "figureInSolution"; readonly markId: number }
+    | { readonly kind: "figureInSolution" | "lacksFigure"; readonly markId: number }
     | { readonly kind: "cutFigure"; readonly markId: number; readonly figure: PageArea }
   );
 
@@ -119,6 +119,11 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
       );
     return [
       ...leftOut,
+      ...own.flatMap(({ markId, at, lacksFigure, isDropped }) =>
+        lacksFigure && !isDropped && !taken.some(({ solves }) => solves === markId)
+          ? { kind: "lacksFigure" as const, file, at, markId }
+          : [],
+      ),
       ...[...new Set(throughInk.map(({ at }) => at))].map((at) => ({ kind: "cutInk" as const, file, at })),
       ...unreadPagesOf(own, files[file]).map((at) => ({ kind: "unreadPage" as const, file, at })),
       ...unmarked.map(({ at }) => ({ kind: "unmarkedSolution" as const, file, at })),

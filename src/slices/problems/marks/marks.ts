@@ -71,6 +71,10 @@ export const Mark = z
       .boolean()
       .default(false)
       .meta({ description: "Leaves out a problem, with its parts and solutions." }),
+    lacksFigure: z
+      .boolean()
+      .optional()
+      .meta({ description: "A model says that the problem needs a figure which lies in a solution." }),
   })
   .meta({ id: "SheetMark" });
 export type Mark = z.output<typeof Mark>;

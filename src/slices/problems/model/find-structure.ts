@@ -78,11 +78,18 @@ export async function findStructure(
   for (const { file, at } of leftOut.flatMap((id) => paragraphs.get(id) ?? []))
     if (!marker.marks().some((mark) => mark.file === file && mark.at === at))
       marker.add({ file, at, kind: "skip" });
+  const lacking = new Set<number>();
   for (const [at, id] of ids.entries())
-    for (const figure of problems[at]?.figures.flatMap((each) => paragraphs.get(each) ?? []) ?? [])
-      if (id !== 0) addFigure(figure, id, placed);
+    for (const figure of problems[at]?.figures.flatMap((each) => paragraphs.get(each) ?? []) ?? []) {
+      if (id === 0 || figure.file !== "problems") continue;
+      // This comes after all solutions are marked, because students must not get one with a figure.
+      const { mark, isSeparate } = figureMarkOf(figure, placed);
+      if (reachesSolution(mark, spansIn(marker.marks(), sheet.files), sheet.files.problems.strips))
+        lacking.add(id);
+      else if (isSeparate) marker.add({ ...mark, solves: id });
+    }
   addFigures(marker, sheet.files);
-  return marker.marks();
+  return marker.marks().map((mark) => (lacking.has(mark.markId) ? { ...mark, lacksFigure: true } : mark));
 }
 
 /** By their ids. A file that isn't a PDF has its text already, and so has a line that the model passed over. */
@@ -143,8 +150,8 @@ function addProblem(problem: z.output<typeof Reply>["problems"][number], placed:
   return problemId;
 }
 
-/** Never one that reaches into a solution, so this comes after all solutions are marked. */
-function addFigure(figure: SheetText, solves: number, { marker, paragraphs, files }: Placed): void {
+/** `isSeparate` is false if text stands next to the figure and we can't tell where it ends. The mark then has its whole lines. */
+function figureMarkOf(figure: SheetText, { paragraphs, files }: Placed) {
   const { file, at, end } = figure;
   const { strips, figures } = files[file];
   const [lines = null] = areasOf(strips.slice(at, end));
@@ -157,12 +164,9 @@ function addFigure(figure: SheetText, solves: number, { marker, paragraphs, file
     left: Math.min(...pieces.map(({ left }) => left)),
     right: Math.max(...pieces.map(({ right }) => right)),
   };
-  if (file !== "problems" || (lines !== null && hasTextBeside && pieces.length === 0)) return;
-  const mark = {
-    file,
-    at,
-    kind: "figure",
-    area: lines && hasTextBeside ? { ...lines, ...sides } : lines,
-  } as const;
-  if (!reachesSolution(mark, spansIn(marker.marks(), files), strips)) marker.add({ ...mark, solves });
+  const isNarrow = lines !== null && hasTextBeside && pieces.length > 0;
+  return {
+    mark: { file, at, kind: "figure", area: isNarrow ? { ...lines, ...sides } : lines } as const,
+    isSeparate: isNarrow || lines === null || !hasTextBeside,
+  };
 }

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { contentOf } from "#shared/sheets/spans.ts";
+import { warningsOf } from "#shared/sheets/warnings.ts";
 import { Mark, proposedMark, type SheetText, spansIn } from "../marks/marks.ts";
 import { type Line, pdfFiles } from "../marks/testing.ts";
 import { findStructure } from "../model/find-structure.ts";
@@ -80,6 +81,10 @@ test("a model can't put a figure of the solution with the problem, or bring back
   assert.deepEqual(
     again?.map(({ kind }) => kind),
     ["problem", "solution"],
+  );
+  assert.ok(
+    warningsOf(again ?? [], files).some(({ kind }) => kind === "lacksFigure"),
+    "the instructor is told",
   );
 });
 

@@ -70,15 +70,20 @@ export function useHighlightedQuote(passage: RefObject<HTMLElement | null>, quot
   }, [passage, quote]);
 }
 
-/** Highlights the key sentence of a passage. A page can have many of them. */
-export function useKeySentence(passage: RefObject<HTMLElement | null>, quote: string): void {
+/** Highlights the key sentence of a passage. A page can have many of them. With `scrolls`, it's also brought into view. */
+export function useKeySentence(
+  passage: RefObject<HTMLElement | null>,
+  quote: string,
+  { scrolls = false } = {},
+): void {
   useEffect(() => {
     const range = passage.current && rangeOf(quote, passage.current);
     if (!range || typeof Highlight === "undefined") return;
     const all = (CSS.highlights.get("key-sentence") ?? new Highlight()).add(range);
     CSS.highlights.set("key-sentence", all);
+    if (scrolls) range.startContainer.parentElement?.scrollIntoView({ block: "nearest" });
     return () => void all.delete(range);
-  }, [passage, quote]);
+  }, [passage, quote, scrolls]);
 }
 
 /** Scrolls to the highlighted quote if it is inside `element` and can't be seen. */

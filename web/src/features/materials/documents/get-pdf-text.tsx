@@ -1,11 +1,13 @@
 /** The open page of a PDF as text, in the reader's panel. Instructors have it written, and correct it beside the page. */
-import { useState } from "react";
+import { useRef, useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { Material } from "../../../client/contract.ts";
 import { runCommand, useCommand, useRead } from "../../../client/data.ts";
 import { draftOf, forgetDraft, keepField } from "../../../client/drafts.ts";
 import { hasStopped, JobProgress } from "../../../shared/job.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
+import { useDestination } from "../../../shared/places/destination.ts";
+import { useKeySentence } from "../../../shared/places/show-destination.ts";
 import { Button, IconButton } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Badge } from "../../../ui/elements.tsx";
@@ -108,12 +110,22 @@ export function PdfText({ material, page: open, mayEdit, onTurn }: PdfTextProps)
               </div>
             )}
             {version === 0 && draft === null && <p className="soft">{text("pdfText.none")}</p>}
-            <div dir="auto">
-              <Markdown source={draft?.markdown ?? markdown} />
-            </div>
+            <PageText key={`${page} ${version}`} page={page} markdown={draft?.markdown ?? markdown} />
           </>
         )}
       </Loaded>
+    </div>
+  );
+}
+
+/** Shows where the words are that a search found on this page. */
+function PageText({ page, markdown }: { readonly page: number; readonly markdown: string }) {
+  const passage = useRef<HTMLDivElement>(null);
+  const { place, quote } = useDestination();
+  useKeySentence(passage, place?.number === page ? quote : "", { scrolls: true });
+  return (
+    <div ref={passage} dir="auto">
+      <Markdown source={markdown} />
     </div>
   );
 }

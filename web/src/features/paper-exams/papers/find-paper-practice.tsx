@@ -3,17 +3,21 @@
 import { useLocation } from "@tanstack/react-router";
 import { useRead } from "../../../client/data.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
+import { withWayBack } from "../../../shared/links/way-back.ts";
 import { passageName, TeachingPassage } from "../../../shared/originals/teaching-passage.tsx";
 import { text } from "../../../ui/text.ts";
-import { withWayBack } from "../../problems/work/way-back.ts";
+
+/** The suggestion loads after the page, too late for the browser to scroll to it when a student comes back from its problem. */
+const showOnReturn = (element: HTMLElement | null) => void element?.scrollIntoView({ block: "center" });
 
 export function Practice(question: Readonly<Record<"examId" | "questionId", string>>) {
   // The grade is complete without it, so it shows neither a wait nor an error.
   const { passage, problem } = useRead("paper-exams.findPaperPractice", question, { live: false }).data ?? {};
-  const { pathname } = useLocation();
+  const { pathname, hash } = useLocation();
+  const id = `practice-${question.questionId}`;
   if (!passage && !problem) return null;
   return (
-    <div className="paper-practice">
+    <div className="paper-practice" id={id} ref={hash === id ? showOnReturn : undefined}>
       {passage && (
         <div className="stack-tight">
           <h3>{text("paper.whereTaught")}</h3>
@@ -33,7 +37,7 @@ export function Practice(question: Readonly<Record<"examId" | "questionId", stri
           </p>
           <p dir="auto">{problem.excerpt}</p>
           <div>
-            <PlaceLink look="plain" href={withWayBack(problem.path, pathname)}>
+            <PlaceLink look="plain" href={withWayBack(problem.path, `${pathname}#${id}`)}>
               {text("paper.tryProblem")}
             </PlaceLink>
           </div>

@@ -18,11 +18,10 @@ export function Warnings({ warnings, files, marks, lastId, onChange, onLeave }: 
   const targets = targetsOf(marks);
 
   function sentenceOf(warning: SheetWarning): string {
-    if (warning.kind === "noSolution" || warning.kind === "answerInside")
-      return text(`sheet.warning.${warning.kind}`, {
-        name: targets.find(({ markId }) => markId === warning.markId)?.name ?? "",
-      });
-    if (!("strips" in warning)) return text(`sheet.warning.${warning.kind}`);
+    if (!("strips" in warning)) {
+      const target = targets.find(({ markId }) => "markId" in warning && markId === warning.markId);
+      return text(`sheet.warning.${warning.kind}`, { name: target?.name ?? "" });
+    }
     const words = [...new Set(warning.strips.map((strip) => strip.text).filter(Boolean))].join(" · ");
     const excerpt = words.length > excerptLength ? `${words.slice(0, excerptLength).toWellFormed()}…` : words;
     if (warning.kind === "repeats") return text("sheet.warning.repeats", { count: warning.strips.length });

@@ -7,5 +7,5 @@ export const withWayBack = (problemPath: string, from: string): string =>
 /** Null without one. Anyone can write an address, so only a page of a course counts. */
 export function wayBackIn(search: string): string | null {
   const from = new URLSearchParams(search).get("from") ?? "";
-  return /^\/courses\/[\w/-]+$/.test(from) ? from : null;
+  return /^\/courses\/[\w/#-]+$/.test(from) ? from : null;
 }
