@@ -12,7 +12,7 @@ export interface PlacedMark extends Place {
   readonly solves: number;
   readonly area: PageArea | null;
   readonly isDropped: boolean;
-  readonly lacksFigure?: boolean | undefined;
+  readonly lacksFigure?: boolean;
 }
 
 export type ByFile<Value> = Readonly<Record<PlacedMark["file"], Value>>;

@@ -73,7 +73,7 @@ export const Mark = z
       .meta({ description: "Leaves out a problem, with its parts and solutions." }),
     lacksFigure: z
       .boolean()
-      .optional()
+      .exactOptional()
       .meta({ description: "A model says that the problem needs a figure which lies in a solution." }),
   })
   .meta({ id: "SheetMark" });
