@@ -9,6 +9,7 @@ export interface PlacedMark extends Place {
   readonly markId: number;
   readonly file: "problems" | "solutions";
   readonly kind: "problem" | "part" | "solution" | "skip" | "figure";
+  readonly label: string;
   readonly solves: number;
   readonly area: PageArea | null;
   readonly isDropped: boolean;

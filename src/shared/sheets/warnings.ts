@@ -2,29 +2,27 @@
 
 import type { PageArea, Strip, StrippedFile } from "#engines/documents/cutting/strips.ts";
 import { firstWordOf, kindLike } from "./first-words.ts";
+import { isInFigure, type ProblemWarning, problemWarningsOf } from "./problem-warnings.ts";
 import { repeatOf } from "./repeats.ts";
 import {
   type ByFile,
   contentOf,
   figureCutBy,
-  hasWords,
   isBlank,
   outlineOf,
   overlap,
   type Piece,
   type PlacedMark,
   reachesSolution,
-  type Span,
   spansOf,
 } from "./spans.ts";
 
-/** `runningHeads` includes the letterhead. `answerInside` means that students may see an answer before they try. */
+/** `runningHeads` includes the letterhead. */
 export type SheetWarning = Pick<PlacedMark, "file" | "at"> &
   (
     | { readonly kind: "leftOut" | "repeats" | "runningHeads"; readonly strips: readonly Strip[] }
     | { readonly kind: "unmarkedSolution" | "cutInk" | "unreadPage" }
-    | { readonly kind: "noSolution" | "answerInside"; readonly markId: number }
-    | { readonly kind: "figureInSolution" | "lacksFigure"; readonly markId: number }
+    | { readonly kind: ProblemWarning["kind"] | "figureInSolution"; readonly markId: number }
     | { readonly kind: "cutFigure"; readonly markId: number; readonly figure: PageArea }
   );
 
@@ -39,31 +37,8 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
   const isRepeat = repeatOf(statements.flatMap((span) => contentOf(files.problems.strips, span)));
   const targets = new Set(statements.map(({ markId }) => markId));
   const solutions = spans.filter(({ kind, solves }) => kind === "solution" && targets.has(solves));
-  const solved = new Set(
-    solutions.flatMap((span) => (contentOf(files[span.file].strips, span).every(isBlank) ? [] : span.solves)),
-  );
 
-  const hasOwnSolutions = solutions.some(({ file }) => file === "problems");
-  const canHaveAnswers = hasOwnSolutions || counts.solutions === 0;
-  const ofProblems = outline.flatMap(({ problem, parts }) => {
-    if (problem.isDropped) return [];
-    // Without a solution to any single part, the problem is worked as a whole.
-    const isDivided = parts.some(({ markId }) => solved.has(markId));
-    return (isDivided ? [problem, ...parts] : [problem]).flatMap((span): SheetWarning[] => {
-      const { file, at, markId } = span;
-      const isUnsolved = !solved.has(markId) && !(isDivided && span === problem);
-      const asked = isDivided ? [span] : [problem, ...parts];
-      const pieces = asked.flatMap((each) => contentOf(files.problems.strips, each));
-      // In a file with solutions, the answer may have been drawn into the question's figure.
-      const hasFigure =
-        marks.some(({ kind, solves }) => kind === "figure" && asked.some((each) => each.markId === solves)) ||
-        pieces.some((piece) => isInFigure(piece, files.problems.figures));
-      const hasInk = asked.some((each) => hasUnreadInk(each, files.problems));
-      if ((hasOwnSolutions && (isUnsolved || hasFigure)) || (canHaveAnswers && hasInk))
-        return [{ kind: "answerInside", file, at, markId }];
-      return isUnsolved ? [{ kind: "noSolution", file, at, markId }] : [];
-    });
-  });
+  const ofProblems = problemWarningsOf(outline, { solutions, marks }, files);
 
   function inFile(file: PlacedMark["file"]): SheetWarning[] {
     const { strips } = files[file];
@@ -119,11 +94,6 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
       );
     return [
       ...leftOut,
-      ...own.flatMap(({ markId, at, lacksFigure, isDropped }) =>
-        lacksFigure && !isDropped && !taken.some(({ solves }) => solves === markId)
-          ? { kind: "lacksFigure" as const, file, at, markId }
-          : [],
-      ),
       ...[...new Set(throughInk.map(({ at }) => at))].map((at) => ({ kind: "cutInk" as const, file, at })),
       ...unreadPagesOf(own, files[file]).map((at) => ({ kind: "unreadPage" as const, file, at })),
       ...unmarked.map(({ at }) => ({ kind: "unmarkedSolution" as const, file, at })),
@@ -155,19 +125,6 @@ function unreadPagesOf(marks: readonly PlacedMark[], { strips, pages }: Stripped
     const isUnread = pages[page - 1]?.isScan && own.every((at) => strips[at]?.text === "");
     return isUnread && !marked.has(page) && first !== undefined && start > first.at ? start : [];
   });
-}
-
-const isInFigure = ({ text, area }: Piece, figures: readonly PageArea[]) =>
-  text === "" && area !== null && figures.some((figure) => overlap(figure, area));
-
-/** Less than this share of a question's ink is usually one of its formulas. */
-const unreadShareMin = 0.15;
-
-/** Whether much of the ink in a scanned question is in lines without recognized words, as handwriting is. */
-function hasUnreadInk(span: Span<PlacedMark>, { strips, pages }: StrippedFile): boolean {
-  const scanned = contentOf(strips, span).filter(({ area }) => area && pages[area.page - 1]?.isScan);
-  const inkOf = (pieces: readonly Piece[]) => pieces.reduce((sum, { drawing = 0 }) => sum + drawing, 0);
-  return inkOf(scanned.filter((piece) => !hasWords(piece))) > unreadShareMin * inkOf(scanned);
 }
 
 /**

@@ -45,6 +45,8 @@ test("a confirmed sheet is checked by its final answer, or coached and rated aga
   await instructor.reload();
   await instructor.getByRole("button", { name: "Discard changes" }).waitFor();
   await instructor.getByRole("button", { name: "Confirm for students" }).click();
+  await instructor.getByText("This file has solutions too").waitFor();
+  await instructor.getByRole("button", { name: "Confirm for students" }).last().click();
 
   // This reply is written by hand.
   const reply = "What makes a shadow long?";

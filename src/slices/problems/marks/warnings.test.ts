@@ -20,15 +20,24 @@ test("a problem without a solution may have its answer inside if its file has th
   assert.deepEqual(listed(pdfFiles(asked)), ["noSolution 0", "noSolution 2"]);
 });
 
-test("a scanned question with much ink that isn't recognized may have its answer inside, although it has a solution", () => {
-  const question = { text: "Find the mass of the cube.", drawing: 3_000 };
-  const beside = { text: "m = ox 3", prose: "[…] ox […]", drawing: 2_000 };
-  const files = pdfFiles([
-    ...["Problem 1", question, beside, "Solution: 3 kg"],
-    ...["Problem 2", question, { ...beside, drawing: 200 }, "Solution: 4 kg"],
-  ]);
-  assert.deepEqual(listed(onPage(files, true)), ["answerInside 0"]);
+test("a problem that shares a scan with its solution is always to be checked", () => {
+  const files = pdfFiles([1, 2].flatMap((n) => [`Problem ${n}`, "Weigh it.", "Solution: 3 kg"]));
+  assert.deepEqual(listed(onPage(files, true)), ["sharedScan 0", "sharedScan 3"]);
   assert.deepEqual(listed(onPage(files, false)), []);
+});
+
+test("a gap in the problems' numbers is listed", () => {
+  const files = pdfFiles([1, 2, 4].flatMap((n) => [`Problem ${n}`, "Weigh it.", "Solution: 3 kg"]));
+  assert.deepEqual(listed(files), ["afterGap 6"]);
+});
+
+test("a figure under a later part is listed, because earlier parts may need it", () => {
+  const { problems, solutions } = pdfFiles(
+    ["Problem 1", "(a) Weigh it.", "(b) Halve it.", { text: "", drawing: 900 }],
+    ["Problem 1", "(a) 3 kg", "(b) 1.5 kg"],
+  );
+  const figures = [{ page: 1, left: 100, top: 62, right: 300, bottom: 78 }];
+  assert.ok(listed({ problems: { ...problems, figures }, solutions }).includes("figureInPart 2"));
 });
 
 test("a question's figure may show the answer if the file has solutions", () => {
@@ -82,5 +91,8 @@ test("a scanned page without any recognized text is listed, because problems may
     at === 3 && strip.area ? { ...strip, area: { ...strip.area, page: 2 } } : strip,
   );
   const pages = [1, 2].map(() => ({ imageId: "", width: 500, height: 800, isScan: true }));
-  assert.deepEqual(listed({ problems: { ...problems, strips, pages }, solutions }), ["unreadPage 3"]);
+  assert.deepEqual(listed({ problems: { ...problems, strips, pages }, solutions }), [
+    "sharedScan 0",
+    "unreadPage 3",
+  ]);
 });
