@@ -97,6 +97,9 @@ test("a grader compares attempts, writes a note and deducts by keyboard, and the
   await ines.unrouteAll();
   await ines.keyboard.press("Escape");
   await ines.getByRole("textbox", { name: "main.py" }).and(ines.locator(":focus")).waitFor();
+  // The cursor steps over the note, one line at a time.
+  for (const key of ["Control+End", "ArrowUp"]) await ines.keyboard.press(key);
+  await ines.locator(".cm-activeLine", { hasText: "len(values)" }).waitFor();
   await ines.keyboard.press("a");
   await ines.getByRole("checkbox", { name: "No check", checked: true }).waitFor();
   assert.deepEqual(await findings(ines), []);

@@ -65,6 +65,15 @@ async function assignmentWithRubric(testPoints: number) {
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
+async function submit(assignmentId: string, fileName: string, content: Buffer): Promise<void> {
+  const uploadId = await uploadAs(demo, "lena", fileName, content);
+  const { version } = await demo.call<{ version: number }>("lena", "assignments.addDraftFile", {
+    assignmentId,
+    uploadId,
+  });
+  await demo.call("lena", "assignments.submitDraft", { assignmentId, version });
+}
+
 async function saveGrade(page: Page): Promise<void> {
   await page.keyboard.press("Enter");
   await page.getByText(say("grading.saved"), { exact: true }).waitFor();
@@ -123,6 +132,29 @@ test("tests are imported and recorded after the rubric, a student chooses the fi
   await lena.getByText(say("grade.testsByHand", { points: 5, max: 6 })).waitFor();
 });
 
+test("after a rerun, the tests' page says to apply the scores, and applying says that a grade goes down", async () => {
+  const { assignmentId, path } = await assignmentWithRubric(6);
+  const setTests = (version: number, expected: string) =>
+    demo.call("ines", "autograders.setTests", {
+      ...{ assignmentId, version },
+      program: { language: "python", tests: [{ name: "One", expected, points: 6 }] },
+    });
+  await setTests(0, "1");
+  await submit(assignmentId, "main.py", Buffer.from("<<<1>>>"));
+  const ines = await demo.openAs("ines", `${path}/grade`);
+  await ines.getByText(say("grading.rubricWithTests", { points: 6 })).waitFor();
+  await ines.keyboard.press("1");
+  await saveGrade(ines);
+
+  await setTests(1, "2");
+  await ines.goto(`${path}/tests`);
+  await button(ines, say("scores.rerun")).click();
+  await ines.getByText(say("scores.toApply", { count: 1 })).waitFor();
+  await ines.goto(`${path}/grading`);
+  await button(ines, say("scores.apply")).click();
+  await ines.getByText(say("scores.lower", { count: 1 })).waitFor();
+});
+
 test("leaving the page cancels a recording", async () => {
   const { assignmentId, path } = await assignmentWithRubric(6);
   const uploadId = await uploadAs(demo, "ines", "main.py", Buffer.from("pass"));
@@ -137,14 +169,9 @@ test("leaving the page cancels a recording", async () => {
   ]);
 });
 
-test("Release warns of a grade without tests, without their score, or with an old one, which the tests' page offers to update", async () => {
+test("Release warns of a grade without tests, without their score, or with an old one", async () => {
   const { assignmentId, path } = await assignmentWithRubric(6);
-  const uploadId = await uploadAs(demo, "lena", "work.zip", await zipOf({ "a.py": "<<<1>>>", "b.py": "" }));
-  const { version } = await demo.call<{ version: number }>("lena", "assignments.addDraftFile", {
-    assignmentId,
-    uploadId,
-  });
-  await demo.call("lena", "assignments.submitDraft", { assignmentId, version });
+  await submit(assignmentId, "work.zip", await zipOf({ "a.py": "<<<1>>>", "b.py": "" }));
   const ines = await demo.openAs("ines", `${path}/grade`);
   await ines.getByText(say("grading.rubricWithoutTests")).waitFor();
   await ines.keyboard.press("1");
@@ -171,12 +198,6 @@ test("Release warns of a grade without tests, without their score, or with an ol
   await grader.getByText(say("grading.draft"), { exact: true }).waitFor();
   await setTests(2, "3");
   await warning("outdated");
-
-  await ines.goto(`${path}/tests`);
-  const outdated = ines.getByText(say("scores.outdated", { count: 1 }));
-  await outdated.waitFor();
-  await button(ines, say("scores.rerun")).click();
-  await outdated.waitFor({ state: "hidden" });
 });
 
 test("points typed after a rubric was removed are saved, and Release warns of a later attempt's score", async () => {
@@ -189,16 +210,8 @@ test("points typed after a rubric was removed are saved, and Release warns of a 
       program: { language: "python", tests: [{ name: "One", expected, points: 6 }] },
     });
   await setTests(0, "first");
-  async function submit(prints: string) {
-    const uploadId = await uploadAs(demo, "lena", "main.py", Buffer.from(`<<<${prints}>>>`));
-    const { version } = await demo.call<{ version: number }>("lena", "assignments.addDraftFile", {
-      assignmentId,
-      uploadId,
-    });
-    await demo.call("lena", "assignments.submitDraft", { assignmentId, version });
-  }
-  await submit("first");
-  await submit("second");
+  for (const prints of ["first", "second"])
+    await submit(assignmentId, "main.py", Buffer.from(`<<<${prints}>>>`));
   const ines = await demo.openAs("ines", `${path}/grade`);
   await ines.getByText(say("grading.rubricWithTests", { points: 6 })).waitFor();
   await ines.keyboard.press("1");

@@ -73,6 +73,10 @@ function Actions({
     0,
     ...scores.flatMap(({ submissionId, newPoints }) => (askedIds.has(submissionId) ? (newPoints ?? []) : [])),
   );
+  const lower = scores.filter(
+    ({ submissionId, points, newPoints }) =>
+      askedIds.has(submissionId) && points !== null && newPoints !== null && newPoints < points,
+  ).length;
 
   async function applyAll() {
     const size = limitOf("autograders.applyTestScores", "changes.length");
@@ -114,6 +118,7 @@ function Actions({
           {text("scores.highest", { points: pointsText(highest), max: pointsText(pointsMax) })}{" "}
           {text("scores.applyHint")}
         </p>
+        {lower > 0 && <Notice tone="warm">{text("scores.lower", { count: lower })}</Notice>}
         {highest < pointsMax && !needsRubric && <p>{text("scores.restByHand")}</p>}
         {isStillOpen && <Notice tone="warm">{text("scores.stillOpen")}</Notice>}
       </ConfirmDialog>

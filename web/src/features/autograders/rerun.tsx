@@ -28,11 +28,13 @@ export function RerunButton({ assignmentId }: RerunProps) {
   );
 }
 
-/** Shows nothing unless some scores are from an earlier version of the tests. */
+/** What is left to do after a change to the tests: to rerun them, and then to apply the new scores. */
 export function OutdatedScores({ assignmentId }: RerunProps) {
   const scores = useRead("autograders.listTestScores", { assignmentId }).data?.scores ?? [];
   const count = scores.filter(({ isOutdated }) => isOutdated).length;
-  if (count === 0) return null;
+  const unapplied = scores.filter(({ grade, newGrade }) => grade !== null && newGrade !== null).length;
+  if (count === 0)
+    return unapplied > 0 && <Notice tone="warm">{text("scores.toApply", { count: unapplied })}</Notice>;
   return (
     <Notice tone="warm">
       <p>{text("scores.outdated", { count })}</p>

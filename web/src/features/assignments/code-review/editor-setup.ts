@@ -11,6 +11,7 @@ import {
   EditorView,
   highlightActiveLine,
   highlightSpecialChars,
+  type KeyBinding,
   keymap,
   lineNumbers,
   panels,
@@ -33,6 +34,22 @@ interface ReadOptions {
   readonly searchBar: HTMLElement;
 }
 
+/** CodeMirror finds the next line by its place on the screen, and jumps to the end of the file if a note is there. So these keys count lines. */
+const lineKeys = Object.entries({ ArrowUp: -1, ArrowDown: 1 }).map(([key, step]): KeyBinding => {
+  const move = (selects: boolean) => (view: EditorView) => {
+    const { doc, selection } = view.state;
+    const { anchor, head: from } = selection.main;
+    const line = doc.lineAt(from);
+    const number = line.number + step;
+    const next = doc.line(Math.min(Math.max(1, number), doc.lines));
+    const column = number < 1 ? 0 : number > doc.lines ? next.length : from - line.from;
+    const head = Math.min(next.from + column, next.to);
+    view.dispatch({ selection: { anchor: selects ? anchor : head, head }, scrollIntoView: true });
+    return true;
+  };
+  return { key, run: move(false), shift: move(true) };
+});
+
 /** Code that has a cursor, but can't be changed. */
 export function readOnlyCode({ label, searchBar }: ReadOptions): Extension {
   return [
@@ -45,7 +62,7 @@ export function readOnlyCode({ label, searchBar }: ReadOptions): Extension {
     // The browser's own search would only find the lines that are drawn.
     search({ top: true }),
     panels({ topContainer: searchBar }),
-    keymap.of([...standardKeymap, ...searchKeymap.filter(({ key }) => key !== "Mod-Alt-g")]),
+    keymap.of([...lineKeys, ...standardKeymap, ...searchKeymap.filter(({ key }) => key !== "Mod-Alt-g")]),
     EditorState.phrases.of({
       Find: text("code.find"),
       next: text("code.findNext"),
