@@ -2,6 +2,7 @@
 import { useRead } from "../../client/data.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
+import { unappliedCount } from "./unapplied.ts";
 import "./messages.ts";
 
 export function BeforeRelease({ assignmentId }: { readonly assignmentId: string }) {
@@ -11,7 +12,7 @@ export function BeforeRelease({ assignmentId }: { readonly assignmentId: string 
     hasTwoGraders,
   } = useRead("autograders.listTestScores", { assignmentId }).data ?? {};
   const graded = scores.filter(({ grade, isGradedByHand }) => grade !== null && !isGradedByHand);
-  const unapplied = scores.filter(({ grade, newGrade }) => grade !== null && newGrade !== null).length;
+  const unapplied = unappliedCount(scores);
   const unscored = graded.filter(({ score, isDone }) => score === null || !isDone).length;
   const outdated = graded.filter(({ isOutdated }) => isOutdated).length;
   return (

@@ -5,6 +5,7 @@ import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
+import { unappliedCount } from "./unapplied.ts";
 import "./messages.ts";
 
 interface RerunProps {
@@ -32,7 +33,7 @@ export function RerunButton({ assignmentId }: RerunProps) {
 export function OutdatedScores({ assignmentId }: RerunProps) {
   const scores = useRead("autograders.listTestScores", { assignmentId }).data?.scores ?? [];
   const count = scores.filter(({ isOutdated }) => isOutdated).length;
-  const unapplied = scores.filter(({ grade, newGrade }) => grade !== null && newGrade !== null).length;
+  const unapplied = unappliedCount(scores);
   if (count === 0)
     return unapplied > 0 && <Notice tone="warm">{text("scores.toApply", { count: unapplied })}</Notice>;
   return (
