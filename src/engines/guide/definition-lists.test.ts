@@ -1,9 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { shownMarkdown } from "#shared/text/markdown-file.ts";
-import { cleaned } from "../documents/documents/html.ts";
 import type { Block } from "../documents/passages/blocks.ts";
-import { blocksOfHtml } from "../documents/passages/html.ts";
 import { blocksOfMarkdown } from "../documents/passages/markdown.ts";
 import { passagesOfBlocks } from "../documents/passages/passages.ts";
 import { keyTermsOf } from "./key-terms.ts";
@@ -28,14 +26,11 @@ const listOf = (entry: (term: string, meaning: string) => string) =>
     .map(([term, meaning]) => entry(term, meaning))
     .join("\n\n");
 const file = (text: string) => blocksOfMarkdown(shownMarkdown(`## Glossary\n\n${text}`));
-const page = (html: string) => blocksOfHtml(cleaned(`<h2>Glossary</h2><dl>${html}</dl>`));
 
 test("the entries of a definition list are cards that wait for an instructor", async () => {
   for (const blocks of [
     file(listOf((term, meaning) => `${term}\n: ${meaning}\n^`)),
     file(listOf((term, meaning) => `**${term}**\n\n:   ${meaning}`)),
-    page(listOf((term, meaning) => `<dt>${term}</dt><dd>${meaning}</dd>`)),
-    page(listOf((term, meaning) => `<dt>${term}</dt><dd><p>${meaning}</p></dd>`)),
   ])
     assert.deepEqual(await cardsOf(blocks), [
       ["delta", "A fan of sediment at the mouth of a river.", false],

@@ -1,4 +1,4 @@
-/** The entries of definition lists. Once its lines are joined, one reads "term : meaning", from Markdown and from HTML. */
+/** The entries of definition lists in Markdown. Once its lines are joined, one reads "term : meaning". */
 import { definedTermsIn } from "../text-analysis/defined-terms.ts";
 import type { Statement } from "../text-analysis/statements.ts";
 

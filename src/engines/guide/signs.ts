@@ -24,7 +24,7 @@ const cards = {
   naming: { kept: 13, rated: 25 },
   /** "Delta: …", which is also how a label looks. */
   entry: { kept: 8, rated: 25 },
-  /** An entry of a definition list in Markdown or HTML. None has been rated yet. */
+  /** An entry of a definition list in Markdown. None has been rated yet. */
   definitionList: { kept: 0, rated: 0 },
 };
 

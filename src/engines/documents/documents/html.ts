@@ -14,6 +14,7 @@ const paragraphLike = [
   "article",
   "header",
   "footer",
+  "dt",
   "dd",
   "figcaption",
   "summary",
@@ -87,7 +88,6 @@ export function cleaned(html: string): string {
       mover: [{ name: "accent", values: ["true"] }],
       a: ["href", "id"],
       li: ["id", "data-label"],
-      p: ["data-term"],
       pre: ["data-language"],
       ol: ["start"],
       sup: ["id"],
@@ -117,8 +117,6 @@ export function cleaned(html: string): string {
     ],
     transformTags: {
       ...Object.fromEntries(paragraphLike.map((name) => [name, "p"])),
-      // The study guide finds the entries of a definition list by this mark.
-      dt: () => ({ tagName: "p", attribs: { "data-term": "true" } }),
       b: "strong",
       i: "em",
       del: "s",

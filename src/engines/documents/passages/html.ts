@@ -6,15 +6,7 @@ import { asSlide } from "#shared/place-address.ts";
 import { plainInlineText } from "#shared/text/plain-text.ts";
 import { type ParsedElement as Element, treeOf } from "../../html/parse.ts";
 import type { ReadHtml } from "../documents/read-document.ts";
-import {
-  asCodeSpan,
-  asMarkdown,
-  type Block,
-  between,
-  namedCells,
-  rowBlocks,
-  withDefinitionsJoined,
-} from "./blocks.ts";
+import { asCodeSpan, asMarkdown, type Block, between, namedCells, rowBlocks } from "./blocks.ts";
 import { asScript, asStruck } from "./formatting.ts";
 import { gridOf, isFrame } from "./html-tables.ts";
 
@@ -34,8 +26,6 @@ export function blocksOfHtml(html: string, deck?: ReadHtml["deck"]): Iterable<Bl
   const headings = numbered(isHeading);
   const pictures = numbered(({ name }) => name === "img");
   let place = "";
-  /** After the term of a definition list, the colon with which Markdown starts its definition. */
-  let lead = "";
 
   function markdownOf(node: Node): string {
     if (!("attribs" in node)) return asMarkdown(DomUtils.textContent(node));
@@ -77,18 +67,13 @@ export function blocksOfHtml(html: string, deck?: ReadHtml["deck"]): Iterable<Bl
         continue;
       }
       // Editors often split a bold word into several runs.
-      if (text.trim() !== "") {
-        yield { kind: "text", place, markdown: lead + oneLine(text).replaceAll("****", "") };
-        lead = "";
-      }
+      if (text.trim() !== "") yield { kind: "text", place, markdown: oneLine(text).replaceAll("****", "") };
       text = "";
       if (node !== null && "attribs" in node) yield* blocksOf(node);
     }
   }
 
   function* blocksOf(element: Element): Generator<Block> {
-    const isTerm = "data-term" in element.attribs;
-    if (isTerm || element.name !== "p") lead = "";
     if (isHeading(element)) yield headingOf(element);
     else if (element.name === "pre")
       yield {
@@ -101,7 +86,6 @@ export function blocksOfHtml(html: string, deck?: ReadHtml["deck"]): Iterable<Bl
       yield* rowBlocks(gridOf(element, markdownOf).map((cells) => ({ place, cells })));
     else if (element.name === "ul" || element.name === "ol") yield* itemsOf(element);
     else yield* blocksIn(element.children);
-    if (isTerm) lead = ": ";
   }
 
   function headingOf(element: Element): Block {
@@ -130,7 +114,7 @@ export function blocksOfHtml(html: string, deck?: ReadHtml["deck"]): Iterable<Bl
     }
   }
 
-  return withDefinitionsJoined(blocksIn(children));
+  return blocksIn(children);
 }
 
 function startsWithList(item: Element): boolean {
