@@ -1,4 +1,4 @@
-/** A matrix has rows above the line that it stands in. They belong to that line, or a cut above it would take them away. */
+/** The upper rows of a matrix are printed above its line of text. We join them to that line, so that a cut above the line keeps the matrix whole. */
 import { hasWords } from "#shared/sheets/spans.ts";
 import type { Bitmap } from "./bitmap.ts";
 import type { TextLine } from "./text-lines.ts";
