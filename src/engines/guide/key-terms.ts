@@ -105,10 +105,10 @@ export async function keyTermsOf<Passage extends GuidePassage>(
     const shown = rated.filter(
       ({ candidate, score }) => isCertain(candidate, score) && isGoodCard(candidate),
     );
-    const isShownBeside = ({ passage }: Candidate<Passage>) =>
+    const hasShownCard = ({ passage }: Candidate<Passage>) =>
       shown.some(({ candidate }) => scope === "course" || candidate.passage.sourceId === passage.sourceId);
     const scored = rated
-      .filter(({ candidate }) => signOf(candidate) !== "definitionList" || !isShownBeside(candidate))
+      .filter(({ candidate }) => signOf(candidate) !== "definitionList" || !hasShownCard(candidate))
       .sort((one, other) => other.score - one.score);
     const least = Math.max(scoreMin.suggested, scope === "course" ? (scored[0]?.score ?? 0) : 0);
     const sources = new Set<string>();

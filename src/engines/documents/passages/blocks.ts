@@ -28,21 +28,6 @@ export function between(mark: string, text: string): string {
   return inner === "" ? text : text.replace(inner, () => mark + inner + mark);
 }
 
-/** Joins a definition, which starts with a colon in Markdown, to the term above it, so that both are in one passage. */
-export function* withDefinitionsJoined(blocks: Iterable<Block>): Generator<Block> {
-  let held: Block | undefined;
-  for (const block of blocks) {
-    if (held?.kind === "text" && block.kind === "text" && /^:\s/.test(block.markdown)) {
-      yield { ...held, markdown: `${held.markdown}\n${block.markdown}` };
-      held = undefined;
-      continue;
-    }
-    if (held !== undefined) yield held;
-    held = block;
-  }
-  if (held !== undefined) yield held;
-}
-
 const columnsMax = 40;
 /** The head is repeated for every row, so a long one would multiply the text. */
 const headCharactersMax = 80;

@@ -3,7 +3,7 @@
 import type { IndexEntry } from "#engines/text-index/port.ts";
 import { cellsOf, markdownBlocks } from "#shared/text/markdown-blocks.ts";
 import { plainInlineText } from "#shared/text/plain-text.ts";
-import { type Block, rowBlocks, withDefinitionsJoined } from "./blocks.ts";
+import { type Block, rowBlocks } from "./blocks.ts";
 import { passagesOfBlocks } from "./passages.ts";
 
 /** The passages of a Markdown text. */
@@ -13,6 +13,21 @@ export function passagesOf(markdown: string): IndexEntry[] {
 
 export function blocksOfMarkdown(markdown: string): Generator<Block> {
   return withDefinitionsJoined(blocksIn(markdown));
+}
+
+/** Joins a definition, which starts with a colon in Markdown, to the term above it, so that both are in one passage. */
+function* withDefinitionsJoined(blocks: Iterable<Block>): Generator<Block> {
+  let held: Block | undefined;
+  for (const block of blocks) {
+    if (held?.kind === "text" && block.kind === "text" && /^:\s/.test(block.markdown)) {
+      yield { ...held, markdown: `${held.markdown}\n${block.markdown}` };
+      held = undefined;
+      continue;
+    }
+    if (held !== undefined) yield held;
+    held = block;
+  }
+  if (held !== undefined) yield held;
 }
 
 function* blocksIn(markdown: string): Generator<Block> {

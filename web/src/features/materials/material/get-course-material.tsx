@@ -11,19 +11,15 @@ import { atNode } from "../../../client/nodes.ts";
 import { ContentLanguage } from "../../../shared/course/content-language.ts";
 import { isOpen } from "../../../shared/course/course-context.ts";
 import { IfOpen, useIsOpen } from "../../../shared/course/if-open.tsx";
-import { LockReasons } from "../../../shared/course/lock-reasons.tsx";
 import { kindKey, kindOfMaterial } from "../../../shared/files/file-kind.ts";
 import type { PDFDocumentProxy } from "../../../shared/files/pdf-open.ts";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
-import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { useDestination } from "../../../shared/places/destination.ts";
 import { useOpenPage } from "../../../shared/places/open-page.ts";
 import { usePageInAddress } from "../../../shared/places/page-in-address.ts";
 import { useShownDestination } from "../../../shared/places/show-destination.ts";
-import { Badge, bytesText, EmptyState, PageTitle } from "../../../ui/elements.tsx";
-import { Icon } from "../../../ui/icon.tsx";
-import { Notice } from "../../../ui/notice.tsx";
+import { Badge, bytesText, PageTitle } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { AskTutor } from "../../tutor/chat/ask-button.tsx";
 import { IndexingProblem } from "../contents/item-summary.tsx";
@@ -39,6 +35,7 @@ import { PageInPage } from "../pages/page-in-page.tsx";
 import { ReadMark } from "../reading/read-mark.tsx";
 import { useReading } from "../reading/reading.ts";
 import { MediaPlayer } from "./media-player.tsx";
+import { DownloadLink, LinkCard, Locked, RevisionNotice } from "./reader-parts.tsx";
 import "../messages.ts";
 import "../../../shared/files/reader.css";
 
@@ -248,88 +245,5 @@ function Reader({ material, contents, isRevisionGone }: ReaderProps) {
       </div>
       <Neighbors materialId={materialId} contents={contents} />
     </article>
-  );
-}
-
-/** Says that this isn't the latest revision, with a link to it. */
-function RevisionNotice({ material, isGone }: { readonly material: Material; readonly isGone: boolean }) {
-  const { courseId, materialId, revision, latestRevision } = material;
-  if (isGone)
-    return (
-      <Notice tone="warm">
-        <p>{text("revision.gone")}</p>
-      </Notice>
-    );
-  if (revision === latestRevision) return null;
-  return (
-    <Notice tone="warm">
-      <p>
-        {text("revision.old", { revision, latest: latestRevision })}{" "}
-        <PlaceLink href={places.material(courseId, materialId)}>{text("revision.toLatest")}</PlaceLink>
-      </p>
-    </Notice>
-  );
-}
-
-/** Explains why the material is locked. */
-function Locked({ material }: { readonly material: Material }) {
-  return (
-    <div className="reader-body">
-      <EmptyState icon="key" title={text("lock.title")}>
-        <LockReasons material={material} />
-      </EmptyState>
-    </div>
-  );
-}
-
-/** Shows where a link leads before people open it. */
-function LinkCard({ material, onOpen }: { readonly material: Material; readonly onOpen: () => void }) {
-  const url = material.url ?? "";
-  return (
-    <div className="reader-body">
-      <EmptyState icon="next" title={material.title} hint={text("link.leads", { host: new URL(url).host })}>
-        {material.description !== "" && <Markdown source={material.description} />}
-        <a
-          className="button"
-          data-look="primary"
-          href={url}
-          target="_blank"
-          rel="noopener noreferrer"
-          onClick={onOpen}
-        >
-          <span>{text("link.open")}</span>
-        </a>
-      </EmptyState>
-    </div>
-  );
-}
-
-export interface DownloadLinkProps {
-  readonly getUrl: () => Promise<string>;
-  readonly fileName: string;
-}
-
-/** Gets the link when people click, so that it can't have expired. */
-function DownloadLink({ getUrl, fileName }: DownloadLinkProps) {
-  const [failed, setFailed] = useState(false);
-  return (
-    <button
-      type="button"
-      className="button reader-download"
-      data-look="quiet"
-      onClick={() =>
-        void getUrl().then(
-          (url) => {
-            setFailed(false);
-            location.assign(`${url}?download`);
-          },
-          () => setFailed(true),
-        )
-      }
-      title={fileName}
-    >
-      <Icon name={failed ? "warn" : "download"} />
-      <span>{text(failed ? "retry" : "reader.download")}</span>
-    </button>
   );
 }

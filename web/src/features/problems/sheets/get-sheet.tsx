@@ -127,7 +127,7 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
     marks,
     lastId: sheet.lastMarkId,
     onChange(next: readonly Mark[], example?: Mark) {
-      change({ marks: inOrder(next), removed: [...removed, ...removedIn([marks, next])] });
+      change({ marks: inOrder(next), removed: [...removed, ...removedIn(marks, next)] });
       // Typing the new mark's label keeps the proposal for it.
       const hasOthersChanged = next.some((mark) => mark.markId !== exampleId && !marks.includes(mark));
       if (example !== undefined || hasOthersChanged) setExampleId(example?.markId ?? null);

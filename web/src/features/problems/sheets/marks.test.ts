@@ -7,8 +7,8 @@ test("a mark counts as removed if the instructor took it out, and not if a propo
   const marks: Mark[] = [];
   for (const at of [0, 5, 9]) marks.push(newMark(marks, "problems", { at, offset: 0 }, file, 0));
   const fewer = marks.toSpliced(1, 1);
-  assert.deepEqual(removedIn([marks, fewer]), [{ file: "problems", at: 5, kind: "problem" }]);
-  assert.deepEqual(removedIn([marks, structuredClone(fewer)]), []);
+  assert.deepEqual(removedIn(marks, fewer), [{ file: "problems", at: 5, kind: "problem" }]);
+  assert.deepEqual(removedIn(marks, structuredClone(fewer)), []);
 });
 
 test("a new mark doesn't get the id of a saved one that was removed", () => {
@@ -40,7 +40,7 @@ test("a new mark is of the kind that lines like its own have, and a removed part
     joined.flatMap(({ solves }) => solves || []),
     [2, 2],
   );
-  assert.deepEqual(removedIn([marks, joined]), [{ file: "problems", at: 3, kind: "part" }]);
+  assert.deepEqual(removedIn(marks, joined), [{ file: "problems", at: 3, kind: "part" }]);
 });
 
 test("an offer names the problems that it changes, also by a label or by leaving lines out", () => {

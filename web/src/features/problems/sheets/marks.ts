@@ -108,20 +108,15 @@ export function withoutMark(marks: readonly Mark[], { markId }: Mark): Mark[] {
   );
 }
 
-/** Where the marks were that the instructor has removed one by one. `history` has the marks after each change. */
-export function removedIn(history: readonly (readonly Mark[])[]): Removed[] {
-  return history.flatMap((marks, step) => {
-    const before = history[step - 1] ?? [];
-    if (marks.length !== before.length - 1) return [];
-    const [gone, ...others] = before.filter(({ markId }) => marks.every((mark) => mark.markId !== markId));
-    // A proposal makes new objects of all marks.
-    const isProposal = before.some(
-      (mark) => mark !== gone && mark.solves !== gone?.markId && !marks.includes(mark),
-    );
-    return gone === undefined || others.length > 0 || isProposal
-      ? []
-      : { file: gone.file, at: gone.at, kind: gone.kind };
-  });
+/** Where the mark was that the instructor has removed, if this change is such a removal. Otherwise empty. */
+export function removedIn(before: readonly Mark[], after: readonly Mark[]): Removed[] {
+  const gone = before.find(({ markId }) => after.every((mark) => mark.markId !== markId));
+  if (gone === undefined || after.length !== before.length - 1) return [];
+  // A proposal makes new objects of all marks.
+  const isProposal = before.some(
+    (mark) => mark !== gone && mark.solves !== gone.markId && !after.includes(mark),
+  );
+  return isProposal ? [] : [{ file: gone.file, at: gone.at, kind: gone.kind }];
 }
 
 /** What a proposal would change. A bar that gets another label, or solves something else, counts as removed and added. */
