@@ -1,7 +1,7 @@
-/** A group member's own points, when the rubric changes between saves and scores. */
+/** Grades, and a group member's own points, when the rubric changes between saves and scores. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { built, closeCourse, criterionOf, groupWork, openCourse, send } from "./testing.ts";
+import { built, closeCourse, criterionOf, groupWork, openCourse, send, settle } from "./testing.ts";
 
 before(openCourse);
 after(closeCourse);
@@ -47,4 +47,44 @@ test("a member's full points in spite of a deduction stay above the group's when
   await work.changeRubric(work.criteria, 14, { scalesGrades: false });
   await work.expect("typo", { points: 12 });
   assert.deepEqual(await work.memberPoints(), [13, 15]);
+});
+
+test("a deduction that is applied between two scalings stays as large as it is in the list", async () => {
+  const work = await groupWork();
+  const { assignmentId } = work;
+  const { deductionId } = await send("assignments.addDeduction", {
+    activityId: assignmentId,
+    title: "Late",
+    points: 1,
+  });
+  const given = { deductionIds: [deductionId] };
+  await work.changeRubric(work.criteria, 14, { scalesGrades: false });
+  for (const testPoints of [7, 10]) {
+    await work.give(given);
+    await work.changeRubric(work.criteria, testPoints);
+  }
+  const scaled = await work.memberPoints();
+  await work.give(given);
+  assert.deepEqual(await work.memberPoints(), scaled);
+});
+
+test("the preview says what a grade is worth while it waits for regrading", async () => {
+  const work = await groupWork();
+  const { assignmentId } = work;
+  await work.give();
+  const criteria = [...work.criteria, criterionOf("Design", 10)];
+  const { version } = await send("assignments.setRubric", {
+    assignmentId,
+    version: 1,
+    criteria,
+    testPoints: 7,
+    takesPoints: true,
+  });
+  const { items } = await send("assignments.previewRubric", { assignmentId });
+  await send("assignments.applyRubric", { assignmentId, version });
+  await settle();
+  assert.deepEqual(
+    items.map(({ pointsUntilRegraded }) => pointsUntilRegraded),
+    await work.memberPoints(),
+  );
 });

@@ -19,10 +19,10 @@ export function scaledParts(
     if (share !== null) exact_shares[key] = share;
     return hundredths;
   }
-  const applied = (given.deductions?.applied ?? []).map((each) => ({
-    ...each,
-    hundredths: scaled(each.deductionId, each.hundredths),
-  }));
+  const applied = (given.deductions?.applied ?? []).map((each) => {
+    const { hundredths, share } = scaleExactly(each.hundredths, maxima, each.exactShare);
+    return { ...each, hundredths, exactShare: share };
+  });
   // Levels get their points from the rubric, so only points between them are scaled.
   const levels = given.levels?.map((choice) =>
     choice.points === undefined

@@ -155,6 +155,17 @@ test("after a rerun, the tests' page says to apply the scores, and applying says
   await ines.getByText(say("scores.lower", { count: 1 })).waitFor();
 });
 
+test("the rubric's page says when it would replace the tests' scores", async () => {
+  const { assignmentId, path } = await assignmentWithRubric(6);
+  await demo.call("ines", "autograders.setTests", {
+    ...{ assignmentId, version: 0 },
+    program: { language: "python", tests: [{ name: "One", expected: "1", points: 6 }] },
+  });
+  const ines = await demo.openAs("ines", `${path}/rubric`);
+  await ines.getByText(say("rubric.leavesToTests", { points: 6 })).click();
+  await ines.getByText(say("rubric.replacesTests")).waitFor();
+});
+
 test("leaving the page cancels a recording", async () => {
   const { assignmentId, path } = await assignmentWithRubric(6);
   const uploadId = await uploadAs(demo, "ines", "main.py", Buffer.from("pass"));

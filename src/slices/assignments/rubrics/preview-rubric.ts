@@ -25,13 +25,17 @@ const RubricMove = z
     outcome: z.enum(["moves", "regrade"]).meta({
       id: "RubricMoveOutcome",
       description:
-        "`regrade`: a selected level was removed, a criterion was added, or there are only tests so far. The old grade stays until someone grades the submission again.",
+        "`regrade`: a selected level was removed, a criterion was added, or there are only tests so far. The old grade stays, scaled if you chose that, until someone grades the submission again.",
     }),
     pointsBefore: z.number(),
     points: z
       .number()
       .nullable()
       .meta({ description: "Null if someone needs to grade the submission again." }),
+    pointsUntilRegraded: z
+      .number()
+      .nullable()
+      .meta({ description: "What such a grade is worth until then. Otherwise null." }),
     isReleased: z.boolean(),
   })
   .meta({ id: "RubricMove" });
@@ -81,13 +85,19 @@ export const previewRubric = operation({
       const moved = grade.scores
         .map(scaled)
         .map((score) => (score.rubric_version === null ? score : (move(score) ?? score)));
-      const after = needsRegrading(moved, next) ? null : grade.recount(moved, hundredthsMax);
-      if (after && earlierMax === hundredthsMax && moved.every((score) => score.rubric_version === null))
+      const after = grade.recount(moved, hundredthsMax);
+      const isWaiting = needsRegrading(moved, next);
+      if (!isWaiting && earlierMax === hundredthsMax && moved.every((score) => score.rubric_version === null))
         return [];
-      const isSame = after?.scored.every(({ hundredths }, at) => hundredths === grade.scored[at]?.hundredths);
-      const outcome =
-        after === null ? ("regrade" as const) : isSame ? ("stays" as const) : ("moves" as const);
-      return { row, outcome, before: pointsSeen(grade) ?? 0, after: after && pointsSeen(after) };
+      const isSame = after.scored.every(({ hundredths }, at) => hundredths === grade.scored[at]?.hundredths);
+      const outcome = isWaiting ? ("regrade" as const) : isSame ? ("stays" as const) : ("moves" as const);
+      const points = pointsSeen(after);
+      return {
+        row,
+        outcome,
+        before: pointsSeen(grade) ?? 0,
+        after: points === null ? null : fromHundredths(points),
+      };
     });
     const changed = looked.flatMap(({ outcome, ...each }) =>
       outcome === "stays" ? [] : [{ ...each, outcome }],
@@ -110,7 +120,8 @@ export const previewRubric = operation({
         studentName: names.nameOf(row.student_id),
         outcome,
         pointsBefore: fromHundredths(before),
-        points: after === null ? null : fromHundredths(after),
+        points: outcome === "regrade" ? null : after,
+        pointsUntilRegraded: outcome === "regrade" ? after : null,
         isReleased: row.released_at !== null,
       }),
     );

@@ -2,7 +2,13 @@
 import { z } from "zod";
 import { fromHundredths } from "#shared/grade-totals/points.ts";
 
-const Applied = z.object({ deductionId: z.string(), title: z.string(), hundredths: z.number() });
+const Applied = z.object({
+  deductionId: z.string(),
+  title: z.string(),
+  hundredths: z.number(),
+  /** Once it was scaled: its unrounded share of the maximum. It comes from the list, so that both round alike the next time. */
+  exactShare: z.number().nullable().optional(),
+});
 /** A deduction as it was when it was applied. */
 export type Applied = z.output<typeof Applied>;
 
@@ -98,8 +104,9 @@ export function shownDeductions(grade: DeductedPoints): {
   startPoints: number;
 } {
   return {
-    deductions: (grade.deductions?.applied ?? []).map(({ hundredths, ...deduction }) => ({
-      ...deduction,
+    deductions: (grade.deductions?.applied ?? []).map(({ deductionId, title, hundredths }) => ({
+      deductionId,
+      title,
       points: fromHundredths(hundredths),
     })),
     startPoints: fromHundredths(startOf(grade)),

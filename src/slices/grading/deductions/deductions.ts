@@ -53,8 +53,8 @@ export function deductionOf(row: DeductionRow): z.output<typeof Deduction> {
 }
 
 /** A deduction as a grade keeps it. */
-export function appliedOf({ id: deductionId, title, hundredths }: DeductionRow): Applied {
-  return { deductionId, title, hundredths };
+export function appliedOf({ id: deductionId, title, hundredths, exact_share }: DeductionRow): Applied {
+  return { deductionId, title, hundredths, ...(exact_share !== null && { exactShare: exact_share }) };
 }
 
 /** For students, deductions only exist in their own grades. */

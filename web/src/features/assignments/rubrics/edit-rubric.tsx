@@ -104,7 +104,7 @@ function Editor({ assignmentId, found, pointsMax, onStale }: EditorProps) {
   });
   const [takesPoints, setTakes] = useState(false);
   const best = bestOf(criteria);
-  const lacksTests = useRead("autograders.getTestTerms", { assignmentId }).data?.isTested === false;
+  const isTested = useRead("autograders.getTestTerms", { assignmentId }).data?.isTested;
   const [leavesRest, setLeavesRest] = useState((shown?.testPoints ?? 0) > 0);
   // A proposal can raise the maximum to make room for tests.
   const withTests = shown?.testPoints ? shown.pointsMax : pointsMax;
@@ -151,7 +151,10 @@ function Editor({ assignmentId, found, pointsMax, onStale }: EditorProps) {
           {text("rubric.leavesToTests", { points: pointsText(rest) })}
         </Checkbox>
       )}
-      {testPoints > 0 && lacksTests && <Notice>{text("rubric.testsToCome")}</Notice>}
+      {testPoints > 0 && isTested === false && <Notice>{text("rubric.testsToCome")}</Notice>}
+      {criteria.length > 0 && testPoints === 0 && isTested && (
+        <Notice tone="warm">{text("rubric.replacesTests")}</Notice>
+      )}
       {criteria.length > 0 && best !== pointsMax && testPoints === 0 && (
         <Checkbox isSelected={takesPoints} onChange={setTakes}>
           {text("rubric.takesPoints", { best: pointsText(best) })}

@@ -8,6 +8,7 @@ import { pointsText } from "../../../shared/grading/points-text.ts";
 import { canScale, ScaleChoice } from "../../../shared/grading/scale-choice.tsx";
 import { JobProgress, useJob } from "../../../shared/job.tsx";
 import { Button } from "../../../ui/button.tsx";
+import { Badge } from "../../../ui/elements.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
@@ -99,11 +100,15 @@ function Preview({ assignmentId, proposal }: ProposalProps) {
             {
               title: text("rubric.after"),
               align: "end",
-              cell: ({ points }) => (
-                <span className="number">
-                  {points === null ? text("rubric.lookAgain") : outOf(points, head.pointsMax)}
-                </span>
-              ),
+              cell: ({ outcome, points, pointsUntilRegraded }) => {
+                const after = points ?? pointsUntilRegraded;
+                return (
+                  <>
+                    {outcome === "regrade" && <Badge tone="warm">{text("rubric.lookAgain")}</Badge>}{" "}
+                    {after !== null && <span className="number">{outOf(after, head.pointsMax)}</span>}
+                  </>
+                );
+              },
             },
           ]}
         />
