@@ -104,6 +104,11 @@ test("a heading that every file has below such a heading is no topic either", as
   assert.doesNotMatch((await topics(...files)).join(), /Videos|Going deeper/);
 });
 
+test("a heading that only counts, such as Misconception 1, names no topic", async () => {
+  const parts = [1, 2, 3].map((number) => `## Misconception ${number}\n\n${about("misconception", 130)}`);
+  assert.deepEqual(await topics(["# Erosion", ...parts].join("\n\n")), ["Erosion"]);
+});
+
 test("bare titles, exercises and empty files give nothing", async () => {
   const files = ["## Erosion\n\n## Glaciers\n\n## Deserts", `## Exercises\n\n${delta} ${about("delta")}`, ""];
   assert.deepEqual([await topics(...files), await terms(...files)], [[], []]);

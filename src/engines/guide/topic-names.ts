@@ -22,11 +22,15 @@ const wordsIn = ({ sections }: Pick<Branch, "sections">) => sections.map(({ word
 const isUsedIn = (words: string, title: string) =>
   [...subjectWordsOf(title)].some((word) => hasKey(words, word));
 
+/** "Pattern 2" says which one of several it is, but not what it's about. */
+const isCounting = (name: string) => /^\S+ \d+$/.test(name);
+
 /**
  * A heading such as "Do it yourself" is no term and shares no word with its text. On a slide, a logo or a joke can look
  * like a term, so there the text has to speak of it.
  */
 export function isAboutItsText(branch: Branch): boolean {
+  if (isCounting(branch.name)) return false;
   const isHeading = !branch.sections.some(({ place }) => isSlide(place));
   return (isHeading && isTerm(branch.name.replace(/^the /i, ""))) || isUsedIn(wordsIn(branch), branch.name);
 }
@@ -36,7 +40,7 @@ export function nameFromHeadings(branches: readonly Branch[], countMax: number):
   const words = branches.map((branch) => ` ${termKey(branch.name)}${wordsIn(branch)}`).join("");
   const candidates = branches.filter(isAboutItsText).map((branch) => {
     // "Pattern 2" only counts what follows it.
-    const name = capitalized(branch.name.split(": ").find((part) => !/^\S+ \d+$/.test(part)) ?? branch.name);
+    const name = capitalized(branch.name.split(": ").find((part) => !isCounting(part)) ?? branch.name);
     const uses = words.split(` ${termKey(name)} `).length - 1;
     return { name, weight: Math.sqrt(sizeOf(branch)) * Math.min(uses, 5) * (isTerm(name) ? 2 : 1) };
   });

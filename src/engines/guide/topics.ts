@@ -12,7 +12,7 @@ import { isAboutItsText, nameFromFile, nameFromHeadings, subjectWordsOf } from "
 import { hasKey, termKey } from "./usage.ts";
 
 /** Raise it when the same files give another guide. Every course is then read again. */
-export const guideVersion = 5;
+export const guideVersion = 6;
 
 export interface Topic<Passage = GuidePassage> extends Branch<Passage> {
   readonly sourceId: string;
