@@ -1,5 +1,7 @@
 /** Pages change a moment after what caused it, so a test that looks only once fails now and then. */
+import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Locator } from "playwright-core";
 
 const timeoutMs = 30_000;
 
@@ -16,3 +18,10 @@ export async function soon(assertion: () => Promise<void>): Promise<void> {
     }
   }
 }
+
+/** Waits until the top of an element is on the screen. */
+export const isInView = (element: Locator) =>
+  soon(async () => {
+    const top = (await element.boundingBox())?.y ?? -1;
+    assert.ok(top >= 0 && top < (element.page().viewportSize()?.height ?? 0));
+  });

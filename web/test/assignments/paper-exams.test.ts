@@ -3,10 +3,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { buildPaper, buildPaperExam } from "#slices/paper-exams/fixtures.ts";
+import { buildProblem } from "#slices/problems/fixtures.ts";
 import { say } from "../app-text.ts";
 import { openDemo } from "../demo.ts";
 import { chooseAction, openTab } from "../navigation/work-menus.ts";
-import { soon } from "../soon.ts";
+import { isInView, soon } from "../soon.ts";
 import { builderOf } from "./paper-exam-pages.ts";
 
 test("the blank exam downloads without leaving the page, an answer takes one key, or two with a deduction, and the gradebook returns papers", async (t) => {
@@ -76,4 +77,30 @@ test("a question that is added by hand has a field for its topic, which is saved
       ["Why?", "Tides"],
     );
   });
+});
+
+test("a returned exam leads to a problem, and back to its place on the exam", async (t) => {
+  const demo = await openDemo();
+  t.after(() => demo.close());
+  const { courseId } = demo;
+  const builder = builderOf(demo);
+  const idOf = async (who: "ines" | "mira") =>
+    (await demo.call<{ person: { id: string } }>(who, "identity.whoAmI", {})).person.id;
+  await buildProblem(builder, courseId, await idOf("ines"));
+  const text = "How many cells are there after a cell divides five times?";
+  const { examId } = await buildPaperExam(builder, await demo.tokenOf("ines"), { courseId, text });
+  const { answerId } = await buildPaper(builder, examId, await idOf("mira"));
+  await demo.call("ines", "paper-exams.gradePaperAnswer", { answerId, version: 1, points: 4 });
+  await demo.call("ines", "paper-exams.returnPapers", { examId });
+  await demo.kernel.settle();
+
+  const page = await demo.openAs("mira", `/courses/${courseId}/papers/${examId}`, {
+    width: 390,
+    height: 400,
+  });
+  await page.getByRole("link", { name: say("paper.tryProblem") }).click();
+  await page.getByRole("textbox", { name: "Your final answer" }).fill("8");
+  await page.getByRole("button", { name: "Check", exact: true }).click();
+  await page.getByRole("link", { name: say("problem.continue") }).click();
+  await isInView(page.locator(".paper-practice"));
 });

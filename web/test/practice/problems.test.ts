@@ -6,9 +6,11 @@ import { printedPdf } from "#engines/documents/sample-pdfs.ts";
 import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { passTrials } from "#slices/language-models/testing.ts";
 import { agreeableReply } from "#slices/tutor/explanation/testing.ts";
+import { say } from "../app-text.ts";
 import { findings } from "../axe.ts";
 import { uploadAs } from "../content/upload.ts";
 import { type Demo, openDemo } from "../demo.ts";
+import { isInView, soon } from "../soon.ts";
 
 const sheet = `1- First
 
@@ -21,6 +23,8 @@ A stick casts a shadow as long as itself. Expand $(x+1)^2$ while you wait.
 Why is the shadow shortest at noon?
 
 **Solution:** The Sun is highest then.`;
+
+const phone = { width: 390, height: 844 };
 
 let demo: Demo;
 before(async () => {
@@ -63,7 +67,7 @@ test("a confirmed sheet is checked by its final answer, or coached and rated aga
   await passTrials(demo.kernel, model);
   await demo.call("rowan", "language-models.setServer", { kind: "chat", ...model, seesImages: true });
 
-  const page = await demo.openAs("mira", `${at}/practice`, { width: 390, height: 844 });
+  const page = await demo.openAs("mira", `${at}/practice`, phone);
   const button = (name: string) => page.getByRole("button", { name, exact: true });
   await page.getByRole("link", { name: "Shadows, problem 1: New" }).click();
   const answer = page.getByRole("textbox", { name: "Your final answer" });
@@ -95,7 +99,7 @@ test("a confirmed sheet is checked by its final answer, or coached and rated aga
   await page.getByText("This one comes back").waitFor();
 });
 
-test("a correction of a page's text is still there after its panel was closed", async () => {
+test("a correction of a page's text outlives its panel, and a search result scrolls to its words", async () => {
   const uploadId = await uploadAs(
     demo,
     "ines",
@@ -114,7 +118,7 @@ test("a correction of a page's text is still there after its panel was closed", 
     page: 1,
     revision: 1,
     version: 0,
-    markdown: "Tides",
+    markdown: `${"Tides rise.\n\n".repeat(60)}The Moon pulls the water.`,
   });
   const page = await demo.openAs("ines", `/courses/${courseId}/materials/${materialId}`);
   const toggle = page.getByRole("button", { name: "As text" });
@@ -125,4 +129,36 @@ test("a correction of a page's text is still there after its panel was closed", 
   await toggle.click();
   await toggle.click();
   assert.equal(await field.inputValue(), "Tides rise twice.");
+
+  // This is the address of a search result.
+  const searching = await demo.openAs(
+    "ines",
+    `/courses/${courseId}/materials/${materialId}#page=1&text=&quote=The+Moon+pulls`,
+  );
+  await isInView(searching.getByText("The Moon pulls the water."));
+});
+
+test("on a phone, Undo stays in view, and a problem's pictures start enlarged", async () => {
+  const lines = [1, 2, 3, 4].flatMap((n) => [
+    `Problem ${n}`,
+    "How long is the shadow of a stick at noon in winter, and why is that so?",
+  ]);
+  const buffer = printedPdf([lines.map((line, at) => [60, 100 + 40 * at, line])]);
+  const at = `/courses/${demo.courseId}`;
+  const instructor = await demo.openAs("ines", `${at}/guide`, phone);
+  await instructor
+    .locator("input[type=file]")
+    .setInputFiles({ name: "Sticks.pdf", mimeType: "application/pdf", buffer });
+  await instructor.getByLabel(say("sheet.label")).first().fill("A");
+  await isInView(instructor.getByRole("button", { name: "Undo" }));
+  await instructor.getByRole("button", { name: "Confirm for students" }).click();
+  await instructor.getByRole("alertdialog").getByRole("button", { name: "Confirm for students" }).click();
+
+  const page = await demo.openAs("mira", `${at}/practice`, phone);
+  await page.getByRole("link", { name: "Sticks, problem A: New" }).click();
+  const picture = page.getByRole("img", { name: "How long is the shadow" });
+  const widthOf = async () => (await picture.boundingBox())?.width ?? 0;
+  await soon(async () => assert.ok((await widthOf()) > phone.width));
+  await page.getByRole("button", { name: say("problem.smaller") }).click();
+  await soon(async () => assert.ok((await widthOf()) <= phone.width));
 });

@@ -50,7 +50,13 @@ export function withProposedAnswers(marks: readonly Mark[], files: SheetFiles): 
     ({ solves }) => solves,
   );
   return marks.map((mark) => {
-    if (mark.answer !== "" || mark.proposedAnswer !== "" || withParts.includes(mark.markId)) return mark;
+    if (
+      mark.answer !== "" ||
+      mark.proposedAnswer !== "" ||
+      mark.isAnswerDismissed ||
+      withParts.includes(mark.markId)
+    )
+      return mark;
     const lines = (solutions.get(mark.markId) ?? [])
       .flatMap((span) => contentOf(files[span.file].strips, span))
       .filter((strip) => !isBlank(strip));

@@ -69,7 +69,9 @@ export function createMarker(
     if (same !== undefined) {
       // What the instructor has left empty can still be proposed.
       const hint = same.hint || (proposal.hint ?? "");
-      const proposedAnswer = same.proposedAnswer || (proposal.proposedAnswer ?? "");
+      const proposedAnswer = same.isAnswerDismissed
+        ? ""
+        : same.proposedAnswer || (proposal.proposedAnswer ?? "");
       marks.set(same.markId, { ...same, hint, proposedAnswer });
       return same.markId;
     }

@@ -63,6 +63,10 @@ export const Mark = z
       .max(answerLengthMax)
       .default("")
       .meta({ description: "Read from the solution. It only counts once it's copied to `answer`." }),
+    isAnswerDismissed: z
+      .boolean()
+      .exactOptional()
+      .meta({ description: "If true, no final answer is proposed again." }),
     isProposed: z
       .boolean()
       .default(false)

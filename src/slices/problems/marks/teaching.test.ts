@@ -122,6 +122,17 @@ test("the course's next sheet is cut the same way, with final answers to confirm
     ["2 kg", "3 kg", "4 kg"],
   );
   assert(marks.every(({ answer }) => answer === ""));
+
+  const dismissed = marks.map((mark) =>
+    mark.label === "1" ? { ...mark, proposedAnswer: "", isAnswerDismissed: true, isProposed: false } : mark,
+  );
+  assert.deepEqual(
+    proposeMarks(sheet(3), { marks: dismissed, conventions: conventionsOf(taught, sheet(2)) }).flatMap(
+      ({ proposedAnswer }) => proposedAnswer || [],
+    ),
+    ["3 kg", "4 kg"],
+    "an answer that was dismissed isn't proposed again",
+  );
 });
 
 test("a proposal keeps the instructor's marks, the ids of others, and the start of a solution with steps", () => {
@@ -171,10 +182,10 @@ test("a figure beside the parts goes to the whole problem, and out of their pict
   const [problem] = cutProblems(
     { marks, texts: [] },
     files,
-    (_, cut) => `${cut.top}-${cut.bottom}-without-${cut.blanks?.[0]?.right}`,
+    (_, cut) => `${cut.top}-${cut.bottom}-from-${cut.left}-without-${cut.blanks?.[0]?.right}`,
   );
-  assert.match(problem?.statement ?? "", /image:22-78/);
-  assert.match(problem?.parts[1]?.statement ?? "", /image:40-60-without-480/);
+  assert.match(problem?.statement ?? "", /image:22-78-from-300/);
+  assert.match(problem?.parts[1]?.statement ?? "", /image:40-60-from-\d+-without-480/);
   assert(warningsOf(marks, files).every(({ kind }) => kind !== "cutFigure"));
 });
 

@@ -71,16 +71,8 @@ export function cutProblems(
 
   function figureMarkdown(figure: Mark): string {
     const { file, at, area } = figure;
-    const { strips } = files[file];
-    if (area === null) return strips[at]?.markdown ?? "";
-    // As wide as its column, so that its print is as large as that of the text.
-    const { left, right } = strips.find((strip) => strip.area && overlap(strip.area, area))?.area ?? area;
-    const blanks = [
-      { ...area, left: 0, right: area.left },
-      { ...area, left: area.right, right: Math.max(right, area.right) },
-    ];
-    const cut = { ...area, left: Math.min(left, area.left), right: Math.max(right, area.right), blanks };
-    return pictureMarkdown(file, cut, [], texts.ofFigure(figure));
+    if (area === null) return files[file].strips[at]?.markdown ?? "";
+    return pictureMarkdown(file, area, [], texts.ofFigure(figure));
   }
 
   function wordsOf(some: readonly Span<Mark>[], lengthMax: number, own: readonly Mark[] = []): string {

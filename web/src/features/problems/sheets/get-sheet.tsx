@@ -210,12 +210,14 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
                 {text("sheet.toCheck", { count: toCheck })}
               </Button>
             )}
-            <Button look="quiet" isDisabled={!isChanged} onPress={() => step("undo")}>
-              {text(isKept ? "sheet.discard" : "undo")}
-            </Button>
-            <Button look="quiet" isDisabled={!canRedo} onPress={() => step("redo")}>
-              {text("sheet.redo")}
-            </Button>
+            <div className="row sheet-history" data-has-steps={isChanged || canRedo || undefined}>
+              <Button look="quiet" isDisabled={!isChanged} onPress={() => step("undo")}>
+                {text(isKept ? "sheet.discard" : "undo")}
+              </Button>
+              <Button look="quiet" isDisabled={!canRedo} onPress={() => step("redo")}>
+                {text("sheet.redo")}
+              </Button>
+            </div>
             <Button
               isDisabled={!isChanged}
               onPress={() =>

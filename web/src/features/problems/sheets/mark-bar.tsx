@@ -159,7 +159,7 @@ export function MarkBar({
           <IconButton
             icon="close"
             label={text("sheet.dismissAnswer")}
-            onPress={() => set({ proposedAnswer: "" })}
+            onPress={() => set({ proposedAnswer: "", isAnswerDismissed: true })}
           />
         </div>
       )}

@@ -61,7 +61,7 @@ export function SheetPiece({ id, piece, pages, figures, isFirst, imageUrl, onDiv
             if (depth > 0 || !isFirst) onDivide({ at, offset: offset + depth });
           }}
         >
-          <Icon name="plus" />
+          {(hovered > 0 || !isFirst) && <Icon name="plus" />}
         </button>
       )}
       {area === null || page === undefined ? (

@@ -29,6 +29,10 @@ function asText(source: string, texts: Problem["texts"]): string {
   });
 }
 
+/** Screen readers skip a picture without a description, and students should know that it's there. */
+const withPicturesNamed = (source: string) =>
+  source.replaceAll("![](image:", `![${text("problem.undescribed")}](image:`);
+
 const useWayBack = () => useLocation({ select: ({ searchStr }) => wayBackIn(searchStr) });
 
 export function ProblemPage() {
@@ -65,7 +69,7 @@ function Work({ address, problem }: { readonly address: Address; readonly proble
   const original = (source: string) =>
     source !== "" && (
       <div className="problem-original" dir="auto" tabIndex={isLarge && images.length > 0 ? 0 : undefined}>
-        <Markdown source={isText ? asText(source, texts) : source} imageUrl={imageUrl} />
+        <Markdown source={withPicturesNamed(isText ? asText(source, texts) : source)} imageUrl={imageUrl} />
       </div>
     );
   return (
