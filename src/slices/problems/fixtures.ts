@@ -6,7 +6,7 @@ import type { ProblemsTables } from "./tables.ts";
 
 /** Gives a course one problem with one part, without waiting for the jobs that read and cut a file. */
 export async function buildProblem(
-  { kernel, clock }: TestKernel,
+  { kernel, clock }: Pick<TestKernel, "kernel" | "clock">,
   courseId: string,
   by: string,
   name = "cells",
