@@ -31,3 +31,11 @@ test("a run whose output may be incomplete is repeated", async () => {
   const run = async () => ({ ending: "exited", status: 0, stdout: "", stderr: "" }) as const;
   await assert.rejects(timed({ run }, "true", { seconds: 2 }), /lost a run's output/);
 });
+
+test("an endless loop has run out of time, not of memory, even if the kernel counts its time too fast", async () => {
+  const run: Container["run"] = async (_script, options) => {
+    const usedSeconds = 0.75 * Number(options?.args?.[0]);
+    return { ending: "exited", status: 137, stdout: "", stderr: `\n0m0s 0m0s\n0m${usedSeconds}s 0m0s\n` };
+  };
+  assert.equal((await timed({ run }, "true", { seconds: 5 })).ending, "time");
+});

@@ -14,7 +14,13 @@ export const slackSeconds = 15;
 export const clockSecondsFor = (cpuSeconds: number) => 3 * cpuSeconds + 10;
 
 /**
- * The kernel ends each process a second after the limit, which the code can't lift. `times` then adds up all processes (POSIX).
+ * The kernel estimates CPU time by sampling, and on a busy machine it can count a fifth too much. So it only ends a process well
+ * after the limit. Otherwise a program could be stopped early, and that would look like a lack of memory.
+ */
+const kernelSecondsFor = (cpuSeconds: number) => Math.ceil(1.5 * cpuSeconds) + 1;
+
+/**
+ * The kernel ends each process at its limit, which the code can't lift. `times` then adds up all processes (POSIX).
  * What they have left running would slow down the next script. `kill -1` spares this shell and the container's first process.
  * The rest of the input is read, because Podman can lose the output of a command that leaves some.
  */
@@ -57,7 +63,7 @@ export async function timed(
 ): Promise<Execution> {
   const execution = await container.run(limited, {
     ...options,
-    args: [String(Math.ceil(seconds) + 1), script, ...args],
+    args: [String(kernelSecondsFor(seconds)), script, ...args],
     seconds: clockSecondsFor(seconds),
   });
   const times = timesPattern.exec(execution.stderr.slice(-200));

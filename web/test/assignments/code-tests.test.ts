@@ -155,14 +155,24 @@ test("after a rerun, the tests' page says to apply the scores, and applying says
   await ines.getByText(say("scores.lower", { count: 1 })).waitFor();
 });
 
-test("the rubric's page says when it would replace the tests' scores", async () => {
+test("a larger rubric leaves the tests their points, and says when it would replace their scores", async () => {
   const { assignmentId, path } = await assignmentWithRubric(6);
   await demo.call("ines", "autograders.setTests", {
     ...{ assignmentId, version: 0 },
     program: { language: "python", tests: [{ name: "One", expected: "1", points: 6 }] },
   });
   const ines = await demo.openAs("ines", `${path}/rubric`);
-  await ines.getByText(say("rubric.leavesToTests", { points: 6 })).click();
+  await ines
+    .getByLabel(say("rubric.pointsFor", { name: "" }).trim())
+    .first()
+    .fill("9");
+  await ines.getByText(say("rubric.newTotal", { total: 15, max: 10 })).waitFor();
+  await button(ines, say("rubric.save")).click();
+  await ines.getByText(say("rubric.saved")).waitFor();
+  assert.partialDeepStrictEqual(await demo.call("ines", "assignments.getRubric", { assignmentId }), {
+    rubric: { pointsMax: 15, testPoints: 6 },
+  });
+  await ines.getByText(say("rubric.addsTests", { points: 6 })).click();
   await ines.getByText(say("rubric.replacesTests")).waitFor();
 });
 

@@ -49,6 +49,9 @@ export function Scores({ assignment }: Pick<TestsProps, "assignment">) {
 
 type ScoresProps = Pick<TestsProps, "assignment"> & { readonly scores: readonly TestScore[] };
 
+const goesDown = ({ points, newPoints }: TestScore) =>
+  points !== null && newPoints !== null && newPoints < points;
+
 function Actions({
   assignment: { assignmentId, dueAt, untilAt, pointsMax },
   scores,
@@ -73,10 +76,7 @@ function Actions({
     0,
     ...scores.flatMap(({ submissionId, newPoints }) => (askedIds.has(submissionId) ? (newPoints ?? []) : [])),
   );
-  const lower = scores.filter(
-    ({ submissionId, points, newPoints }) =>
-      askedIds.has(submissionId) && points !== null && newPoints !== null && newPoints < points,
-  ).length;
+  const lower = scores.filter((score) => askedIds.has(score.submissionId) && goesDown(score)).length;
 
   async function applyAll() {
     const size = limitOf("autograders.applyTestScores", "changes.length");
@@ -119,6 +119,7 @@ function Actions({
           {text("scores.applyHint")}
         </p>
         {lower > 0 && <Notice tone="warm">{text("scores.lower", { count: lower })}</Notice>}
+        {waiting > 0 && <Notice tone="warm">{text("scores.waiting", { count: waiting })}</Notice>}
         {highest < pointsMax && !needsRubric && <p>{text("scores.restByHand")}</p>}
         {isStillOpen && <Notice tone="warm">{text("scores.stillOpen")}</Notice>}
       </ConfirmDialog>
@@ -127,8 +128,8 @@ function Actions({
 }
 
 /** What needs a look comes first. */
-const urgencyOf = ({ failure, grade, newGrade }: TestScore) =>
-  failure !== null ? 2 : grade !== null && newGrade !== null ? 1 : 0;
+const urgencyOf = (score: TestScore) =>
+  score.failure !== null ? 3 : goesDown(score) ? 2 : score.grade !== null && score.newGrade !== null ? 1 : 0;
 
 function ScoreTable({ assignment: { courseId, assignmentId }, scores }: ScoresProps) {
   const points = (value: number | null) => (value === null ? null : pointsText(value));

@@ -34,6 +34,9 @@ export function OutdatedScores({ assignmentId }: RerunProps) {
   const scores = useRead("autograders.listTestScores", { assignmentId }).data?.scores ?? [];
   const count = scores.filter(({ isOutdated }) => isOutdated).length;
   const unapplied = unappliedCount(scores);
+  const waiting = scores.filter(({ isDone }) => !isDone).length;
+  if (count === 0 && unapplied > 0 && waiting > 0)
+    return <Notice>{text("scores.waiting", { count: waiting })}</Notice>;
   if (count === 0)
     return unapplied > 0 && <Notice tone="warm">{text("scores.toApply", { count: unapplied })}</Notice>;
   return (

@@ -7,15 +7,8 @@ import { Button } from "../../ui/button.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import { OutdatedScores } from "./rerun.tsx";
+import { testPointsOf } from "./test-points.ts";
 import type { TestsProps } from "./tests-frame.tsx";
-
-/** For an autograder, only a trial can tell. Null without one. */
-function testPointsOf({ program, trial }: TestsProps["tests"]): number | null {
-  const each =
-    program?.tests.map(({ points }) => points) ?? trial?.tests.map(({ pointsMax }) => pointsMax ?? 0) ?? [];
-  const sum = Math.round(100 * each.reduce((all, points) => all + points, 0)) / 100;
-  return Math.max(sum, trial?.score ?? 0) || null;
-}
 
 /** Offers to make room for the tests' points next to the rubric's. */
 function RubricWarning({ assignment: { courseId, assignmentId }, tests }: Omit<TestsProps, "path">) {

@@ -25,6 +25,7 @@ import { DraftLine, useKeptState } from "../../../ui/forms/draft.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { testPointsOf } from "../../autograders/test-points.ts";
 import { CopyRubricDialog } from "./copy-rubric.tsx";
 import { RubricProposal } from "./rubric-proposal.tsx";
 import "../../../shared/grading/grading-messages.ts";
@@ -39,8 +40,8 @@ export function RubricEditor() {
   const [isCopying, setCopying] = useState(false);
   return (
     <div className="stack">
-      <div className="row">
-        <p className="grow soft">{text("rubric.lead")}</p>
+      <div className="row row-apart">
+        <p className="soft">{text("rubric.lead")}</p>
         {mayChange && <Button onPress={() => setCopying(true)}>{text("rubric.copyOpen")}</Button>}
       </div>
       <Loaded of={rubric}>
@@ -105,11 +106,17 @@ function Editor({ assignmentId, found, pointsMax, onStale }: EditorProps) {
   const [takesPoints, setTakes] = useState(false);
   const best = bestOf(criteria);
   const isTested = useRead("autograders.getTestTerms", { assignmentId }).data?.isTested;
-  const [leavesRest, setLeavesRest] = useState((shown?.testPoints ?? 0) > 0);
+  const tests = useRead("autograders.getTests", { assignmentId }, { enabled: isTested === true }).data;
+  // Tests that exist keep their points, so a larger rubric makes the assignment larger.
+  const testsWorth = isTested ? shown?.testPoints || (tests && testPointsOf(tests)) || 0 : 0;
+  const [choice, setLeavesRest] = useState<boolean | null>(null);
+  const leavesRest = choice ?? (shown?.criteria.length ? shown.testPoints > 0 : testsWorth > 0);
   // A proposal can raise the maximum to make room for tests.
   const withTests = shown?.testPoints ? shown.pointsMax : pointsMax;
-  const rest = criteria.length > 0 ? Math.max(0, Math.round(100 * (withTests - best)) / 100) : 0;
+  const rest =
+    criteria.length === 0 ? 0 : testsWorth || Math.max(0, Math.round(100 * (withTests - best)) / 100);
   const testPoints = leavesRest ? rest : 0;
+  const total = testPoints > 0 ? Math.round(100 * (best + testPoints)) / 100 : pointsMax;
   useEditing(found.proposal?.state !== "applying");
   const isStale = save.error instanceof CallError && save.error.code === "stale_version";
 
@@ -140,16 +147,23 @@ function Editor({ assignmentId, found, pointsMax, onStale }: EditorProps) {
     >
       <DraftLine name={draft} version={found.version} />
       {criteria.length === 0 && <p className="faint">{text("rubric.templatesHint")}</p>}
-      <RubricGrid criteria={criteria} onChange={setCriteria} points={pointsMax} />
+      <RubricGrid
+        criteria={criteria}
+        onChange={setCriteria}
+        points={testsWorth < pointsMax ? pointsMax - testsWorth : pointsMax}
+      />
       {criteria.length > 0 && (
         <p role="status" className={best === pointsMax ? "soft" : ""}>
-          {text("rubric.sum", { best: pointsText(best), max: pointsText(pointsMax) })}
+          {text("rubric.sum", { best: pointsText(best), max: pointsText(total) })}
         </p>
       )}
       {rest > 0 && (
         <Checkbox isSelected={leavesRest} onChange={setLeavesRest}>
-          {text("rubric.leavesToTests", { points: pointsText(rest) })}
+          {text(testsWorth > 0 ? "rubric.addsTests" : "rubric.leavesToTests", { points: pointsText(rest) })}
         </Checkbox>
+      )}
+      {total !== pointsMax && (
+        <Notice>{text("rubric.newTotal", { total: pointsText(total), max: pointsText(pointsMax) })}</Notice>
       )}
       {testPoints > 0 && isTested === false && <Notice>{text("rubric.testsToCome")}</Notice>}
       {criteria.length > 0 && testPoints === 0 && isTested && (
