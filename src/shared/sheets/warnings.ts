@@ -146,7 +146,9 @@ function letterheadOf(
     if (!isWhole || area.page > 1 || area.top > (pages[0]?.height ?? 0) / 3) return true;
     return isInFigure(piece, drawings) || /\p{Sentence_Terminal}$/u.test(text);
   });
-  const lines = end < 0 ? before : before.slice(0, end);
+  // That sentence can have begun in the lines above.
+  const start = before.slice(0, end + 1).findLastIndex(({ text }) => !/^\p{Ll}/u.test(text));
+  const lines = end < 0 ? before : before.slice(0, Math.max(0, start));
   // Ink under the last line could be handwriting.
   return lines.slice(0, lines.findLastIndex(({ text }) => text !== "") + 1);
 }

@@ -155,3 +155,15 @@ test("a proposal neither splits a confirmed problem nor takes its solution away"
     marks,
   );
 });
+
+test("a missed problem that fills a gap in the numbers leaves the others as they are", () => {
+  const files = pdfFiles([
+    ...["Problem 1", "1 point for the mass.", "Problem 2", "2 points for the volume."],
+    ...["3 Halve it.", "Problem 4", "4 points for the area."],
+  ]);
+  const marks = teach(files, proposeMarks(files, {}), "3 Halve", { label: "3" });
+  assert.deepEqual(
+    marks.map(({ at }) => at),
+    [0, 2, 4, 5],
+  );
+});

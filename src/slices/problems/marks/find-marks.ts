@@ -173,9 +173,17 @@ function startsOf({ strips, conventions }: Source, { marks, end, taught }: Probl
   const found = problemStarts(asked, 0, end, conventions.problem);
   const problems = marks.filter(({ kind }) => kind === "problem");
   if (problems.length === 0) return found;
-  const alike = taught === null ? [] : startsLike(taught.opening, strips, taught.at);
+  const others = problems.filter(({ at }) => at !== taught?.at);
+  const isInGap = ({ at, label }: Pick<Start, "at" | "label">) =>
+    Number(others.findLast((mark) => mark.at < at)?.label) < Number(label) &&
+    Number(label) < Number(others.find((mark) => mark.at > at)?.label);
+  // An example that fills a gap in the numbers confirms the series around it, even if it looks different.
+  const fillsGap = problems.some((mark) => mark.at === taught?.at && isInGap(mark));
+  const alike = (taught === null ? [] : startsLike(taught.opening, strips, taught.at)).filter(
+    (start) => !fillsGap || isInGap(start),
+  );
   // One odd problem that was missed is no reason to drop a whole series.
-  const replaces = taught !== null && alike.length > 1 && 2 * alike.length >= problems.length;
+  const replaces = taught !== null && !fillsGap && alike.length > 1 && 2 * alike.length >= problems.length;
   const isLike = (strip: Strip | undefined) => strip && taught && beginningOf(strip, taught.opening);
   const kept = problems.filter(({ at, isProposed }) => !isProposed || !replaces || isLike(strips[at]));
   const restAt = (at: number) => [...alike, ...found].find((start) => start.at === at)?.rest ?? "";

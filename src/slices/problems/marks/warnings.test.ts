@@ -53,6 +53,7 @@ test("a letterhead is listed with the page numbers, but a sentence or ink under 
   };
   assert.deepEqual(withFirst(), ["runningHeads 0"]);
   assert.deepEqual(withFirst("All cubes are iron.", "Good luck"), ["runningHeads 0", "leftOut 2"]);
+  assert.deepEqual(withFirst("All cubes", "are iron."), ["runningHeads 0", "leftOut 2"]);
   assert.deepEqual(withFirst({ text: "", drawing: 900 }), ["runningHeads 0", "leftOut 2"]);
 });
 

@@ -12,6 +12,7 @@ interface WarningsProps extends Pick<Editing, "marks" | "lastId" | "onChange"> {
   readonly onLeave: () => void;
 }
 
+const lineLength = 30;
 const excerptLength = 90;
 
 export function Warnings({ warnings, files, marks, lastId, onChange, onLeave }: WarningsProps) {
@@ -20,7 +21,9 @@ export function Warnings({ warnings, files, marks, lastId, onChange, onLeave }: 
   function sentenceOf(warning: SheetWarning): string {
     if (!("strips" in warning)) {
       const target = targets.find(({ markId }) => "markId" in warning && markId === warning.markId);
-      return text(`sheet.warning.${warning.kind}`, { name: target?.name ?? "" });
+      const line = files[warning.file].strips[warning.at]?.text.slice(0, lineLength).toWellFormed() ?? "";
+      const sentence = text(`sheet.warning.${warning.kind}`, { name: target?.name ?? "" });
+      return target === undefined && line !== "" ? `${sentence} ${text("sheet.atLine", { line })}` : sentence;
     }
     const words = [...new Set(warning.strips.map((strip) => strip.text).filter(Boolean))].join(" · ");
     const excerpt = words.length > excerptLength ? `${words.slice(0, excerptLength).toWellFormed()}…` : words;
@@ -29,7 +32,10 @@ export function Warnings({ warnings, files, marks, lastId, onChange, onLeave }: 
     if (warning.kind === "runningHeads") return text("sheet.warning.leftOut", { excerpt: words });
     const hasDrawing = warning.strips.some(({ drawing, markdown }) => drawing || markdown.includes("]("));
     if (words === "") return text("sheet.warning.inkLeftOut");
-    return text(hasDrawing ? "sheet.warning.drawingLeftOut" : "sheet.warning.leftOut", { excerpt });
+    const sentence = text(hasDrawing ? "sheet.warning.drawingLeftOut" : "sheet.warning.leftOut", { excerpt });
+    return excerpt === words
+      ? sentence
+      : `${sentence} ${text("sheet.linesInAll", { count: warning.strips.length })}`;
   }
 
   function show(warning: SheetWarning) {
