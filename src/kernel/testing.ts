@@ -68,6 +68,8 @@ export interface TestKernel {
 }
 
 export interface CallOptions {
+  /** For a command that has waited since then. */
+  readonly receivedAt?: number;
   readonly key?: string;
   readonly atLeast?: number;
   readonly address?: string;
@@ -171,6 +173,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
       token,
       idempotencyKey: how.key ?? null,
       atLeast: how.atLeast ?? null,
+      ...(how.receivedAt !== undefined && { receivedAt: how.receivedAt }),
       requestId: `test-${++requests}`,
       origin: {
         transport: "internal",

@@ -53,6 +53,9 @@ export function publicOperations(kernel: Kernel): readonly RegisteredOperation[]
   return kernel.registry.operations.filter((operation) => operation.policy !== systemOnly);
 }
 
+/** When a large body was complete. It can wait for its sender's share before it's parsed. */
+const receivedTimes = new WeakMap<FastifyRequest, number>();
+
 /** Adds a route for each operation. */
 export function addOperationRoutes(app: FastifyInstance, dependencies: RouteDependencies): void {
   for (const operation of publicOperations(dependencies.kernel)) {
@@ -67,6 +70,7 @@ export function addOperationRoutes(app: FastifyInstance, dependencies: RouteDepe
       config: {
         inputLimits: operation.inputLimits,
         screenBody(request, bytes) {
+          receivedTimes.set(request, dependencies.clock.now());
           const token = tokenFor(dependencies, operation, dependencies.cookies.credentialsOf(request));
           return dependencies.kernel.screenBody(operation, { token, origin: originOf(request) }, bytes);
         },
@@ -229,6 +233,7 @@ async function callFrom(
       strong: operation.kind === "read" && wantsStrong(request),
       requestId: request.id,
       origin: originOf(request),
+      receivedAt: receivedTimes.get(request) ?? dependencies.clock.now(),
     });
     positions.tell(reply, { position: answer.position, wanted, sessionToken: browserToken });
     return answer;

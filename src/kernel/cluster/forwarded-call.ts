@@ -44,6 +44,8 @@ const Call = z.object({
       })
       .optional(),
   }),
+  /** By the sender's clock: when it received the command, and when it sent it on. */
+  times: z.object({ receivedAt: z.number(), sentAt: z.number() }).optional(),
   upload: z
     .union([
       z.object({
@@ -61,8 +63,12 @@ const Call = z.object({
 });
 
 /** Encodes a command for the leader, with the span that the leader continues. */
-export function encodeCall({ request, system, upload }: ForwardedCall, traceparent?: string): JsonValue {
-  const { operation, input, token, idempotencyKey, requestId, origin } = request;
+export function encodeCall(
+  { request, system, upload }: ForwardedCall,
+  now: number,
+  traceparent?: string,
+): JsonValue {
+  const { operation, input, token, idempotencyKey, requestId, origin, receivedAt = now } = request;
   return {
     operation,
     input,
@@ -72,13 +78,31 @@ export function encodeCall({ request, system, upload }: ForwardedCall, tracepare
     requestId,
     origin,
     upload,
+    times: { receivedAt, sentAt: now },
     ...(traceparent !== undefined && { traceparent }),
   } as unknown as JsonObject;
 }
 
-export function decodeCall(body: JsonValue): ForwardedCall {
-  const { system, upload, input, ...rest } = Call.parse(body);
-  return { request: { ...rest, input: input as JsonValue, atLeast: null }, system, upload };
+/** If a command seems to have traveled longer than this, the sender's clock is behind. */
+export const travelMsMax = 2_000;
+
+/** The leader counts back from its own clock, so that a node with a wrong one can't move a deadline. */
+export function decodeCall(body: JsonValue, now: number): ForwardedCall {
+  const {
+    system,
+    upload,
+    input,
+    times: { receivedAt, sentAt } = { receivedAt: now, sentAt: now },
+    ...rest
+  } = Call.parse(body);
+  const travelMs = Math.min(Math.max(0, now - sentAt), travelMsMax);
+  const request = {
+    ...rest,
+    input: input as JsonValue,
+    atLeast: null,
+    receivedAt: now - travelMs - (sentAt - receivedAt),
+  };
+  return { request, system, upload };
 }
 
 const Traced = z.object({ operation: z.string(), traceparent: z.string() });

@@ -6,6 +6,7 @@ import { type TestContext, test } from "node:test";
 import { z } from "zod";
 import { ManualClock } from "#base/clock.ts";
 import type { JsonObject } from "#base/json.ts";
+import { hourMs } from "#base/time-units.ts";
 import { OutcomeUnknown } from "#engines/errors.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { auditPage } from "../audit/audit-search.ts";
@@ -21,6 +22,7 @@ import { withoutHistory } from "../schema/difference.ts";
 import { openKernelGroup } from "../testing/kernel-group.ts";
 import { personToken } from "../testing.ts";
 import { failoverMsMax, throughFailover } from "./failover.ts";
+import { decodeCall, encodeCall, travelMsMax } from "./forwarded-call.ts";
 import type { Leadership } from "./leadership.ts";
 
 const tables = declareTables({
@@ -102,8 +104,8 @@ const ids = ["a", "b", "c"] as const;
 type Id = (typeof ids)[number];
 const ada = personToken("ada", "student");
 
-async function setUp(t: TestContext) {
-  const nodes = await openKernelGroup(t, { slices: [ledger] });
+async function setUp(t: TestContext, options: { readonly clock?: ManualClock } = {}) {
+  const nodes = await openKernelGroup(t, { slices: [ledger], ...options });
   const { store, at } = nodes;
   let requests = 0;
   const ask = (
@@ -227,6 +229,52 @@ test("while nobody leads a command waits; it is done as soon as somebody does", 
   group.lead("b");
   await asking;
   assert.deepEqual((await entries()).toSorted(), ["x", "y"]);
+});
+
+test("a command counts from when it reached a node, however long it waits for a leader", async (t) => {
+  const clock = new ManualClock();
+  const { group, ask, trail } = await setUp(t, { clock });
+  group.lead(null);
+  const receivedAt = clock.now();
+  const asking = Promise.all([ask("b", "addEntry", { text: "x" }), ask("a", "addEntry", { text: "y" })]);
+  await passed();
+  clock.advance(failoverMsMax / 2);
+  group.lead("b");
+  await asking;
+  assert.deepEqual(
+    (await trail()).map(({ at }) => at),
+    [receivedAt, receivedAt],
+  );
+});
+
+test("a node with a wrong clock can't make a command late, nor much earlier than it was", () => {
+  const origin = { transport: "http", address: null, agent: null } as const;
+  const request = {
+    operation: "ledger.addEntry",
+    input: {},
+    token: ada,
+    idempotencyKey: null,
+    atLeast: null,
+    requestId: "r",
+    origin,
+  };
+  const now = 100 * hourMs;
+  const agesMs = [hourMs, -hourMs].map((errorMs) => {
+    const call = { request: { ...request, receivedAt: now + errorMs - 5_000 }, system: null, upload: null };
+    return now - (decodeCall(encodeCall(call, now + errorMs), now).request.receivedAt ?? 0);
+  });
+  assert.deepEqual(agesMs, [5_000, 5_000 + travelMsMax]);
+});
+
+test("a command that is sent before its file is complete counts from the file's last byte", async (t) => {
+  const clock = new ManualClock();
+  const { ask, upload, trail } = await setUp(t, { clock });
+  for (const id of ["a", "b"] as const)
+    await ask(id, "addFile", { uploadId: await upload(id, id) }, { receivedAt: clock.now() - hourMs });
+  assert.deepEqual(
+    (await trail()).map(({ at }) => at),
+    [clock.now(), clock.now()],
+  );
 });
 
 test("a command for which no leader is found in time is unavailable, and says when to come again", async (t) => {

@@ -64,7 +64,7 @@ export function createRouter(dependencies: RouterDependencies): CommandRouter {
       // A connection can outlive the node's membership.
       if (!dependencies.isMember(from))
         throw new Unavailable("This node was removed from the cluster. Use another one.");
-      return here(decodeCall(body));
+      return here(decodeCall(body, dependencies.clock.now()));
     };
     const onBug = (err: unknown) => {
       errorType = "bug";
@@ -102,7 +102,7 @@ export function createRouter(dependencies: RouterDependencies): CommandRouter {
 
 /** Asks `leader`, but stops when there is a new one, because a node that hangs would answer too late. */
 async function askLeader(
-  { leadership, peers }: RouterDependencies,
+  { leadership, peers, clock }: RouterDependencies,
   leader: string,
   call: ForwardedCall,
   timeoutMs: number,
@@ -114,7 +114,7 @@ async function askLeader(
   const { signal } = call.request;
   let body: JsonValue;
   try {
-    body = await peers.ask(leader, forwardedKind, encodeCall(call, currentTraceparent()), {
+    body = await peers.ask(leader, forwardedKind, encodeCall(call, clock.now(), currentTraceparent()), {
       timeoutMs,
       signal: signal === undefined ? replaced.signal : AbortSignal.any([replaced.signal, signal]),
     });

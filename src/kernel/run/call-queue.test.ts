@@ -108,9 +108,10 @@ test("during overload quiz answers are fast, reports are refused, and afterwards
   assert.equal(figures().overloaded, 0);
 });
 
-test("commands wait while the store has too many, and reads go on", async () => {
+test("commands wait while the store has too many, a submission for as long as it takes, and reads go on", async () => {
+  const clock = new ManualClock();
   const queue = new CallQueue({
-    clock: new ManualClock(),
+    clock,
     random: seededRandom(1),
     store: { engine: "postgres" },
   });
@@ -123,6 +124,7 @@ test("commands wait while the store has too many, and reads go on", async () => 
     hasStarted = true;
   });
   await queue.enter({ caller: "ben", priority: "normal", access: "read" });
+  clock.advance(10 * waitMsMax.burst.high);
   assert.equal(hasStarted, false);
   disk.resolve();
   await Promise.all([...writes, command]);

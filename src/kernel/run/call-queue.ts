@@ -19,7 +19,7 @@ import type { Priority } from "../declare/operation.ts";
 const sliceMs = 5;
 /** A backlog that has lasted this long is overload. */
 export const burstMsMax = 4_000;
-/** How long a call can wait. */
+/** How long a call can wait. A command of high priority waits for as long as it takes, because sent again it could be late. */
 export const waitMsMax = {
   burst: { high: 15_000, normal: 8_000, low: 8_000 },
   overload: { high: 15_000, normal: 500, low: 0 },
@@ -46,7 +46,7 @@ export interface QueuedCall {
 }
 
 interface Waiter extends PromiseWithResolvers<void> {
-  cancelTimeout(): void;
+  readonly cancelTimeout: (() => void) | null;
 }
 
 /** The calls that wait in one process. */
@@ -93,10 +93,13 @@ export class CallQueue {
     const waiters = present(line, "each kind of call has a line").waiters;
     const waiter: Waiter = {
       ...Promise.withResolvers<void>(),
-      cancelTimeout: this.#clock.after(limitMs, () => {
-        waiters.delete(call.caller, waiter);
-        this.#leave(waiter).reject(this.#refusal());
-      }),
+      cancelTimeout:
+        call.priority === "high" && call.access === "write"
+          ? null
+          : this.#clock.after(limitMs, () => {
+              waiters.delete(call.caller, waiter);
+              this.#leave(waiter).reject(this.#refusal());
+            }),
     };
     const now = this.#clock.monotonic();
     this.#backlog ??= { since: now, until: now };
@@ -174,7 +177,7 @@ export class CallQueue {
   }
 
   #leave(waiter: Waiter): Waiter {
-    waiter.cancelTimeout();
+    waiter.cancelTimeout?.();
     this.#waiting--;
     if (this.#backlog !== null) this.#backlog.until = this.#clock.monotonic();
     return waiter;

@@ -26,7 +26,7 @@ import { asRefusal, Refusal, toFailure } from "../declare/errors.ts";
 import type { Origin } from "../declare/operation.ts";
 import { refusalOfDecision } from "../declare/policy.ts";
 import { parseInput } from "../declare/problems.ts";
-import { type UploadFacts, uploadedBlob } from "../files/upload-facts.ts";
+import { uploadedBlob } from "../files/upload-facts.ts";
 import type { Kernel, KernelDependencies } from "../kernel.ts";
 import { canBeWatched } from "../live/protocol.ts";
 import type { ReadCache, Serialized } from "../reads/read-cache.ts";
@@ -63,6 +63,11 @@ export interface CallRequest {
   readonly strong?: boolean;
   readonly requestId: string;
   readonly origin: Origin;
+  /**
+   * When the last byte of a command reached Lyceum, in milliseconds UTC. Default: now. It's the command's `now`, so that
+   * no wait in a queue, in another process or for a leader makes anyone late.
+   */
+  readonly receivedAt?: number;
   /** Aborted when no one is waiting for the answer. This stops long reads. */
   readonly signal?: AbortSignal;
 }
@@ -342,9 +347,10 @@ interface Freshness {
 export async function command(
   kernel: Kernel,
   dependencies: CallDependencies,
-  asked: ForwardedCall,
+  sent: ForwardedCall,
 ): Promise<CallAnswer> {
   const { membership, mainProcess } = dependencies;
+  const asked = { ...sent, request: { receivedAt: dependencies.clock.now(), ...sent.request } };
   if (mainProcess !== undefined) return mainProcess.command(asked);
   if (membership === null) return callHere(kernel, dependencies, asked);
   const { router, leadership } = membership;
@@ -364,7 +370,7 @@ export async function command(
     if (!leadership.isLeader && asked.system === null)
       await authenticate(dependencies, operation, asked.request);
     if (operation.accepts === null || leadership.isLeader) return await router.run(asked);
-    return await router.run({ ...asked, upload: await lookUpUpload(kernel, dependencies, operation, asked) });
+    return await router.run(await withUploadFound(kernel, dependencies, operation, asked));
   } catch (error) {
     return refuseIfUpdating(dependencies, error);
   }
@@ -374,12 +380,12 @@ export async function command(
  * Looks up the upload of a command that another node will run, because the upload is here. Also refuses people who may
  * not use it.
  */
-async function lookUpUpload(
+async function withUploadFound(
   kernel: Kernel,
   dependencies: CallDependencies,
   operation: RegisteredOperation,
   { request, system }: ForwardedCall,
-): Promise<UploadFacts> {
+): Promise<ForwardedCall> {
   const one = await screen(dependencies, operation, request, system);
   try {
     if (one.denial !== undefined) throw one.denial;
@@ -394,14 +400,14 @@ async function lookUpUpload(
         return (await dependencies.store.read(read, { strong: true })).value.actor;
       },
     );
-    return {
-      owner: actorKey(actor),
-      blob: (await uploadedBlob(partsOfUpload(kernel, dependencies), actor, one.input)).blob,
-    };
+    const { blob, lastByteAt } = await uploadedBlob(partsOfUpload(kernel, dependencies), actor, one.input);
+    // A command can be sent before its file is complete.
+    const receivedAt = Math.max(one.now, lastByteAt);
+    return { request: { ...request, receivedAt }, system, upload: { owner: actorKey(actor), blob } };
   } catch (error) {
     const refusal = asRefusal(error);
     if (refusal === null || !isWritten(refusal)) throw error;
-    return { refusal: toFailure(refusal) };
+    return { request, system, upload: { refusal: toFailure(refusal) } };
   }
 }
 

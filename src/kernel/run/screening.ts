@@ -47,7 +47,7 @@ export interface Screened extends Asker {
   readonly denial?: Refusal;
 }
 
-type Sender = Pick<CallRequest, "token" | "origin" | "signal">;
+type Sender = Pick<CallRequest, "token" | "origin" | "receivedAt" | "signal">;
 
 /**
  * Checks the token, waits if the process is busy, then checks the policy if the input is large, then the input. Throws like `call`. `system` names the part
@@ -116,7 +116,7 @@ export async function authenticate(
   request: Sender,
   { checksSession = false } = {},
 ): Promise<Asker & { readonly caller: string }> {
-  const now = dependencies.clock.now();
+  const now = Math.min(request.receivedAt ?? Infinity, dependencies.clock.now());
   const claims = request.token === null ? null : await dependencies.authenticator.verify(request.token, now);
   const asker = { claims, internalActor: null, now, origin: request.origin };
   if (claims !== null && checksSession) dependencies.knownCallers.delete(claims.sessionId);

@@ -4,7 +4,7 @@ import { notification } from "#contributions/notifications.ts";
 import { on } from "#kernel/declare/event.ts";
 import { dueFor, dueSoon } from "#slices/activities/api.ts";
 import { staffRoles } from "#slices/courses/api.ts";
-import { peopleOfAttempt, peopleOfExtension } from "./assignment/whom-it-concerns.ts";
+import { peopleOfAttempt, peopleOfExtension, whoSawReceipt } from "./assignment/whom-it-concerns.ts";
 import {
   assignmentAssigned,
   assignmentPublished,
@@ -72,6 +72,7 @@ export const assignmentsNotifications = [
       id,
       to: { people: (database) => peopleOfAttempt(database, { submissionId, attempt }) },
       oncePer: `${submissionId}:${attempt}`,
+      seenBy: (database) => whoSawReceipt(database, { submissionId, attempt }),
     })),
     mail: "at_once",
     line: (title) => `Submission received: ${title}`,

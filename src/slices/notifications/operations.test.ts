@@ -203,8 +203,13 @@ eachCourse("notifications", slices, (built) => {
       extraAttempts: 1,
     });
     for (const who of ["student", "classmate"] as const) {
-      const kinds = (await listed(built(), who)).map(({ kind }) => kind);
-      assert.deepEqual(kinds.slice(0, 2), ["extension_granted", "submission_received"], who);
+      const [extension, receipt] = await listed(built(), who);
+      assert.deepEqual([extension?.kind, receipt?.kind], ["extension_granted", "submission_received"], who);
+      assert.equal(
+        receipt?.readAt === null,
+        who === "classmate",
+        "the one who submitted has seen the receipt",
+      );
     }
     assert(!(await listed(built(), "observer")).some(({ title }) => title === "Together"));
   });
@@ -368,7 +373,6 @@ eachCourse("notifications", slices, (built) => {
       "announcement_posted",
       "assignment_published",
       "grade_released",
-      "submission_received",
       "thread_answered",
     ]);
     await mark("student", [assignment.assignmentId, built().course.courseId]);

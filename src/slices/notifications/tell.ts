@@ -32,13 +32,14 @@ async function tell(
   { database, slices, now, newId }: Telling,
   { kind, courseId, subjectId, eventKey }: News,
   personIds: readonly string[],
+  seenBy: string | null = null,
 ): Promise<void> {
   if (personIds.length === 0) return;
   const declared = kindNamed(slices, kind);
   const preferences = await preferencesOfPeople(database, personIds);
   const subscribers = await subscribersAmong(database, personIds);
   const rows: NotificationsTable[] = personIds.map((personId) => {
-    const request = preferences.get(personId);
+    const request = personId === seenBy ? undefined : preferences.get(personId);
     const mode = request?.mail(declared) ?? "off";
     const waitsForPush = request !== undefined && mode === "at_once" && subscribers.has(personId);
     const mailFrom = waitsForPush ? afterQuiet(now, request) + mailAfterPushMs : now;
@@ -50,7 +51,7 @@ async function tell(
       course_id: courseId,
       subject_id: subjectId,
       created_at: now,
-      read_at: null,
+      read_at: personId === seenBy ? now : null,
       mail_at: request === undefined ? null : mailTime(mode, mailFrom, request),
       mail_as: mode === "off" ? null : mode,
       mail_id: null,
@@ -64,7 +65,7 @@ async function tell(
     .returning(["id", "person_id"])
     .execute();
   const waiting = created
-    .filter(({ person_id }) => subscribers.has(person_id))
+    .filter(({ person_id }) => person_id !== seenBy && subscribers.has(person_id))
     .map(({ id, person_id }) => ({ person_id, notification_id: id, due_at: now + pushDelayMs }));
   if (waiting.length > 0) await db.insertInto("waiting_pushes").values(waiting).execute();
 }
@@ -148,7 +149,8 @@ export const tellOfEvents: ClusterSubscriber = {
         continue;
       }
       const meant = "personId" in to ? [to.personId] : await to.people(step.database);
-      if (meant.length <= peoplePerStep) await tell(step, news, await whoToTell(step, news, meant));
+      if (meant.length <= peoplePerStep)
+        await tell(step, news, await whoToTell(step, news, meant), await occasion.seenBy?.(step.database));
       else
         for (const personIds of batchesOf(meant, peoplePerStep))
           await step.enqueue(notifyPeople, { ...news, personIds });

@@ -134,7 +134,8 @@ test("every request of an open attempt needs the Config Key", async () => {
     "quizzes.submitAttempt",
     { attemptId },
   );
-  await school.kernel.call(decodeCall(encodeCall({ request, system: null, upload: null })).request);
+  const now = school.clock.now();
+  await school.kernel.call(decodeCall(encodeCall({ request, system: null, upload: null }, now), now).request);
   assert.equal((await send(api(`review-attempt?attemptId=${attemptId}`), {})).status, 200);
 });
 

@@ -4,11 +4,11 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { gradesSharingLateDays, requireCostSeen, seenCostFields } from "#slices/activities/api.ts";
-import { submitsAssignment } from "../policy.ts";
+import { audienceOfWork, submitsAssignment } from "../policy.ts";
 import { signerOf } from "../receipts/signing.ts";
 import { assignmentIdField } from "../schema.ts";
 import { nextAttempt } from "../submissions/next-attempt.ts";
-import { draftVersionField, SubmissionReceipt } from "../submissions/submission-schema.ts";
+import { draftVersionField, SubmissionReceipt, textAnswerField } from "../submissions/submission-schema.ts";
 import {
   loadSubmissionContext,
   requireOpen,
@@ -27,11 +27,17 @@ export const submitDraft = operation({
   name: "assignments.submitDraft",
   summary: "Submits your draft, and returns a signed receipt with hashes of the files and text.",
   kind: "command",
-  audience: "none",
   priority: "high",
   input: z.strictObject({
     assignmentId: assignmentIdField,
     version: draftVersionField,
+    text: textAnswerField
+      .optional()
+      .meta({ description: "Replaces the draft's text, so that you don't have to save it first." }),
+    savingText: textAnswerField.optional().meta({
+      description:
+        "The text of a `saveDraft` with this version that hasn't been answered yet. It's no conflict if that was saved first.",
+    }),
     ...seenCostFields,
     queuedAt: instantField(
       "start",
@@ -40,6 +46,7 @@ export const submitDraft = operation({
   }),
   output: SubmissionReceipt,
   policy: submitsAssignment,
+  audience: ({ input, found }) => (input.text === undefined ? "none" : audienceOfWork(found.row)),
   refusals: {
     ...submitRefusals,
     stale_version: "conflict",
@@ -60,9 +67,13 @@ export const submitDraft = operation({
     // This call may have waited, and a later one may have changed the draft.
     const now = Math.max(sentAt, row?.updated_at ?? 0);
     requireOpen(submitter, now);
-    requireDraftVersion(row, input.version);
+    // Submitting empties the draft too, so an empty text doesn't tell what has changed it.
+    const wasSaved =
+      row?.text === input.savingText && Boolean(row?.text) && row?.version === input.version + 1;
+    if (!wasSaved) requireDraftVersion(row, input.version);
     const files = await filesInDraft(tx, submitter);
-    const text = row === undefined || row.text.trim() === "" ? null : row.text;
+    const written = input.text ?? row?.text ?? "";
+    const text = written.trim() === "" ? null : written;
     requireWork(submitter.assignment, files, text);
     await requireCostSeen({ database: tx, actor, now, slices }, nextAttempt(tx, submitter, personId), input);
     const context = { tx, now, newId, random, emit, blobs, slices };

@@ -116,6 +116,21 @@ eachCourse("submitting", [materialsSlice, assignmentsSlice], (built) => {
     assert.match(await desk.code("submitDraft", { version: 2 }), /^nothing_to_submit/);
   });
 
+  test("a text is submitted with one command, even while a save is on its way, but never over someone else's change", async () => {
+    const desk = deskOf(built(), await setting(built(), { acceptsText: true }));
+    const submit = (input: { version: number; savingText?: string }) =>
+      desk.code("submitDraft", { text: "All of it.", ...input });
+    await desk.must("saveDraft", { text: "Half", version: 0 });
+    assert.match(await submit({ version: 0 }), /^stale_version/);
+    assert.match(await submit({ version: 0, savingText: "Another half" }), /^stale_version/);
+    assert.equal(await submit({ version: 0, savingText: "Half" }), "done");
+    assert.match(await submit({ version: 1, savingText: "" }), /^stale_version/);
+    assert.partialDeepStrictEqual(await desk.mine(), {
+      draft: { text: "", version: 2 },
+      submission: { attempts: [{ attempt: 1, text: "All of it." }] },
+    });
+  });
+
   test("only what the assignment takes comes into the draft, and each refusal says what that is", async () => {
     const assignment = await setting(built(), {
       acceptedKinds: ["pdf"],

@@ -204,6 +204,32 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
     assert.partialDeepStrictEqual(await review(), { submittedAt: endsAt, ranOutOfTime: true, points: 3 });
   });
 
+  onSqlite().test("an answer that arrived in time counts, even if the attempt was submitted while it waited", async () => {
+    const { clock, kernel } = built().test;
+    const math = { type: "math", text: "Expand (x+1)^2.", answers: [{ text: "x^2+2x+1" }] };
+    for (const [content, text] of [
+      [planet, "Mars"],
+      [math, "1+2x+x^2"],
+    ] as const) {
+      const { attemptId, review } = await sit(built(), { timeLimitMinutes: 1 }, content);
+      const endsAt = clock.now() + 60_000;
+      clock.advance(65_000);
+      await kernel.settle();
+      assert.partialDeepStrictEqual(await review(), { submittedAt: endsAt, points: 0 });
+      const save = (receivedAt: number) =>
+        built().test.call(
+          built().people.student.token,
+          "quizzes.saveAnswer",
+          { attemptId, position: 0, sequence: 1, response: { text } },
+          { receivedAt },
+        );
+      assert.partialDeepStrictEqual(await save(endsAt), { failure: { code: "attempt_time_up" } });
+      assert.partialDeepStrictEqual(await save(endsAt - 1), { output: { savedAt: endsAt - 1 } });
+      await kernel.settle();
+      assert.partialDeepStrictEqual(await review(), { submittedAt: endsAt, points: 3 });
+    }
+  });
+
   test("after an outage, added time reopens what ran out of time, unless it's been graded", async () => {
     const { clock, kernel } = built().test;
     const settings = { timeLimitMinutes: 1, closesAt: clock.now() + 60_000 };

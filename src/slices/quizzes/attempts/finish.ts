@@ -56,7 +56,7 @@ export async function finishAttempt(
 export const gradesOfFinishing = (school: School, quiz: ActivityRow, studentId: string) =>
   quiz.replaces === null ? null : gradesSharingLateDays(school, quiz, studentId);
 
-/** Submits attempts whose time is up. Late answers are refused by the clock, so it doesn't matter when this runs. */
+/** Submits attempts whose time is up. An answer counts by when it arrived, so it doesn't matter when this runs. */
 export const submitOverdue = scheduleFor<QuizzesTables>()({
   name: "quizzes.submitOverdue",
   everyMs: 2_000,

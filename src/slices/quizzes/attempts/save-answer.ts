@@ -7,8 +7,9 @@ import type { Step } from "#kernel/declare/step.ts";
 import { withoutLanguage } from "#shared/questions/same-response.ts";
 import { ItemResponse, isBlank, responseProblem } from "#slices/question-bank/api.ts";
 import { admitDevice } from "../exams/device.ts";
+import { rescore } from "../results/rescore.ts";
 import type { KeyScores } from "../stored-values.ts";
-import { operation, type QuizAnswersTable, type QuizzesTables } from "../tables.ts";
+import { operation, type QuizAnswersTable, type QuizzesTable, type QuizzesTables } from "../tables.ts";
 import { answerFiles } from "./answer-files.ts";
 import { answerAt, contentOf } from "./attempts.ts";
 import { heldRefusals, holderOf, requireHeld } from "./holder.ts";
@@ -16,6 +17,7 @@ import { scoresAfterSaving } from "./key-scores.ts";
 import { ownsAttempt } from "./policy.ts";
 import { checkedResult } from "./questions.ts";
 import { certaintyField, heldFields, positionField } from "./schema.ts";
+import { isUnscored, scoreAttemptJob } from "./unscored-answers.ts";
 
 type Saved = Pick<
   QuizAnswersTable,
@@ -92,7 +94,14 @@ export const saveAnswer = operation({
     )
       return { savedAt: answer.saved_at ?? now };
 
-    await requireHeld(tx, await admitDevice(context));
+    // The schedule can submit an attempt at its deadline while an answer that came before it still waits in a queue.
+    const wasOvertaken =
+      attempt.submitted_by === "deadline" &&
+      now < (attempt.submitted_at ?? 0) &&
+      answer.manual_hundredths === null;
+    const admitted = await admitDevice(context);
+    const asOpen = { ...admitted.found, row: { ...admitted.found.row, submitted_at: null } };
+    await requireHeld(tx, wasOvertaken ? { ...admitted, found: asOpen } : admitted);
     if (next.sequence <= answer.sequence)
       throw new Refusal("answer_outdated", "A newer answer to this question is already saved.", {
         kind: "conflict",
@@ -108,9 +117,22 @@ export const saveAnswer = operation({
     if (content.type === "file_upload") await keepFiles(context, answer, response?.fileIds ?? []);
     const kept = isUnchanged ? answer.key_scores : null;
     await save(tx, { ...next, key_scores: kept ?? scoresAfterSaving({ ...answer, ...next }, content) });
+    if (wasOvertaken) await scoreAgain(context, context.found.parent, answer);
     return { savedAt: now };
   },
 });
+
+/** Mathematics is scored by the job. */
+async function scoreAgain(
+  step: Step<QuizzesTables>,
+  quiz: QuizzesTable,
+  answer: QuizAnswersTable,
+): Promise<void> {
+  await rescore(step, quiz, answer);
+  const { attempt_id: attemptId, position } = answer;
+  if (isUnscored(await answerAt(step.tx, { attemptId, position })))
+    await step.enqueue(scoreAttemptJob, { attemptId }, { courseId: quiz.course_id });
+}
 
 /** Checks that these files were uploaded for the answer, and deletes those that it no longer names. */
 async function keepFiles(
