@@ -2,15 +2,13 @@
  * Whether an action costs more in a larger fleet: the same work on 1, 2, 4 and 8 nodes with all roles, on one PostgreSQL
  * that is also their bus (Linux). Each person stays with one node, as behind our load balancer. Only for this checkout.
  */
-import { cp } from "node:fs/promises";
 import { dirname } from "node:path";
 import { type ChildNode, startChildNode } from "#app/cluster/local/child-node.ts";
 import { nodeFolder } from "#app/cluster/local/node-folder.ts";
-import { dataPathsOf } from "#app/settings/data-paths.ts";
 import { present } from "#base/assert.ts";
 import { serverForTests } from "#engines/store/testing/postgres-server.ts";
 import { costsOf, postmasterPid, warmUp } from "./costs.ts";
-import { untilIndexed, withSides } from "./crowd/nodes.ts";
+import { shareFiles, untilIndexed, withSides } from "./crowd/nodes.ts";
 import type { BenchOptions } from "./run.ts";
 
 export async function bench({ sample, print }: BenchOptions): Promise<void> {
@@ -29,11 +27,7 @@ export async function bench({ sample, print }: BenchOptions): Promise<void> {
 
       async function addNode(number: number) {
         const folder = await nodeFolder(dirname(side.node.folder.path), number, {});
-        // No action adds a file, so a copy does for shared storage.
-        for (const part of ["blobs", "masterKey"] as const)
-          await cp(dataPathsOf(side.node.folder.config)[part], dataPathsOf(folder.config)[part], {
-            recursive: true,
-          });
+        await shareFiles(side.node.folder, folder);
         const node = startChildNode(folder, side.environment);
         started.defer(async () => void (await node.stop()));
         await node.ready();

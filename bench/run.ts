@@ -23,6 +23,8 @@ export interface BenchOptions {
   readonly keep: string | null;
   /** For games. Null for the benchmark's own size. */
   readonly players: number | null;
+  /** For the rushes: `single`, `raft` or `postgres`. Null for all three. */
+  readonly layout: string | null;
   /** For the crowd: a running school, and the addresses of this machine to send from. */
   readonly url: string | null;
   readonly from: readonly string[];
@@ -42,6 +44,7 @@ const { values, positionals } = parseArgs({
     against: { type: "string" },
     keep: { type: "string" },
     players: { type: "string" },
+    layout: { type: "string" },
     url: { type: "string" },
     from: { type: "string", multiple: true },
     json: { type: "boolean" },
@@ -57,6 +60,8 @@ const isJson = values.json === true;
 const players = values.players === undefined ? null : Number(values.players);
 if (players !== null && !(Number.isInteger(players) && players > 0))
   throw new RangeError("--players takes a whole number from 1.");
+if (![undefined, "single", "raft", "postgres"].includes(values.layout))
+  throw new RangeError("--layout takes single, raft or postgres.");
 if (isJson && names.join() !== "game") throw new RangeError("--json only works with the benchmark game.");
 if (values.url !== undefined && (names.join() !== "crowd" || values.against !== undefined))
   throw new RangeError("--url only works with the benchmark crowd, and without --against.");
@@ -81,6 +86,7 @@ for (const name of names) {
     against: values.against ?? null,
     keep: values.keep ?? null,
     players,
+    layout: values.layout ?? null,
     url: values.url === undefined ? null : new URL(values.url).origin,
     from: values.from ?? [],
     isJson,

@@ -39,7 +39,7 @@ const tutorQuestions = [
 ];
 const anyOf = (list: readonly string[]) => list[Math.floor(Math.random() * list.length)] ?? "";
 
-const tabId = "the-tab-of-the-crowd";
+export const tabId = "the-tab-of-the-crowd";
 
 async function startAttempt(tab: Tab, { quizId }: Course, progress: Progress) {
   const { attemptId } = await tab.command<{ attemptId: string }>("quizzes.startAttempt", {
@@ -72,16 +72,21 @@ async function answer(tab: Tab, course: Course, progress: Progress) {
 
 type Draft = { readonly version: number };
 
-async function submit(tab: Tab, { assignmentId }: Course) {
+/** Pastes a text and presses Submit. The page of an older version saved the text first. */
+export async function submitText(tab: Tab, { assignmentId }: Pick<Course, "assignmentId">) {
   const read = { read: "assignments.getMySubmission", input: { assignmentId } };
-  // The app also loads this once more, after it has saved.
-  const { version } = (await tab.read<{ draft: Draft }>(read)).draft;
-  const text = `What I found at ${Date.now()}. `.repeat(50);
-  const saved = await tab.command<Draft>("assignments.saveDraft", { assignmentId, text, version });
-  await tab.command("assignments.submitDraft", { assignmentId, version: saved.version });
+  const { version } = (tab.shows<{ draft: Draft }>(read.read) ?? (await tab.read<{ draft: Draft }>(read)))
+    .draft;
+  const input = { assignmentId, version, text: `What I found at ${Date.now()}. `.repeat(50) };
+  if (await tab.submitsText()) return tab.command("assignments.submitDraft", input);
+  await tab.command("assignments.saveDraft", input);
+  // It loaded the draft for the page, and then again for its version.
+  await tab.read(read);
+  const { draft } = await tab.read<{ draft: Draft }>(read);
+  return tab.command("assignments.submitDraft", { assignmentId, version: draft.version });
 }
 
-async function markNotificationsRead(tab: Tab, opened: readonly string[]) {
+export async function markNotificationsRead(tab: Tab, opened: readonly string[]) {
   const unread = tab.shows<{ subjectIds: string[] }>("notifications.countNotifications")?.subjectIds;
   const subjectIds = opened.filter((id) => unread?.includes(id));
   if (subjectIds.length > 0) await tab.command("notifications.markNotificationsRead", { subjectIds });
@@ -125,7 +130,7 @@ export const actions = {
     async run(tab, course) {
       await tab.follow(pages.assignment(course.courseId, course.assignmentId));
       await markNotificationsRead(tab, [course.courseId, course.assignmentId]);
-      await submit(tab, course);
+      await submitText(tab, course);
       await tab.refresh();
     },
   },
@@ -142,7 +147,7 @@ export const actions = {
   },
   startQuiz: { share: 0, run: startQuiz },
   /** Without a page, so that every repeated read is someone else's. */
-  submitUnseen: { share: 0, run: submit },
+  submitUnseen: { share: 0, run: submitText },
   /** Without the page, and without a pause. */
   takeQuiz: {
     share: 0,

@@ -79,6 +79,15 @@ export const pages = {
         ...reads({ courseId, search: "" }, "grades.listGradebookRows"),
       ],
     }),
+  /** Before an attempt. */
+  quiz: (courseId: string, quizId: string) =>
+    page({
+      first: [
+        ...courseHeader(courseId),
+        ...reads({ quizId }, "quizzes.getQuiz", "quizzes.getMyAttempts"),
+        ...reads({ activityId: quizId }, "activities.getActivity"),
+      ],
+    }),
   /** Only the tab that holds the attempt also loads its questions. */
   attempt: (courseId: string, held: { readonly attemptId: string; readonly tab: string }) =>
     page({
@@ -113,6 +122,16 @@ export async function servedBy(url: string, page: Page): Promise<Page> {
   const missing = await asked;
   const served = (all: readonly Read[]) => all.filter(({ read }) => !missing.includes(read));
   return { ...page, first: served(page.first), later: served(page.later) };
+}
+
+const contractsByUrl = new Map<string, Promise<boolean>>();
+
+/** Whether the version at `url` takes a text with the command that submits it. */
+export function submitsText(url: string): Promise<boolean> {
+  const ask = async () => (await (await fetch(`${url}/api/v1/openapi.json`)).text()).includes('"savingText"');
+  const answer = contractsByUrl.get(url) ?? ask();
+  contractsByUrl.set(url, answer);
+  return answer;
 }
 
 /** The address of an operation, with the input of a read. */

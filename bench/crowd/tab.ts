@@ -14,7 +14,7 @@ import type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
 import { latestPosition } from "#kernel/run/position.ts";
 import { batchPath } from "#shared/batched-reads.ts";
 import { ClientSocket } from "../game/socket.ts";
-import { addressOf, beforeBatches, type Page, type Read, servedBy } from "./pages.ts";
+import { addressOf, beforeBatches, type Page, type Read, servedBy, submitsText } from "./pages.ts";
 
 const triesMax = 4;
 const timeoutMs = 30_000;
@@ -23,12 +23,14 @@ const syncMsMax = 2_000;
 
 export interface TabOptions {
   readonly url: string;
+  /** The nodes to go on with if that one can't be reached. */
+  readonly otherUrls?: readonly string[];
   readonly token: string;
   readonly agent: Agent;
   readonly localAddress: string | undefined;
   /** False for an older version, whose pages send each read on its own. */
   readonly hasBatches: boolean;
-  onAnswer(ms: number): void;
+  onAnswer(ms: number, request: { readonly isCommand: boolean }): void;
   onRefusal(): void;
   /** Gets what goes wrong outside of an action. */
   onError(error: unknown): void;
@@ -51,6 +53,8 @@ export class Tab {
   readonly #options: TabOptions;
   /** By address, which is also the id of the watch. */
   readonly #shown = new Map<string, Read & Answer>();
+  /** The first one is in use. */
+  #urls: readonly string[];
   #socket: ClientSocket | null = null;
   #isConnected = false;
   #position: string | null = null;
@@ -58,6 +62,12 @@ export class Tab {
 
   constructor(options: TabOptions) {
     this.#options = options;
+    this.#urls = [options.url, ...(options.otherUrls ?? [])];
+  }
+
+  /** Whether this version's page submits a text with one command. */
+  submitsText(): Promise<boolean> {
+    return submitsText(this.#options.url);
   }
 
   /** Opens a page with a head start, as in a new tab. */
@@ -120,7 +130,7 @@ export class Tab {
     const began = performance.now();
     this.#send({ sync: 1 });
     const isSynced = await Promise.race([synced, sleep(syncMsMax, false)]);
-    this.#options.onAnswer(performance.now() - began);
+    this.#options.onAnswer(performance.now() - began, { isCommand: false });
     if (!isSynced) await Promise.all([...this.#shown.keys()].map((id) => this.#reload(id, null)));
   }
 
@@ -132,7 +142,8 @@ export class Tab {
   }
 
   #connect(): Promise<void> {
-    const { url, token, localAddress, onError } = this.#options;
+    const { token, localAddress, onError } = this.#options;
+    const [url = ""] = this.#urls;
     const { promise, resolve } = Promise.withResolvers<void>();
     const socket = new ClientSocket({
       url: `${url}/api/v1/live`,
@@ -148,7 +159,7 @@ export class Tab {
         resolve();
         if (this.#socket !== socket) return;
         this.#isConnected = false;
-        this.#options.onRefusal();
+        if (!this.#leave(url)) this.#options.onRefusal();
         setTimeout(() => this.#socket === socket && this.#connect(), 2_000 + Math.random() * 8_000).unref();
       },
     });
@@ -184,8 +195,14 @@ export class Tab {
       this.#socket?.send(JSON.stringify({ ...message, position: this.#position ?? undefined }));
   }
 
+  /** Goes on with the next node after this one has failed. False if there is no other. */
+  #leave(url: string): boolean {
+    this.#urls = [...this.#urls.filter((each) => each !== url), url];
+    return this.#urls.length > 1;
+  }
+
   async #request(address: string, input?: JsonObject): Promise<Answer> {
-    const { url, token, agent, onAnswer, onRefusal } = this.#options;
+    const { token, agent, onAnswer, onRefusal } = this.#options;
     const headers = {
       authorization: `Bearer ${token}`,
       "accept-encoding": "br",
@@ -194,6 +211,7 @@ export class Tab {
     };
     for (let tries = 1; ; tries++) {
       const began = performance.now();
+      const [url = ""] = this.#urls;
       const sent = (url.startsWith("https:") ? requestTls : request)(new URL(address, url), {
         method: input ? "POST" : "GET",
         headers,
@@ -202,7 +220,10 @@ export class Tab {
       });
       sent.on("timeout", () => sent.destroy(new Error("no answer in time")));
       sent.end(JSON.stringify(input));
-      const [response] = (await once(sent, "response")) as [IncomingMessage];
+      const [response] = (await once(sent, "response").catch((error: unknown) =>
+        tries < triesMax && this.#leave(url) ? [] : Promise.reject(error),
+      )) as [IncomingMessage?];
+      if (response === undefined) continue;
       const received = await buffer(response);
       const bytes = response.headers["content-encoding"] === "br" ? brotliDecompressSync(received) : received;
       // A file has an address of its own.
@@ -216,7 +237,7 @@ export class Tab {
       } = response.headers;
       const body = type.includes("json") ? JSON.parse(bytes.toString()) : null;
       if (response.statusCode === 200) {
-        onAnswer(performance.now() - began);
+        onAnswer(performance.now() - began, { isCommand: input !== undefined });
         this.#position = latestPosition(position?.toString() ?? null, this.#position);
         if (type.includes("event-stream") && bytes.includes("event: error"))
           throw new Error("the stream ended with an error");

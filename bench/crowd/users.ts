@@ -38,10 +38,20 @@ export const loopbackAddresses = Array.from({ length: 64 }, (_, at) => `127.0.1.
 
 const emptyTally = (): Tally => ({ durations: [], refused: [], failures: [], finished: 0 });
 
+/** Returns a function that gives the user at a place their connections. Users share them, as they do behind a load balancer. */
+export function connectionsFrom(addresses: readonly string[]) {
+  const agents: Agent[] = [];
+  return (url: string, place: number) => {
+    const localAddress = addresses[(place % agentCount) % addresses.length];
+    const Kind = url.startsWith("https:") ? TlsAgent : Agent;
+    const agent = agents[place % agentCount] ?? new Kind({ keepAlive: true, maxSockets: 32, localAddress });
+    agents[place % agentCount] = agent;
+    return { agent, localAddress };
+  };
+}
+
 export class Users {
-  /** Requests share connections, as they do behind a load balancer. */
-  readonly #agents: Agent[] = [];
-  readonly #addresses: readonly string[];
+  readonly #connectionFor: ReturnType<typeof connectionsFrom>;
   readonly #members: Member[] = [];
   #hasBatches: boolean | undefined;
   #tally = emptyTally();
@@ -49,7 +59,7 @@ export class Users {
 
   /** `addresses` are this machine's, and users take turns with them. Without any, the system chooses one. */
   constructor(addresses: readonly string[] = loopbackAddresses) {
-    this.#addresses = addresses;
+    this.#connectionFor = connectionsFrom(addresses);
   }
 
   /** Adds users who have no page open yet. */
@@ -57,15 +67,11 @@ export class Users {
     this.#hasBatches ??= (await fetch(url + batchPath)).status !== 404;
     for (const user of users) {
       const place = this.#members.length;
-      const localAddress = this.#addresses[(place % agentCount) % this.#addresses.length];
-      const Kind = url.startsWith("https:") ? TlsAgent : Agent;
-      this.#agents[place % agentCount] ??= new Kind({ keepAlive: true, maxSockets: 32, localAddress });
       const tab = new Tab({
         url,
         hasBatches: this.#hasBatches,
         token: user.token,
-        agent: this.#agents[place % agentCount] as Agent,
-        localAddress,
+        ...this.#connectionFor(url, place),
         onAnswer: (ms) => this.#tally.durations.push({ action: member.action, ms }),
         onRefusal: () => this.#tally.refused.push(member.action),
         onError: (error) => this.#failed(member, error),

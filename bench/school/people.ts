@@ -132,6 +132,12 @@ function nameOf({ nth }: Pick<PersonFacts, "nth">): string {
 export function changesOf(table: string, row: Row): ((facts: PersonFacts) => Changes) | null {
   if (table === "people") return personChanges;
   if (table === "courses") return courseChanges;
+  if (table === "activity_facts") return (facts) => pointsOf(row, "hundredths", facts);
+  if (table === "grade_history")
+    return (facts) => ({
+      ...pointsOf(row, "hundredths_before", facts),
+      ...pointsOf(row, "hundredths_after", facts),
+    });
   // The score of a question stays, because its answer has a copy of the points.
   if (row.part_id !== "" && row.source !== "tests") return null;
   if (table === "scores") return (facts) => pointsOf(row, "hundredths", facts);

@@ -90,7 +90,7 @@ test("an assignment", async () => {
   );
 });
 
-test("an attempt at a quiz", async () => {
+test("a quiz, and an attempt at it", async () => {
   const content = { type: "short_text", text: "Which planet is red?", answers: [{ text: "Mars" }] };
   const { itemId } = await create("question-bank.createItem", { content });
   const { quizId } = await create("quizzes.createQuiz", {
@@ -98,6 +98,7 @@ test("an attempt at a quiz", async () => {
     published: true,
     parts: [{ slots: [{ itemId }] }],
   });
+  await compare(`/courses/${demo.courseId}/quizzes/${quizId}`, pages.quiz(demo.courseId, quizId));
   const { attemptId } = await demo.call<{ attemptId: string }>("mira", "quizzes.startAttempt", { quizId });
   const page = pages.attempt(demo.courseId, { attemptId, tab: "" });
   await compare(`/courses/${demo.courseId}/quizzes/${quizId}/take/${attemptId}`, page);
