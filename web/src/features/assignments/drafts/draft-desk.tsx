@@ -1,10 +1,9 @@
 /** Where students write and upload their work before they submit it. */
 
 import { useState } from "react";
-import { command, offline, read } from "../../../client/client.ts";
+import { command, read } from "../../../client/client.ts";
 import type { Assignment, MySubmission, SubmissionReceipt } from "../../../client/contract.ts";
 import { refresh, useCommand } from "../../../client/data.ts";
-import { isOffline } from "../../../client/offline/device.ts";
 import { UnsentEntries } from "../../../client/offline/outbox/entry-list.tsx";
 import { sendOrQueue } from "../../../client/offline/outbox/outbox.ts";
 import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
@@ -58,14 +57,12 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
     waiting > 0 || unfinished.names.length > 0 || hasLeftovers({ assignment, draft, written });
 
   async function submitNow(signal?: AbortSignal) {
-    if ((await written.flush()) === null) {
-      if (isOffline()) throw offline();
-      return;
-    }
-    const { draft: newest } = await read("assignments.getMySubmission", { assignmentId }, signal);
     // If it has become late in the meantime, the server asks first.
-    const input = { assignmentId, version: newest.version, ...seenCost(terms.lateCost) };
-    const receipt = await command("assignments.submitDraft", input, undefined, signal);
+    const input = { assignmentId, ...seenCost(terms.lateCost) };
+    const receipt = await written.submit((shown) =>
+      command("assignments.submitDraft", { ...input, ...shown }, undefined, signal),
+    );
+    if (receipt === null) return;
     onReceipt(receipt);
     await program.sendChoice(receipt);
     for (const { id } of items) queue.dismiss(id);

@@ -5,7 +5,7 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { useEffect, useRef, useState } from "react";
 import { CallError, command, read } from "../../../client/client.ts";
-import type { Assignment, MySubmission } from "../../../client/contract.ts";
+import type { Assignment, CommandInput, MySubmission } from "../../../client/contract.ts";
 import { isOffline } from "../../../client/offline/device.ts";
 import {
   conflictsWith,
@@ -32,9 +32,11 @@ export interface DraftText {
   readonly write: (text: string) => void;
   readonly keepMine: () => void;
   readonly takeTheirs: () => void;
-  /** Saves now and returns the saved draft; null if that failed. */
-  readonly flush: () => Promise<Draft | null>;
+  /** Submits the draft through `send`, with the text on the screen. Null if another window has changed the text. */
+  readonly submit: <Receipt>(send: (shown: Shown) => Promise<Receipt>) => Promise<Receipt | null>;
 }
+
+type Shown = Pick<CommandInput<"assignments.submitDraft">, "version" | "text" | "savingText">;
 
 export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
   const { assignmentId } = assignment;
@@ -48,24 +50,27 @@ export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
   // The last version from the server that this window knows.
   const server = useRef(draft);
   const latest = useRef(text);
+  const saving = useRef<{ readonly text: string; readonly answer: Promise<Draft> } | null>(null);
+  const isSubmitting = useRef(false);
 
+  // Until a submission is answered, we can't tell whether it has emptied the draft or someone else has.
   useEffect(() => {
-    if (draft.version <= server.current.version) return;
+    if (isSubmitting.current || draft.version <= server.current.version) return;
     const isUntouched = latest.current === server.current.text;
-    const isChanged = draft.text !== server.current.text && draft.text !== latest.current;
+    const isChanged = ![server.current.text, latest.current, saving.current?.text].includes(draft.text);
     server.current = draft;
     if (isUntouched) {
       latest.current = draft.text;
       setText(draft.text);
     } else if (isChanged) setTheirs(draft.text);
-  }, [draft]);
+  }, [draft, state]);
 
   function write(next: string) {
     latest.current = next;
     setText(next);
     // Until the student has chosen between two texts, the conflict must outlast a reload.
     keepUnsavedText(assignmentId, next, theirs === null ? server.current : undefined);
-    setState("waiting");
+    if (!isSubmitting.current) setState("waiting");
   }
 
   function resolve(chosen: string) {
@@ -87,6 +92,7 @@ export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
   }
 
   async function save(): Promise<Draft | null> {
+    if (isSubmitting.current) return null;
     const sent = latest.current;
     if (sent === server.current.text) {
       markSaved();
@@ -99,13 +105,20 @@ export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
     setState("saving");
     try {
       const { version } = server.current;
-      server.current = await command("assignments.saveDraft", { assignmentId, text: sent, version });
+      const answer = command("assignments.saveDraft", { assignmentId, text: sent, version });
+      saving.current = { text: sent, answer };
+      const saved = await answer.finally(() => {
+        if (saving.current?.answer === answer) saving.current = null;
+      });
+      if (saved.version > server.current.version) server.current = saved;
+      if (isSubmitting.current) return null;
       setError(null);
       if (latest.current === sent) markSaved();
       else write(latest.current);
       await queries.invalidateQueries({ queryKey: ["assignments.getMySubmission", { assignmentId }] });
       return server.current;
     } catch (failure) {
+      if (isSubmitting.current) return null;
       if (failure instanceof CallError && failure.status === 409) return meet();
       setError(failure);
       if (failure instanceof CallError && failure.isPassing) markOffline();
@@ -123,6 +136,37 @@ export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
     setTheirs(newest.text);
     setState("waiting");
     return null;
+  }
+
+  /** It's one command and waits for no save, because before a deadline each wait could make the student late. */
+  async function submitOnce<Receipt>(send: (shown: Shown) => Promise<Receipt>): Promise<Receipt> {
+    const [sent, { version, text: saved }, pending] = [latest.current, server.current, saving.current];
+    isSubmitting.current = true;
+    setState("saving");
+    const [outcome] = await Promise.allSettled([
+      send({
+        version,
+        ...((sent !== saved || pending !== null) && { text: sent }),
+        ...(pending !== null && { savingText: pending.text }),
+      }),
+      pending?.answer,
+    ]);
+    isSubmitting.current = false;
+    // The text is in the submission now, so the empty draft that follows is no conflict.
+    if (outcome.status === "fulfilled") server.current = { ...server.current, text: sent };
+    if (latest.current === server.current.text) markSaved();
+    else setState("waiting");
+    if (outcome.status === "rejected") throw outcome.reason;
+    return outcome.value;
+  }
+
+  async function submit<Receipt>(send: (shown: Shown) => Promise<Receipt>): Promise<Receipt | null> {
+    try {
+      return await submitOnce(send);
+    } catch (failure) {
+      if (!(failure instanceof CallError && failure.code === "stale_version")) throw failure;
+      return (await meet()) === null ? null : submitOnce(send);
+    }
   }
 
   const flush = () => (theirs === null ? save() : Promise.resolve(null));
@@ -151,6 +195,6 @@ export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
     write,
     keepMine: () => resolve(text),
     takeTheirs: () => resolve(theirs ?? ""),
-    flush,
+    submit,
   };
 }

@@ -1,0 +1,72 @@
+/** Before a deadline, each request that Submit waits for could make a student late. */
+import assert from "node:assert/strict";
+import { after, afterEach, before, test } from "node:test";
+import { say } from "../app-text.ts";
+import { type Demo, openDemo } from "../demo.ts";
+
+let demo: Demo;
+before(async () => {
+  demo = await openDemo();
+});
+afterEach(() => demo.closeTabs());
+after(() => demo?.close());
+
+async function openDesk() {
+  const fields = { title: "Week 10", pointsMax: 20, dueAt: null, acceptsText: true, published: true };
+  const { courseId } = demo;
+  const { assignmentId } = await demo.call<{ assignmentId: string }>("ines", "assignments.createAssignment", {
+    courseId,
+    ...fields,
+  });
+  const page = await demo.openAs("mira", `/courses/${courseId}/assignments/${assignmentId}`);
+  const mine = () => demo.call("mira", "assignments.getMySubmission", { assignmentId });
+  const submit = page.getByRole("button", { name: say("submit.submit"), exact: true });
+  return {
+    page,
+    assignmentId,
+    mine,
+    submit,
+    answer: page.getByRole("textbox", { name: say("submit.answer") }),
+  };
+}
+
+for (const order of ["before", "after"] as const)
+  test(`Submit doesn't wait for a slow save that the school gets ${order} it`, async () => {
+    const { page, mine, submit, answer } = await openDesk();
+    const [saving, submitted] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    await page.route("**/save-draft", async (route) => {
+      const early = order === "before" ? await route.fetch() : null;
+      saving.resolve();
+      await submitted.promise;
+      await route.fulfill({ response: early ?? (await route.fetch()) });
+    });
+    await answer.fill("Half");
+    await saving.promise;
+    await answer.fill("All of it.");
+    await Promise.all([page.waitForResponse("**/submit-draft"), submit.click()]);
+    submitted.resolve();
+    assert.partialDeepStrictEqual(await mine(), { submission: { attempts: [{ text: "All of it." }] } });
+    await page
+      .getByRole("status")
+      .filter({ hasText: say("submit.attempt", { attempt: 1 }) })
+      .waitFor();
+    await page.reload();
+    await page.getByText("All of it.").waitFor();
+    assert.equal(await page.getByText(say("submit.otherWindow")).count(), 0);
+    assert.partialDeepStrictEqual(await mine(), { draft: { text: "" } });
+  });
+
+test("Submit overwrites nothing that another window has just written, and keeps both texts", async () => {
+  const { page, assignmentId, mine, submit, answer } = await openDesk();
+  await page.route("**/{save,submit}-draft", async (route) => {
+    await demo
+      .call("mira", "assignments.saveDraft", { assignmentId, text: "From the bus.", version: 0 })
+      .catch(() => {});
+    await route.continue();
+  });
+  await answer.fill("From the library.");
+  await submit.click();
+  await page.getByText(say("submit.otherWindow")).waitFor();
+  await answer.getByText("From the library.").waitFor();
+  assert.partialDeepStrictEqual(await mine(), { draft: { text: "From the bus." }, submission: null });
+});
