@@ -86,6 +86,7 @@ export const pages = {
         ...courseHeader(courseId),
         ...reads({ quizId }, "quizzes.getQuiz", "quizzes.getMyAttempts"),
         ...reads({ activityId: quizId }, "activities.getActivity"),
+        ...reads({ courseId }, "tutor.listWorkModes"),
       ],
     }),
   /** Only the tab that holds the attempt also loads its questions. */

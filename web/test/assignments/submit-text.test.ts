@@ -1,8 +1,10 @@
 /** Before a deadline, each request that Submit waits for could make a student late. */
 import assert from "node:assert/strict";
 import { after, afterEach, before, test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { say } from "../app-text.ts";
 import { type Demo, openDemo } from "../demo.ts";
+import { soon } from "../soon.ts";
 
 let demo: Demo;
 before(async () => {
@@ -50,23 +52,51 @@ for (const order of ["before", "after"] as const)
       .getByRole("status")
       .filter({ hasText: say("submit.attempt", { attempt: 1 }) })
       .waitFor();
+    await answer.waitFor({ state: "detached" });
     await page.reload();
-    await page.getByText("All of it.").waitFor();
-    assert.equal(await page.getByText(say("submit.otherWindow")).count(), 0);
+    await page.getByText("All of it.").waitFor({ state: "attached" });
+    assert.equal(await answer.count(), 0);
     assert.partialDeepStrictEqual(await mine(), { draft: { text: "" } });
   });
 
-test("Submit overwrites nothing that another window has just written, and keeps both texts", async () => {
-  const { page, assignmentId, mine, submit, answer } = await openDesk();
-  await page.route("**/{save,submit}-draft", async (route) => {
-    await demo
-      .call("mira", "assignments.saveDraft", { assignmentId, text: "From the bus.", version: 0 })
-      .catch(() => {});
-    await route.continue();
-  });
-  await answer.fill("From the library.");
-  await submit.click();
-  await page.getByText(say("submit.otherWindow")).waitFor();
-  await answer.getByText("From the library.").waitFor();
-  assert.partialDeepStrictEqual(await mine(), { draft: { text: "From the bus." }, submission: null });
+test("typing on during a slow save is no conflict", async () => {
+  const { page, mine, answer } = await openDesk();
+  await page.route(
+    "**/save-draft",
+    async (route) => {
+      const response = await route.fetch();
+      await answer.fill("All of it.");
+      // Longer than the pause after which the page saves.
+      await sleep(2_000);
+      await route.fulfill({ response });
+    },
+    { times: 1 },
+  );
+  await answer.fill("Half");
+  await soon(async () => assert.partialDeepStrictEqual(await mine(), { draft: { text: "All of it." } }));
+  assert.equal(await page.getByText(say("submit.otherWindow")).count(), 0);
 });
+
+for (const button of ["Submit", "no button"])
+  test(`with ${button} pressed, what another window has just written isn't overwritten`, async () => {
+    const { page, assignmentId, mine, submit, answer } = await openDesk();
+    const reloaded = () => page.waitForResponse("**/get-my-submission?*");
+    await page.route(
+      "**/{save,submit}-draft",
+      async (route) => {
+        // The page hears of the other text before its own request is refused.
+        const heard = reloaded();
+        await demo.call("mira", "assignments.saveDraft", { assignmentId, text: "From the bus.", version: 0 });
+        await heard;
+        await route.continue();
+      },
+      { times: 1 },
+    );
+    const refused = page.waitForResponse((response) => response.status() === 409).then(reloaded);
+    await answer.fill("From the library.");
+    if (button === "Submit") await submit.dispatchEvent("click");
+    await refused;
+    await page.getByText(say("submit.otherWindow")).waitFor();
+    await answer.getByText("From the library.").waitFor();
+    assert.partialDeepStrictEqual(await mine(), { draft: { text: "From the bus." }, submission: null });
+  });

@@ -50,7 +50,7 @@ export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
   // The last version from the server that this window knows.
   const server = useRef(draft);
   const latest = useRef(text);
-  const saving = useRef<{ readonly text: string; readonly answer: Promise<Draft> } | null>(null);
+  const saving = useRef<{ readonly text: string; readonly settled: Promise<unknown> } | null>(null);
   const isSubmitting = useRef(false);
 
   // Until a submission is answered, we can't tell whether it has emptied the draft or someone else has.
@@ -92,6 +92,8 @@ export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
   }
 
   async function save(): Promise<Draft | null> {
+    // A second save would have the same version, and conflict with the first.
+    while (saving.current !== null) await saving.current.settled;
     if (isSubmitting.current) return null;
     const sent = latest.current;
     if (sent === server.current.text) {
@@ -103,36 +105,43 @@ export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
       return null;
     }
     setState("saving");
-    try {
-      const { version } = server.current;
-      const answer = command("assignments.saveDraft", { assignmentId, text: sent, version });
-      saving.current = { text: sent, answer };
-      const saved = await answer.finally(() => {
-        if (saving.current?.answer === answer) saving.current = null;
-      });
-      if (saved.version > server.current.version) server.current = saved;
-      if (isSubmitting.current) return null;
-      setError(null);
-      if (latest.current === sent) markSaved();
-      else write(latest.current);
-      await queries.invalidateQueries({ queryKey: ["assignments.getMySubmission", { assignmentId }] });
-      return server.current;
-    } catch (failure) {
-      if (isSubmitting.current) return null;
-      if (failure instanceof CallError && failure.status === 409) return meet();
-      setError(failure);
-      if (failure instanceof CallError && failure.isPassing) markOffline();
-      else setState("refused");
-      return null;
-    }
+    const { version, text: base } = server.current;
+    const settled = Promise.allSettled([
+      command("assignments.saveDraft", { assignmentId, text: sent, version }),
+    ]);
+    const own = { text: sent, settled };
+    saving.current = own;
+    const [outcome] = await settled;
+    // A submission has taken its place.
+    if (saving.current !== own) return null;
+    saving.current = null;
+    if (outcome.status === "fulfilled" && outcome.value.version > server.current.version)
+      server.current = outcome.value;
+    if (isSubmitting.current) return null;
+    if (outcome.status === "rejected") return recover(outcome.reason, base);
+    setError(null);
+    if (latest.current === sent) markSaved();
+    else write(latest.current);
+    await queries.invalidateQueries({ queryKey: ["assignments.getMySubmission", { assignmentId }] });
+    return server.current;
   }
 
-  /** The draft has changed on the server: saves again if only its files differ, or else shows both texts. */
-  async function meet(): Promise<Draft | null> {
+  async function recover(failure: unknown, base: string): Promise<Draft | null> {
+    if (failure instanceof CallError && failure.status === 409) return meet(base);
+    setError(failure);
+    if (failure instanceof CallError && failure.isPassing) markOffline();
+    else setState("refused");
+    return null;
+  }
+
+  /**
+   * The draft has changed on the server: saves again if only its files differ, or else shows both texts. `base` is the text
+   * that the refused request would have replaced. A live update may have brought a newer one since.
+   */
+  async function meet(base: string): Promise<Draft | null> {
     const { draft: newest } = await read("assignments.getMySubmission", { assignmentId });
-    const isSameText = newest.text === server.current.text || newest.text === latest.current;
     server.current = newest;
-    if (isSameText) return save();
+    if (newest.text === base || newest.text === latest.current) return save();
     setTheirs(newest.text);
     setState("waiting");
     return null;
@@ -143,29 +152,30 @@ export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
     const [sent, { version, text: saved }, pending] = [latest.current, server.current, saving.current];
     isSubmitting.current = true;
     setState("saving");
-    const [outcome] = await Promise.allSettled([
-      send({
+    try {
+      const receipt = await send({
         version,
         ...((sent !== saved || pending !== null) && { text: sent }),
         ...(pending !== null && { savingText: pending.text }),
-      }),
-      pending?.answer,
-    ]);
-    isSubmitting.current = false;
-    // The text is in the submission now, so the empty draft that follows is no conflict.
-    if (outcome.status === "fulfilled") server.current = { ...server.current, text: sent };
-    if (latest.current === server.current.text) markSaved();
-    else setState("waiting");
-    if (outcome.status === "rejected") throw outcome.reason;
-    return outcome.value;
+      });
+      // The text is in the submission now, so the empty draft that follows is no conflict.
+      server.current = { ...server.current, text: sent };
+      saving.current = null;
+      return receipt;
+    } finally {
+      isSubmitting.current = false;
+      if (latest.current === server.current.text) markSaved();
+      else setState("waiting");
+    }
   }
 
   async function submit<Receipt>(send: (shown: Shown) => Promise<Receipt>): Promise<Receipt | null> {
+    const base = server.current.text;
     try {
       return await submitOnce(send);
     } catch (failure) {
       if (!(failure instanceof CallError && failure.code === "stale_version")) throw failure;
-      return (await meet()) === null ? null : submitOnce(send);
+      return (await meet(base)) === null ? null : submitOnce(send);
     }
   }
 
