@@ -1,12 +1,13 @@
 /** A confirmed sheet, for tests. */
 
+import type { Clock } from "#base/clock.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { TestKernel } from "#kernel/testing.ts";
 import type { ProblemsTables } from "./tables.ts";
 
 /** Gives a course one problem with one part, without waiting for the jobs that read and cut a file. */
 export async function buildProblem(
-  { kernel, clock }: Pick<TestKernel, "kernel" | "clock">,
+  { kernel, clock }: Pick<TestKernel, "kernel"> & { readonly clock: Clock },
   courseId: string,
   by: string,
   name = "cells",
