@@ -221,7 +221,8 @@ export class Tab {
       sent.on("timeout", () => sent.destroy(new Error("no answer in time")));
       sent.end(JSON.stringify(input));
       const [response] = (await once(sent, "response").catch((error: unknown) =>
-        tries < triesMax && this.#leave(url) ? [] : Promise.reject(error),
+        // A node can close a connection that was kept open just as it is used. Browsers try again then.
+        tries < triesMax && (sent.reusedSocket || this.#leave(url)) ? [] : Promise.reject(error),
       )) as [IncomingMessage?];
       if (response === undefined) continue;
       const received = await buffer(response);

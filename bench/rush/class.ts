@@ -1,6 +1,7 @@
 /** The students of a rush, each with a browser tab, and their instructors. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { schoolClient } from "#app/cluster/school-client.ts";
+import { CliFailure } from "#api/cli/failure.ts";
+import { type SchoolClient, schoolClient } from "#app/cluster/school-client.ts";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { type Side, untilIdle } from "../crowd/nodes.ts";
@@ -29,6 +30,19 @@ const emptyTally = (): Tally => ({ waitsMs: [], failures: [], requests: 0, comma
 
 /** For what isn't measured. */
 const preparedTogether = 8;
+
+/** One instructor grades the whole class, faster than the limit for one person allows. */
+function patiently(client: SchoolClient): Caller {
+  return async function call<Output>(operation: string, input: JsonObject): Promise<Output> {
+    try {
+      return (await client(operation, input)) as Output;
+    } catch (error) {
+      if (!(error instanceof CliFailure && error.code === "rate_limited")) throw error;
+      await sleep(5_000);
+      return call(operation, input);
+    }
+  };
+}
 
 export class ClassUnderTest {
   readonly students: readonly Student[];
@@ -62,7 +76,7 @@ export class ClassUnderTest {
       this.students.some((each) => each.courseId === course.courseId),
     );
     this.instructors = new Map(
-      taught.map(({ token, course }) => [course.courseId, schoolClient(urls as [string], token) as Caller]),
+      taught.map(({ token, course }) => [course.courseId, patiently(schoolClient(urls as [string], token))]),
     );
   }
 

@@ -119,6 +119,22 @@ describe("a message on its way in", () => {
     assert.equal(titleIn(body.subarray(5)), "in chunks");
   });
 
+  test("counts from its last byte, however long it then waits for its sender's share", async (t) => {
+    t.mock.method(opened.kernel, "screenBody", async () => opened.clock.advance(1_000));
+    const call = t.mock.method(opened.kernel, "call");
+    for (const [message, headers] of [
+      [framed(noteBytes("plain")), {}],
+      [framed(gzipSync(noteBytes("packed")), 1), { "grpc-encoding": "gzip" }],
+    ] as const) {
+      const sentAt = opened.clock.now();
+      await sent(message, headers);
+      assert.deepEqual(
+        [call.mock.calls.at(-1)?.arguments[0].receivedAt, opened.clock.now()],
+        [sentAt, sentAt + 1_000],
+      );
+    }
+  });
+
   test("is refused where there is none, more than one, or less than was announced", async () => {
     const message = framed(noteBytes("twice in one"));
     assert.equal((await sent(Buffer.alloc(0))).status["grpc-status"], "12");

@@ -57,6 +57,15 @@ describe("operations with files over HTTP", () => {
     assert.match(file.headers.get("content-disposition") ?? "", /essay\.txt/);
   });
 
+  test("a large body counts from its last byte, however long it then waits for its sender's share", async (t) => {
+    const { kernel, clock } = transport.kernel;
+    t.mock.method(kernel, "screenBody", async () => clock.advance(1_000));
+    const call = t.mock.method(kernel, "call");
+    const sentAt = clock.now();
+    await transport.post("/api/v1/notes/make-note", { title: "x".repeat(5_000) }, ada);
+    assert.deepEqual([call.mock.calls[0]?.arguments[0].receivedAt, clock.now()], [sentAt, sentAt + 1_000]);
+  });
+
   test("a moment may be sent as ISO 8601, and seconds are refused", async () => {
     const echoed = async (at: string) => {
       const { status, body } = await transport.get(`/api/v1/notes/echo?at=${encodeURIComponent(at)}`);

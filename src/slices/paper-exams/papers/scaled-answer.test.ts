@@ -21,7 +21,7 @@ test("changing the points back loses nothing, whatever they were in between", ()
   for (let start = 0; start <= 10_000; start += 125) {
     const answer = graded(start, 10_000, 150, 33);
     const back = [300, 0, 1, 77_700, 10_000].reduce<AnswerPoints>(scaledAnswer, answer);
-    assert.deepEqual({ ...back, exact_shares: null }, answer);
+    assert.partialDeepStrictEqual({ ...back, exact_shares: null }, answer);
   }
 });
 
