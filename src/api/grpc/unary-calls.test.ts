@@ -124,7 +124,7 @@ describe("a message on its way in", () => {
     const call = t.mock.method(opened.kernel, "call");
     for (const [message, headers] of [
       [framed(noteBytes("plain")), {}],
-      [framed(gzipSync(noteBytes("packed")), 1), { "grpc-encoding": "gzip" }],
+      [framed(gzipSync(noteBytes("packed and slow")), 1), { "grpc-encoding": "gzip" }],
     ] as const) {
       const sentAt = opened.clock.now();
       await sent(message, headers);

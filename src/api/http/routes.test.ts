@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import test, { after, before, describe } from "node:test";
+import { ManualClock } from "#base/clock.ts";
 import { openTestTransport, type TestTransport } from "./test-transport.ts";
 
 describe("operations with files over HTTP", () => {
@@ -58,11 +59,14 @@ describe("operations with files over HTTP", () => {
   });
 
   test("a large body counts from its last byte, however long it then waits for its sender's share", async (t) => {
-    const { kernel, clock } = transport.kernel;
+    const clock = new ManualClock();
+    const own = await openTestTransport({ clock });
+    t.after(() => own.close());
+    const { kernel } = own.kernel;
     t.mock.method(kernel, "screenBody", async () => clock.advance(1_000));
     const call = t.mock.method(kernel, "call");
     const sentAt = clock.now();
-    await transport.post("/api/v1/notes/make-note", { title: "x".repeat(5_000) }, ada);
+    await own.post("/api/v1/notes/make-note", { title: "x".repeat(5_000) }, await own.as("ada"));
     assert.deepEqual([call.mock.calls[0]?.arguments[0].receivedAt, clock.now()], [sentAt, sentAt + 1_000]);
   });
 
