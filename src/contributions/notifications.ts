@@ -21,7 +21,7 @@ export interface Occasion {
   /** People get one notification of a kind per subject. With this, they get one for each value. */
   readonly oncePer?: string | number;
   /** Someone who has seen it happen. Theirs arrives as read, so it's neither mailed nor pushed. Only for a few recipients. */
-  readonly seenBy?: (database: Database) => Promise<string | null>;
+  readonly seenBy?: string;
 }
 
 export interface DueDate {

@@ -21,7 +21,10 @@ export const extensionRevoked = eventType<AssignmentFacts & { extensionId: strin
 type SubmissionFacts = AssignmentFacts & { submissionId: string; studentId: string; attempt: number };
 /** `studentIds` are all students it counts for: every member, if a group submitted. */
 type WorkFacts = SubmissionFacts & { studentIds: string[] };
-export const submissionReceived = eventType<WorkFacts & { hidesNames: boolean }>("submission.received");
+/** `sawReceipt`: the student submitted it themselves, and not from a device that had waited for a network. */
+export const submissionReceived = eventType<WorkFacts & { hidesNames: boolean; sawReceipt?: boolean }>(
+  "submission.received",
+);
 /** The student withdrew the attempt. Nothing is submitted until the next one. */
 export const submissionWithdrawn = eventType<WorkFacts>("submission.withdrawn");
 /** Its student was erased, or its attempts have moved to the submission of their other account. */

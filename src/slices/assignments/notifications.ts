@@ -4,7 +4,7 @@ import { notification } from "#contributions/notifications.ts";
 import { on } from "#kernel/declare/event.ts";
 import { dueFor, dueSoon } from "#slices/activities/api.ts";
 import { staffRoles } from "#slices/courses/api.ts";
-import { peopleOfAttempt, peopleOfExtension, whoSawReceipt } from "./assignment/whom-it-concerns.ts";
+import { peopleOfAttempt, peopleOfExtension } from "./assignment/whom-it-concerns.ts";
 import {
   assignmentAssigned,
   assignmentPublished,
@@ -67,13 +67,16 @@ export const assignmentsNotifications = [
   notification({
     kind: "submission_received",
     about: assignmentSubject,
-    when: on([submissionReceived], ({ courseId, assignmentId: id, submissionId, attempt }) => ({
-      courseId,
-      id,
-      to: { people: (database) => peopleOfAttempt(database, { submissionId, attempt }) },
-      oncePer: `${submissionId}:${attempt}`,
-      seenBy: (database) => whoSawReceipt(database, { submissionId, attempt }),
-    })),
+    when: on(
+      [submissionReceived],
+      ({ courseId, assignmentId: id, submissionId, attempt, studentId, sawReceipt }) => ({
+        courseId,
+        id,
+        to: { people: (database) => peopleOfAttempt(database, { submissionId, attempt }) },
+        oncePer: `${submissionId}:${attempt}`,
+        ...(sawReceipt && { seenBy: studentId }),
+      }),
+    ),
     mail: "at_once",
     line: (title) => `Submission received: ${title}`,
     because: "you or your group submitted this work",

@@ -32,7 +32,7 @@ async function tell(
   { database, slices, now, newId }: Telling,
   { kind, courseId, subjectId, eventKey }: News,
   personIds: readonly string[],
-  seenBy: string | null = null,
+  seenBy?: string,
 ): Promise<void> {
   if (personIds.length === 0) return;
   const declared = kindNamed(slices, kind);
@@ -150,7 +150,7 @@ export const tellOfEvents: ClusterSubscriber = {
       }
       const meant = "personId" in to ? [to.personId] : await to.people(step.database);
       if (meant.length <= peoplePerStep)
-        await tell(step, news, await whoToTell(step, news, meant), await occasion.seenBy?.(step.database));
+        await tell(step, news, await whoToTell(step, news, meant), occasion.seenBy);
       else
         for (const personIds of batchesOf(meant, peoplePerStep))
           await step.enqueue(notifyPeople, { ...news, personIds });

@@ -26,21 +26,6 @@ export async function peopleOfAttempt(
   return work === undefined ? [] : [work.student_id];
 }
 
-/** The person who submitted this attempt, and so got its receipt. Null if their device sent it later, when it had a network again. */
-export async function whoSawReceipt(
-  database: Database,
-  { submissionId, attempt }: { readonly submissionId: string; readonly attempt: number },
-): Promise<string | null> {
-  const row = await tablesOf<AssignmentsTables>(database)
-    .selectFrom("submission_attempts")
-    .select("submitted_by")
-    .where("submission_id", "=", submissionId)
-    .where("attempt", "=", attempt)
-    .where("queued_at", "is", null)
-    .executeTakeFirst();
-  return row?.submitted_by ?? null;
-}
-
 /** The student with the extension, or the group's current members. No one if it was revoked. */
 export async function peopleOfExtension(database: Database, extensionId: string): Promise<readonly string[]> {
   const row = await selectExtensions(database).where("id", "=", extensionId).executeTakeFirst();

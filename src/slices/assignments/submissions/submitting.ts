@@ -215,6 +215,7 @@ export async function takeAttempt(
     studentIds: owner.groupId === null ? [personId] : [...owner.memberIds],
     attempt,
     hidesNames: (await pseudonymKeyOf(tx, assignment.id)) !== null,
+    sawReceipt: staff === undefined && queuedAt === undefined,
   });
   return {
     submissionId,
