@@ -14,7 +14,7 @@ export const slackSeconds = 15;
 export const clockSecondsFor = (cpuSeconds: number) => 3 * cpuSeconds + 10;
 
 /**
- * The kernel estimates CPU time by sampling, and on a busy machine it can count a fifth too much. So it only ends a process well
+ * The kernel estimates CPU time by sampling, and on a busy machine it can count too much. So it only ends a process well
  * after the limit. Otherwise a program could be stopped early, and that would look like a lack of memory.
  */
 const kernelSecondsFor = (cpuSeconds: number) => Math.ceil(1.5 * cpuSeconds) + 1;
