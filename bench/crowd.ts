@@ -10,7 +10,7 @@ import { availableParallelism, networkInterfaces } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ChildNode } from "#app/cluster/local/child-node.ts";
 import { openChannel } from "#app/processes/channel.ts";
-import { cpuMsOfTree, memoryOf, quantile } from "./cluster/figures.ts";
+import { cpuMsOfTree, memoryOf, quantile, timeAt } from "./cluster/figures.ts";
 import type { User } from "./crowd/actions.ts";
 import { withSides } from "./crowd/nodes.ts";
 import { openSeededSchool, SchoolRefused } from "./crowd/seeded.ts";
@@ -196,10 +196,6 @@ async function startCrowd({ url, usersMax, addresses }: Target) {
       for (const child of children) child.kill("SIGKILL");
     },
   };
-}
-
-function timeAt(times: readonly number[], share: number): string {
-  return times.length === 0 ? "none" : `${quantile(times, share).toFixed(0)} ms`;
 }
 
 function counted(names: readonly string[]): string {

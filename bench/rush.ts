@@ -6,7 +6,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { present } from "#base/assert.ts";
 import { serverForTests } from "#engines/store/testing/postgres-server.ts";
-import { cpuMsOfTree, quantile } from "./cluster/figures.ts";
+import { cpuMsOfTree, timeAt } from "./cluster/figures.ts";
 import { postmasterPid } from "./costs.ts";
 import { type Side, withSides } from "./crowd/nodes.ts";
 import { metric } from "./game/school.ts";
@@ -88,10 +88,9 @@ async function usageOf({ nodes }: Side, databasePids: readonly number[]) {
 }
 
 function describe({ waitsMs, requests, refused, failures }: Tally, students: number): string {
-  const at = (share: number) => (waitsMs.length === 0 ? "none" : `${quantile(waitsMs, share).toFixed(0)} ms`);
   const [failure] = failures;
   return (
-    `p50 ${at(0.5)}, p99 ${at(0.99)}, ${(requests / students).toFixed(1)} requests each, ${refused} refused` +
+    `p50 ${timeAt(waitsMs, 0.5)}, p99 ${timeAt(waitsMs, 0.99)}, ${(requests / students).toFixed(1)} requests each, ${refused} refused` +
     (failure === undefined ? "" : `, ${failures.length} gave up (${failure})`)
   );
 }

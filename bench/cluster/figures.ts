@@ -63,3 +63,8 @@ export function perSecond(rate: number): string {
 export function milliseconds(value: number): string {
   return `${value < 10 ? value.toFixed(2) : value.toFixed(0)} ms`;
 }
+
+/** A quantile of times in milliseconds, as text. */
+export function timeAt(times: readonly number[], share: number): string {
+  return times.length === 0 ? "none" : `${quantile(times, share).toFixed(0)} ms`;
+}

@@ -31,6 +31,12 @@ function page({ first = [], later = [], unwatched = [] }: Partial<Page>): Page {
 
 const courseHeader = (courseId: string) =>
   reads({ courseId }, "courses.getCourse", "courses.listFilledParts", "courses.countUnreadAnnouncements");
+/** What the page of every kind of work reads. */
+const workHeader = (courseId: string, activityId: string) => [
+  ...courseHeader(courseId),
+  ...reads({ activityId }, "activities.getActivity"),
+  ...reads({ courseId }, "tutor.listWorkModes"),
+];
 const outline = (courseId: string) =>
   reads({ courseId }, "courses.getOutline", "materials.listPlacedAssignments", "materials.listActivities");
 const contents = (courseId: string) => reads({ courseId, ...contentsPaging }, "materials.getCourseContents");
@@ -60,10 +66,8 @@ export const pages = {
   assignment: (courseId: string, assignmentId: string) =>
     page({
       first: [
-        ...courseHeader(courseId),
+        ...workHeader(courseId, assignmentId),
         ...reads({ assignmentId }, "assignments.getAssignment", "assignments.getRubric"),
-        ...reads({ activityId: assignmentId }, "activities.getActivity"),
-        ...reads({ courseId }, "tutor.listWorkModes"),
       ],
       later: [
         ...reads({ assignmentId }, "assignments.getMySubmission"),
@@ -83,10 +87,8 @@ export const pages = {
   quiz: (courseId: string, quizId: string) =>
     page({
       first: [
-        ...courseHeader(courseId),
+        ...workHeader(courseId, quizId),
         ...reads({ quizId }, "quizzes.getQuiz", "quizzes.getMyAttempts"),
-        ...reads({ activityId: quizId }, "activities.getActivity"),
-        ...reads({ courseId }, "tutor.listWorkModes"),
       ],
     }),
   /** Only the tab that holds the attempt also loads its questions. */

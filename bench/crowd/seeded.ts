@@ -6,6 +6,7 @@ import type { JsonObject } from "#base/json.ts";
 import { addressOf } from "../school/people.ts";
 import { password, schoolName } from "../school/template.ts";
 import type { Course, User } from "./actions.ts";
+import { allItems } from "./lists.ts";
 import { addWork } from "./school.ts";
 
 /** The school can't be used for a load test. Nothing was changed in it. */
@@ -44,15 +45,8 @@ export async function openSeededSchool(url: string): Promise<SeededSchool> {
       refuse(`Its admin can't sign in at ${url}: ${message}`),
     ),
   );
-  async function count(role: "student" | "teacher"): Promise<number> {
-    let [total, cursor]: [number, string | null] = [0, null];
-    do {
-      const input: JsonObject = { search: `${role}-`, limit: 100, ...(cursor !== null && { cursor }) };
-      const page = await admin<{ items: unknown[]; nextCursor: string | null }>("identity.listPeople", input);
-      [total, cursor] = [total + page.items.length, page.nextCursor];
-    } while (cursor !== null);
-    return total;
-  }
+  const count = async (role: "student" | "teacher") =>
+    (await allItems(admin, "identity.listPeople", { search: `${role}-` })).length;
   const [studentCount, teacherCount] = [await count("student"), await count("teacher")];
 
   const courses = new Map<string, Promise<Course>>();

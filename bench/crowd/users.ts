@@ -7,6 +7,7 @@ import { Agent as TlsAgent } from "node:https";
 import { batchesOf } from "#base/batches.ts";
 import { batchPath } from "#shared/batched-reads.ts";
 import { type ActionName, actions, type Progress, randomAction, takesQuiz, type User } from "./actions.ts";
+import { inTurn } from "./lists.ts";
 import { Tab } from "./tab.ts";
 
 /** What has happened since the last call of `take`. */
@@ -123,11 +124,7 @@ export class Users {
 
   /** Has everyone do this action once, a few at a time. */
   async doOnce(action: ActionName, atOnce = 4): Promise<void> {
-    const waiting = this.#members.values();
-    const actAll = async () => {
-      for (const member of waiting) await this.#act(member, action);
-    };
-    await Promise.all(Array.from({ length: atOnce }, actAll));
+    await inTurn(this.#members, (member) => this.#act(member, action), atOnce);
   }
 
   async take(): Promise<Tally> {

@@ -4,6 +4,7 @@ import { CliFailure } from "#api/cli/failure.ts";
 import { type SchoolClient, schoolClient } from "#app/cluster/school-client.ts";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
+import type { Caller } from "../crowd/lists.ts";
 import { type Side, untilIdle } from "../crowd/nodes.ts";
 import { Tab } from "../crowd/tab.ts";
 import { connectionsFrom, loopbackAddresses } from "../crowd/users.ts";
@@ -24,12 +25,7 @@ export interface Tally {
   refused: number;
 }
 
-export type Caller = <Output>(operation: string, input: JsonObject) => Promise<Output>;
-
 const emptyTally = (): Tally => ({ waitsMs: [], failures: [], requests: 0, commands: 0, refused: 0 });
-
-/** For what isn't measured. */
-const preparedTogether = 8;
 
 /** One instructor grades the whole class, faster than the limit for one person allows. */
 function patiently(client: SchoolClient): Caller {
@@ -119,32 +115,5 @@ export class ClassUnderTest {
 
   #failed(error: unknown): void {
     this.#tally.failures.push(error instanceof Error ? error.message : String(error));
-  }
-}
-
-/** Does this for each item, a few at a time. */
-export async function inTurn<Item>(
-  items: readonly Item[],
-  work: (item: Item) => Promise<unknown>,
-): Promise<void> {
-  const waiting = items.values();
-  const workers = Array.from({ length: preparedTogether }, async () => {
-    for (const item of waiting) await work(item);
-  });
-  await Promise.all(workers);
-}
-
-/** All items of a list that comes in pages. */
-export async function allItems<Item>(call: Caller, operation: string, input: JsonObject): Promise<Item[]> {
-  const items: Item[] = [];
-  for (let cursor: string | null = null; ; ) {
-    const page: { items: Item[]; nextCursor: string | null } = await call(operation, {
-      ...input,
-      limit: 100,
-      ...(cursor !== null && { cursor }),
-    });
-    items.push(...page.items);
-    if (page.nextCursor === null) return items;
-    cursor = page.nextCursor;
   }
 }

@@ -1,9 +1,10 @@
 /** The three rushes, as the requests that students' pages send. They run in this order, because the last grades the first one's work. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { markNotificationsRead, questionCount, submitText, tabId } from "../crowd/actions.ts";
+import { allItems, type Caller, inTurn } from "../crowd/lists.ts";
 import { pages } from "../crowd/pages.ts";
 import { addWork } from "../crowd/school.ts";
-import { allItems, type Caller, type ClassUnderTest, inTurn } from "./class.ts";
+import type { ClassUnderTest } from "./class.ts";
 
 /** Asks the school afterwards how many students each fault has hit. */
 type Faults = () => Promise<Readonly<Record<string, number>>>;
