@@ -1,6 +1,6 @@
 /**
- * One user's browser tab. Like the web app, it watches the reads of its page, loads one again when the node reports a
- * change, and retries after a 503.
+ * One user's browser tab. Like the web app, it watches the reads of its page, takes or loads the answers
+ * that change, and retries after a 503.
  */
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
@@ -146,7 +146,7 @@ export class Tab {
     const [url = ""] = this.#urls;
     const { promise, resolve } = Promise.withResolvers<void>();
     const socket = new ClientSocket({
-      url: `${url}/api/v1/live`,
+      url: `${url}/api/v1/live?answers=true`,
       headers: `Authorization: Bearer ${token}\r\n`,
       localAddress,
       onOpen: () => {
@@ -172,7 +172,11 @@ export class Tab {
     if (message.type === "synced") this.#onSynced();
     if (message.type !== "changed") return;
     this.#position = latestPosition(message.position, this.#position);
-    await this.#reload(message.id, message.digest);
+    const { id, digest, answer } = message;
+    const shown = this.#shown.get(id);
+    if (shown !== undefined && shown.digest === answer?.replaces)
+      Object.assign(shown, { body: answer.output, digest });
+    else await this.#reload(id, digest);
   }
 
   /** `announced` is the digest that the node expects us to get. */

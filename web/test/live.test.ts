@@ -5,6 +5,7 @@ import type { Page } from "playwright-core";
 import type { ReadOutput } from "../src/client/contract.ts";
 import { say } from "./app-text.ts";
 import { type Demo, openDemo } from "./demo.ts";
+import { withoutSentAnswers } from "./navigation/sent-answers.ts";
 import { openSettled } from "./settled.ts";
 import { soon } from "./soon.ts";
 
@@ -22,7 +23,7 @@ const announce = (title: string) => demo.call("ines", "courses.postAnnouncement"
 const linkTo = (page: Page, name: string) => page.getByRole("link", { name });
 const openForm = (page: Page) => page.getByRole("button", { name: say("announcements.post") }).click();
 
-/** Posts through the page, and checks that the rest of the page isn't loaded again. */
+/** Posts through the page, and checks that the page shows the post without reading anything again. */
 async function post(page: Page, title: string): Promise<void> {
   const asked: string[] = [];
   page.on("request", (request) => asked.push(request.url()));
@@ -32,14 +33,13 @@ async function post(page: Page, title: string): Promise<void> {
   await dialog.getByRole("button", { name: say("announcements.post") }).click();
   await page.getByText(say("announcements.posted")).waitFor();
   await linkTo(page, title).waitFor();
-  assert.equal(asked.filter((url) => url.includes("list-announcements")).length, 1);
   assert.deepEqual(
-    asked.filter((url) => /who-am-i|get-school|list-courses/.test(url)),
+    asked.filter((url) => /list-announcements|who-am-i|get-school|list-courses/.test(url)),
     [],
   );
 }
 
-test("a change appears by itself, waits for an open dialog, and a command loads only what it changed", async () => {
+test("a change appears by itself, waits for an open dialog, and a command loads nothing again", async () => {
   const page = await demo.tabOf("ines");
   const connecting = page.waitForEvent("websocket");
   await openSettled(page, `/courses/${courseId}/announcements`);
@@ -61,8 +61,8 @@ test("a change appears by itself, waits for an open dialog, and a command loads 
 
 test("where sockets are blocked, server-sent events take over", async () => {
   const page = await (await demo.profileOf("ines")).newPage();
-  await page.routeWebSocket("**/live", (socket) => socket.close());
-  const streaming = page.waitForResponse("**/api/v1/live");
+  await page.routeWebSocket("**/live?*", (socket) => socket.close());
+  const streaming = page.waitForResponse("**/api/v1/live?*");
   await page.goto(`/courses/${courseId}/announcements`);
   await streaming;
   await announce("Without a socket");
@@ -99,7 +99,8 @@ test("a load that is under way doesn't land in a form that has just opened", asy
     "courses.createModule",
     { courseId, title: "Meteors" },
   );
-  const page = await demo.tabOf("ines");
+  const page = await (await demo.profileOf("ines")).newPage();
+  await withoutSentAnswers(page);
   await openSettled(page, `/courses/${courseId}`);
   const opened = Promise.withResolvers<void>();
   await page.route("**/api/v1/*/*?*", (route) => opened.promise.then(() => route.continue()));

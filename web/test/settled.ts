@@ -23,7 +23,7 @@ async function settledAfter(page: Page, navigate: () => Promise<unknown>): Promi
   let asked = 0;
   const onRequest = (request: Request) => {
     // Live updates as server-sent events never end.
-    if (request.url().endsWith("/api/v1/live")) return;
+    if (request.url().includes("/api/v1/live?")) return;
     open.add(request);
     asked++;
   };

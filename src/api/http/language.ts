@@ -26,6 +26,10 @@ export function socketLanguage({ url = "" }: Pick<IncomingMessage, "url">): Lang
 
 /** An output with the server's own texts in the language of the request. */
 export function translatedFor(request: Request, schema: z.core.$ZodType, output: JsonValue): JsonValue {
-  const language = acceptedLanguage(request);
+  return translatedTo(acceptedLanguage(request), schema, output);
+}
+
+/** The same for a language. */
+export function translatedTo(language: Language, schema: z.core.$ZodType, output: JsonValue): JsonValue {
   return language === "en" ? output : withTranslatedTexts(schema, output, translator(language));
 }

@@ -16,6 +16,7 @@ import {
   type Subscriber,
   type Subscription,
   TopicListener,
+  type Translate,
   Watch,
 } from "./subscriptions.ts";
 
@@ -44,6 +45,8 @@ export interface Caller {
   readonly token: string;
   readonly claims: SessionClaims;
   readonly origin: Origin;
+  /** With this, changes come with their new answers. */
+  readonly translate?: Translate;
 }
 
 /** What the connections of one session share. */
@@ -58,6 +61,7 @@ export class LiveConnection extends Check implements Subscriber {
   readonly owner: string;
   readonly claims: SessionClaims;
   readonly origin: Origin;
+  readonly translate: Translate | null;
   readonly #token: string;
   readonly #wire: Wire;
   readonly #share: SessionShare;
@@ -65,12 +69,18 @@ export class LiveConnection extends Check implements Subscriber {
   #handled: Promise<void>;
   #waiting = 0;
 
-  constructor(hub: Hub, { owner, token, claims, origin }: Caller, wire: Wire, share: SessionShare) {
+  constructor(
+    hub: Hub,
+    { owner, token, claims, origin, translate }: Caller,
+    wire: Wire,
+    share: SessionShare,
+  ) {
     super();
     this.hub = hub;
     this.owner = owner;
     this.claims = claims;
     this.origin = origin;
+    this.translate = translate ?? null;
     this.#token = token;
     this.#wire = wire;
     this.#share = share;

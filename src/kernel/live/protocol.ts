@@ -12,6 +12,9 @@ export const subscriptionsMax = 200;
 /** The input of a watch stays in memory. Proxies allow about as much in the address of the same read. */
 export const watchInputLengthMax = 8 * 1_024;
 
+/** A longer answer isn't sent along with its change. A request compresses it, and holds up no other message. */
+export const sentAnswerLengthMax = 16 * 1_024;
+
 /** Transports check these before they parse a request. */
 export const requestLimits: InputLimits = { bytesMax: 64 * 1_024, depthMax: 12, valuesMax: 3_000 };
 
@@ -43,6 +46,8 @@ export type LiveMessage =
       readonly id: string;
       readonly digest: string | null;
       readonly position: string;
+      /** The new answer, for clients that have asked for it. It's only known to be newer than the one with the digest `replaces`. */
+      readonly answer?: { readonly output: JsonValue; readonly replaces: string };
     }
   | { readonly type: "synced"; readonly sync: number }
   /** The client has everything up to `seq`. With `gap`, we can't continue from its `after`, so it must read the state again. */

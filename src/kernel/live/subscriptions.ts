@@ -1,5 +1,5 @@
 /** The two things that a client can follow: the answer of a read, and a topic. */
-import type { JsonObject } from "#base/json.ts";
+import type { JsonObject, JsonValue } from "#base/json.ts";
 import { minuteMs } from "#base/time-units.ts";
 import type { Dependency } from "#engines/store/change-history.ts";
 import type { SessionClaims } from "../access/authenticator.ts";
@@ -9,12 +9,12 @@ import { systemOnly } from "../declare/policy.ts";
 import { parseInput } from "../declare/problems.ts";
 import type { Topic } from "../declare/topic.ts";
 import type { KernelDependencies } from "../kernel.ts";
-import type { ReadCache, Watched } from "../reads/read-cache.ts";
+import type { ReadCache, Serialized, Watched } from "../reads/read-cache.ts";
 import { positionText } from "../run/position.ts";
 import { admit, type PlannedRead, type ReadDependencies } from "../run/read.ts";
 import type { RegisteredOperation, Registry } from "../run/registry.ts";
 import { Check, type Checks } from "./checks.ts";
-import { canBeWatched, type LiveMessage, watchInputLengthMax } from "./protocol.ts";
+import { canBeWatched, type LiveMessage, sentAnswerLengthMax, watchInputLengthMax } from "./protocol.ts";
 import type { Listener, Topics } from "./topics.ts";
 
 /** Time alone can change rights, and answers that take the exact time. So everything is checked at least this often. */
@@ -33,12 +33,17 @@ export interface Hub {
   readonly cache: ReadCache;
 }
 
+/** Returns the output of a read as one client gets it. */
+export type Translate = (operation: RegisteredOperation, output: JsonValue) => JsonValue;
+
 /** A connection, as its subscriptions see it. */
 export interface Subscriber {
   readonly hub: Hub;
   readonly owner: string;
   readonly claims: SessionClaims;
   readonly origin: Origin;
+  /** Null for a client that only wants to hear of changes, without the new answers. */
+  readonly translate: Translate | null;
   send(json: string): void;
   tell(message: LiveMessage): void;
   refuse(id: string, error: unknown): void;
@@ -131,6 +136,8 @@ export class Watch extends Subscription {
     const { dependencies, cache } = this.subscriber.hub;
     if (dependencies.hasSearchAndModels === false && this.operation.prepareRead !== null) return this.#poll();
     const planned = this.planned();
+    // A digest that the client reports during the run can belong to a newer answer than ours.
+    const replaces = this.digest;
     const answer = await cache
       .repeat(dependencies, this.operation, planned, found)
       .catch((error: unknown) => {
@@ -147,7 +154,16 @@ export class Watch extends Subscription {
       answer?.position ?? dependencies.store.status().position,
       dependencies.store,
     );
-    this.subscriber.tell({ type: "changed", id: this.id, digest, position });
+    const output = watched === null ? undefined : this.#outputToSend(watched);
+    const sent = output !== undefined && replaces !== null && { answer: { output, replaces } };
+    this.subscriber.tell({ type: "changed", id: this.id, digest, position, ...sent });
+  }
+
+  /** Undefined if the client must ask: only a request gives it the addresses of files, and the time at which it asks. */
+  #outputToSend({ json }: Serialized): JsonValue | undefined {
+    const { returns, clockFields } = this.operation;
+    if (returns !== null || clockFields.length > 0 || json.length > sentAnswerLengthMax) return undefined;
+    return this.subscriber.translate?.(this.operation, JSON.parse(json) as JsonValue);
   }
 
   /**

@@ -12,7 +12,7 @@ import {
 import { useRef, useState } from "react";
 import type { Reader } from "../app/head-start/head-start.ts";
 import { takeAnswer } from "../app/head-start/run.ts";
-import { CallError, command, isDenied, isRefusal, readAnswer } from "./client.ts";
+import { CallError, command, fetchingWith, isDenied, isRefusal, readAnswer } from "./client.ts";
 import type {
   CommandInput,
   CommandName,
@@ -77,8 +77,12 @@ async function load<Name extends ReadName>(
   function answered(digest: string): void {
     if (!signal.aborted) liveQueries.answered(queryKey, { read: name, input, digest });
   }
+  const read = () => readAnswer(name, input, signal);
+  const sent = liveQueries.takeSent(queryKey, (input as { readonly cursor?: unknown }).cursor);
   try {
-    const { output, digest } = await (takeAnswer(name, input) ?? readAnswer(name, input, signal));
+    // An answer that came with its change takes the usual way too, so that it's saved for use offline.
+    const { output, digest } = await (takeAnswer(name, input) ??
+      (sent === undefined ? read() : fetchingWith(async () => sent, read)));
     // Heavy reads have no digest, and the node then refuses to watch them.
     answered(digest ?? unknownDigest);
     return output;

@@ -20,11 +20,16 @@ async function openDesk() {
     courseId,
     ...fields,
   });
-  const page = await demo.openAs("mira", `/courses/${courseId}/assignments/${assignmentId}`);
+  const page = await demo.tabOf("mira");
+  const [socket] = await Promise.all([
+    page.waitForEvent("websocket"),
+    page.goto(`/courses/${courseId}/assignments/${assignmentId}`),
+  ]);
   const mine = () => demo.call("mira", "assignments.getMySubmission", { assignmentId });
   const submit = page.getByRole("button", { name: say("submit.submit"), exact: true });
   return {
     page,
+    socket,
     assignmentId,
     mine,
     submit,
@@ -59,6 +64,19 @@ for (const order of ["before", "after"] as const)
     assert.partialDeepStrictEqual(await mine(), { draft: { text: "" } });
   });
 
+test("saving a text and submitting it reads nothing again", async () => {
+  const { page, submit, answer } = await openDesk();
+  await answer.fill("Half");
+  const asked: string[] = [];
+  page.on("request", (request) =>
+    asked.push(...(/api\/v1\/(assignments.*)/.exec(request.url())?.slice(1) ?? [])),
+  );
+  await page.waitForResponse("**/save-draft");
+  await submit.click();
+  await answer.waitFor({ state: "detached" });
+  assert.deepEqual(asked, ["assignments/save-draft", "assignments/submit-draft"]);
+});
+
 test("typing on during a slow save is no conflict", async () => {
   const { page, mine, answer } = await openDesk();
   await page.route(
@@ -79,20 +97,23 @@ test("typing on during a slow save is no conflict", async () => {
 
 for (const button of ["Submit", "no button"])
   test(`with ${button} pressed, what another window has just written isn't overwritten`, async () => {
-    const { page, assignmentId, mine, submit, answer } = await openDesk();
-    const reloaded = () => page.waitForResponse("**/get-my-submission?*");
+    const { page, socket, assignmentId, mine, submit, answer } = await openDesk();
     await page.route(
       "**/{save,submit}-draft",
       async (route) => {
         // The page hears of the other text before its own request is refused.
-        const heard = reloaded();
+        const heard = socket.waitForEvent("framereceived", ({ payload }) =>
+          payload.includes("From the bus."),
+        );
         await demo.call("mira", "assignments.saveDraft", { assignmentId, text: "From the bus.", version: 0 });
         await heard;
         await route.continue();
       },
       { times: 1 },
     );
-    const refused = page.waitForResponse((response) => response.status() === 409).then(reloaded);
+    const refused = page
+      .waitForResponse((response) => response.status() === 409)
+      .then(() => page.waitForResponse("**/get-my-submission?*"));
     await answer.fill("From the library.");
     if (button === "Submit") await submit.dispatchEvent("click");
     await refused;

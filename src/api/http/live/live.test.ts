@@ -22,7 +22,7 @@ import { topic } from "#kernel/declare/topic.ts";
 import { Check, Checks, restMsMin } from "#kernel/live/checks.ts";
 import { sessionConnectionsMax } from "#kernel/live/live.ts";
 import type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
-import { watchInputLengthMax } from "#kernel/live/protocol.ts";
+import { sentAnswerLengthMax, watchInputLengthMax } from "#kernel/live/protocol.ts";
 import { withoutHistory } from "#kernel/schema/difference.ts";
 import { actorAuthenticator, openTestKernel, personToken } from "#kernel/testing.ts";
 import { eventsOf } from "#shared/stream-events.ts";
@@ -144,8 +144,8 @@ async function openChat(t: TestContext, store?: Store) {
       });
       return { id: roomId, read: "chat.list", input: { roomId }, digest: headers.get("lyceum-digest") ?? "" };
     },
-    async connect(first: LiveRequest, headers: Record<string, string> = ada) {
-      const socket = new WebSocket(url + livePath, { headers });
+    async connect(first: LiveRequest, headers: Record<string, string> = ada, query = "") {
+      const socket = new WebSocket(url + livePath + query, { headers });
       const messages = on(socket, "message", { signal: AbortSignal.timeout(10_000) });
       await once(socket, "open");
       const send = (request: object) => socket.send(JSON.stringify(request));
@@ -231,6 +231,23 @@ test("a node that is behind the client catches up, instead of reporting a gap", 
   t.mock.method(kernel.store, "read", readLate);
   page.send({ listen: [{ topic: room, after }] });
   await page.gets({ type: "listening", seq: after, gap: false });
+});
+
+test("a client that asks for answers gets each with its change, unless it's long or refused", async (t) => {
+  const { connect, watch, say } = await openChat(t);
+  const first = await watch("a");
+  const page = await connect({ watch: [first], sync: 1 }, ada, "?answers=true");
+  const script = await connect({ watch: [first], sync: 1 });
+  for (const client of [page, script]) await client.gets({ type: "synced" });
+  await say("0", "a", "secret");
+  await say("1", "a", "new");
+  const { answer } = await page.gets({ type: "changed" });
+  assert.deepEqual(answer, { output: { texts: ["new"] }, replaces: first.digest });
+  assert.equal((await script.gets({ type: "changed" })).answer, undefined);
+  await say("1", "a", "x".repeat(sentAnswerLengthMax));
+  assert.equal((await page.gets({ type: "changed" })).answer, undefined);
+  await say("locked", "b");
+  assert.equal((await page.gets({ type: "changed", digest: null })).answer, undefined);
 });
 
 test("a commit only repeats the reads of its own rows", async (t) => {

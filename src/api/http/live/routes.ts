@@ -11,9 +11,10 @@ import { parseInput } from "#kernel/declare/problems.ts";
 import type { Caller } from "#kernel/live/connection.ts";
 import { LiveRequest, requestLimits } from "#kernel/live/protocol.ts";
 import { eventText } from "#shared/stream-events.ts";
+import { socketLanguage, translatedTo } from "../language.ts";
 import { originOf } from "../origin.ts";
 import { HttpRefusal } from "../problem.ts";
-import type { RouteDependencies } from "../routes.ts";
+import type { Query, RouteDependencies } from "../routes.ts";
 import { Clients } from "./clients.ts";
 import { type RoomSocketDependencies, roomSockets, roomsPath, type Upgrade } from "./room-sockets.ts";
 import { createSocketServer, SocketTransport } from "./socket.ts";
@@ -35,7 +36,9 @@ export function addLive(
     const atLeast = positions.wantedBy(request, fromCookie ? token : null);
     const caller = await kernel.live.admit(token, originOf(request), atLeast);
     clients.demandCapacity();
-    return caller;
+    if ((request.query as Query).answers !== "true") return caller;
+    const language = socketLanguage(request.raw);
+    return { ...caller, translate: (operation, output) => translatedTo(language, operation.output, output) };
   }
 
   app.get(livePath, async (request, reply) => {

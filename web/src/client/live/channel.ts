@@ -2,9 +2,10 @@
 import { eventsOf } from "../../../../src/shared/stream-events.ts";
 import { sessionHeaders } from "../client.ts";
 import type { LiveMessage, LiveRequest } from "../contract.ts";
+import { language } from "../language.ts";
 import { fetchFromNodes, originInUse } from "../nodes.ts";
 
-const path = "/api/v1/live";
+const path = `/api/v1/live?answers=true&language=${language}`;
 
 export interface ChannelOptions {
   /** A request for everything that the page follows now. */

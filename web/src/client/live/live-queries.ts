@@ -1,4 +1,4 @@
-/** Keeps the reads on the page up to date. It tells the node which answers we show, and loads those that change. */
+/** Keeps the reads on the page up to date. It tells the node which answers we show, and takes or loads those that change. */
 import type {
   InfiniteData,
   Query,
@@ -6,7 +6,7 @@ import type {
   QueryClient,
   QueryKey,
 } from "@tanstack/react-query";
-import { isDenied, readFrom } from "../client.ts";
+import { type Fetched, isDenied, readFrom } from "../client.ts";
 import type { LiveMessage, LiveRequest } from "../contract.ts";
 import { followEditing, isDialogOpen, isHeld } from "./editing.ts";
 import { Link } from "./link.ts";
@@ -33,6 +33,8 @@ interface Watch {
   /** The digest that the node knows: the one we sent, or the one it sent since. Null if it denies the read. */
   digest: string | null;
   isRefused: boolean;
+  /** The output for `digest`, if the node has sent it along, and the digests of the answers that came before it. */
+  sent?: { readonly output: unknown; readonly replaces: readonly string[] } | undefined;
 }
 
 export class LiveQueries {
@@ -75,14 +77,29 @@ export class LiveQueries {
 
   /** The page of a list that is shown for this cursor, if it needn't be loaded along with the pages that changed. */
   unchangedPage(queryKey: QueryKey, cursor: string | null): unknown {
-    const query = this.#client.getQueryCache().find({ queryKey });
-    if (query === undefined || !this.#loadingChanges.has(query)) return undefined;
-    const shown = this.#answers.get(query)?.get(cursor ?? undefined);
-    const watch = this.#watchesOf(query).find(({ answer }) => answer === shown);
-    if (watch === undefined || watch.isRefused) return undefined;
-    if (watch.digest !== watch.answer.digest || watch.digest === unknownDigest) return undefined;
-    const data = query.state.data as InfiniteData<unknown> | undefined;
+    const { watch, shown } = this.#loadingChange(queryKey, cursor ?? undefined);
+    if (watch === undefined || watch.digest !== shown?.digest || watch.digest === unknownDigest)
+      return undefined;
+    const data = watch.query.state.data as InfiniteData<unknown> | undefined;
     return data?.pages[data.pageParams.indexOf(cursor)];
+  }
+
+  /** The answer that the node has sent with a change, unless the page may have loaded a newer one. It can be taken once. */
+  takeSent(queryKey: QueryKey, cursor: unknown): Fetched | undefined {
+    const { watch, shown } = this.#loadingChange(queryKey, cursor);
+    if (watch === undefined || shown === undefined) return undefined;
+    const { sent, digest } = watch;
+    watch.sent = undefined;
+    return sent?.replaces.includes(shown.digest) ? { output: sent.output, digest } : undefined;
+  }
+
+  /** The answer that is shown for this cursor and its watch, while their query loads what the node has reported. */
+  #loadingChange(queryKey: QueryKey, cursor: unknown): Partial<{ watch: Watch; shown: Answer }> {
+    const query = this.#client.getQueryCache().find({ queryKey });
+    if (query === undefined || !this.#loadingChanges.has(query)) return {};
+    const shown = this.#answers.get(query)?.get(cursor);
+    const watch = this.#watchesOf(query).find(({ answer }) => answer.input.cursor === cursor);
+    return shown === undefined || watch === undefined || watch.isRefused ? {} : { watch, shown };
   }
 
   /** Resolves when the page shows everything up to now. Reads that the node can't vouch for are loaded again. */
@@ -160,7 +177,7 @@ export class LiveQueries {
         isRefused: false,
       };
       if (watch.digest !== answer.digest) news.push(watch);
-      return Object.assign(watch, { answer, digest: answer.digest });
+      return Object.assign(watch, { answer, digest: answer.digest, sent: undefined });
     });
     const drop = this.#watches.filter((watch) => !watches.includes(watch)).map(({ id }) => id);
     this.#watches = watches;
@@ -184,6 +201,10 @@ export class LiveQueries {
     if (watch === undefined) return;
     if (message.type === "refused") watch.isRefused = true;
     if (message.type !== "changed") return;
+    const { answer } = message;
+    // While a form holds the page, several changes can follow each other.
+    const earlier = answer?.replaces === watch.digest ? (watch.sent?.replaces ?? []) : [];
+    watch.sent = answer && { output: answer.output, replaces: [...earlier, answer.replaces] };
     watch.digest = message.digest;
     readFrom(message.position);
     void this.#load(watch.query);

@@ -122,7 +122,9 @@ export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
     setError(null);
     if (latest.current === sent) markSaved();
     else write(latest.current);
-    await queries.invalidateQueries({ queryKey: ["assignments.getMySubmission", { assignmentId }] });
+    // An open page gets the new draft as a live update. One that has just been left must not come back with the old one.
+    const queryKey = ["assignments.getMySubmission", { assignmentId }];
+    await queries.invalidateQueries({ queryKey, refetchType: "none" });
     return server.current;
   }
 
