@@ -14,19 +14,22 @@ export interface Page {
   readonly later: readonly Read[];
   /** Those that are loaded, but not watched. */
   readonly unwatched: readonly Read[];
+  /** Those that only the page of an older version loads and watches, after its first ones. */
+  readonly dropped: readonly Read[];
 }
 
 const reads = (input: Read["input"], ...names: string[]): Read[] => names.map((read) => ({ read, input }));
 
-function page({ first = [], later = [], unwatched = [] }: Partial<Page>): Page {
+function page({ first = [], later = [], unwatched = [], dropped = [] }: Partial<Page>): Page {
   const frame = reads(
     {},
     "identity.whoAmI",
     "identity.getSchool",
     "courses.listCourses",
     "notifications.countNotifications",
+    "cluster.getLeader",
   );
-  return { first: [...first, ...frame], later: [...later, ...reads({}, "cluster.getLeader")], unwatched };
+  return { first: [...first, ...frame], later, unwatched, dropped };
 }
 
 const courseHeader = (courseId: string) =>
@@ -69,10 +72,8 @@ export const pages = {
         ...workHeader(courseId, assignmentId),
         ...reads({ assignmentId }, "assignments.getAssignment", "assignments.getRubric"),
       ],
-      later: [
-        ...reads({ assignmentId }, "assignments.getMySubmission"),
-        ...reads({ courseId }, "grades.getStudentGrades"),
-      ],
+      later: reads({ assignmentId }, "assignments.getMySubmission"),
+      dropped: reads({ courseId }, "grades.getStudentGrades"),
     }),
   /** As an instructor sees it. */
   gradebook: (courseId: string) =>
@@ -107,16 +108,16 @@ export const pages = {
 };
 
 /** The same page in a version that had no batches, and no stable pages either. */
-export function beforeBatches({ first, later, unwatched }: Page): Page {
+export function beforeBatches(page: Page): Page {
   const older = ({ read, input: { stablePages: _, ...input } }: Read) => ({ read, input });
-  return { first: first.map(older), later, unwatched: unwatched.map(older) };
+  return { ...page, first: page.first.map(older), unwatched: page.unwatched.map(older) };
 }
 
 /** Reads that a version which we compare with may not have. */
 const newerReads = ["activities.getActivity", "grades.listCorrections"];
 const missingByUrl = new Map<string, Promise<string[]>>();
 
-/** The page without the reads that the node at `url` doesn't know. */
+/** The page as the version at `url` has it, without the reads that it doesn't know. */
 export async function servedBy(url: string, page: Page): Promise<Page> {
   const ifMissing = async (read: string) =>
     (await fetch(url + addressOf({ read, input: {} }), { method: "HEAD" })).status === 404 ? read : "";
@@ -124,16 +125,17 @@ export async function servedBy(url: string, page: Page): Promise<Page> {
   missingByUrl.set(url, asked);
   const missing = await asked;
   const served = (all: readonly Read[]) => all.filter(({ read }) => !missing.includes(read));
-  return { ...page, first: served(page.first), later: served(page.later) };
+  const dropped = (await contractHas(url, "isAdjusted")) ? [] : page.dropped;
+  return { ...page, first: served(page.first), later: served([...page.later, ...dropped]), dropped: [] };
 }
 
-const contractsByUrl = new Map<string, Promise<boolean>>();
+const fieldsByUrl = new Map<string, Promise<boolean>>();
 
-/** Whether the version at `url` takes a text with the command that submits it. */
-export function submitsText(url: string): Promise<boolean> {
-  const ask = async () => (await (await fetch(`${url}/api/v1/openapi.json`)).text()).includes('"savingText"');
-  const answer = contractsByUrl.get(url) ?? ask();
-  contractsByUrl.set(url, answer);
+/** Whether the API of the version at `url` has a field with this name. */
+export function contractHas(url: string, field: string): Promise<boolean> {
+  const ask = async () => (await (await fetch(`${url}/api/v1/openapi.json`)).text()).includes(`"${field}"`);
+  const answer = fieldsByUrl.get(`${url} ${field}`) ?? ask();
+  fieldsByUrl.set(`${url} ${field}`, answer);
   return answer;
 }
 

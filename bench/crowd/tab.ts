@@ -14,7 +14,7 @@ import type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
 import { latestPosition } from "#kernel/run/position.ts";
 import { batchPath } from "#shared/batched-reads.ts";
 import { ClientSocket } from "../game/socket.ts";
-import { addressOf, beforeBatches, type Page, type Read, servedBy, submitsText } from "./pages.ts";
+import { addressOf, beforeBatches, type Page, type Read, servedBy, contractHas } from "./pages.ts";
 
 const triesMax = 4;
 const timeoutMs = 30_000;
@@ -67,7 +67,7 @@ export class Tab {
 
   /** Whether this version's page submits a text with one command. */
   submitsText(): Promise<boolean> {
-    return submitsText(this.#options.url);
+    return contractHas(this.#options.url, "savingText");
   }
 
   /** Opens a page with a head start, as in a new tab. */

@@ -57,11 +57,11 @@ export type CategoryOf = (activity: { readonly id: string; readonly category_id:
   readonly isWeightless: boolean;
 };
 
-/** A grade in an activity after its column's curve. Both are in points. */
+/** A grade in an activity after its column's curve. Both are in points. Null if the column has no curve. */
 export type AfterCurve = (
   activity: { readonly id: string; readonly points_max_hundredths: number },
   points: number,
-) => number;
+) => number | null;
 
 /** Without a gradebook, no one is excused, and there are no categories and no totals. */
 export const gradebookFacts = contributionPoint<{

@@ -31,7 +31,7 @@ async function openAs(who: "ines" | "rowan", url: string, path: string): Promise
   assert.equal(response.status(), 200);
   const page = await context.newPage();
   // What the page is to know before its node dies.
-  const nodes = page.waitForResponse((each) => each.url().endsWith("/api/v1/cluster/get-leader"));
+  const nodes = page.waitForResponse((each) => each.url().includes("get-leader"));
   await page.goto(path);
   await nodes;
   return [page, context];

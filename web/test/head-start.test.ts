@@ -25,7 +25,7 @@ const mainPages = {
   "work-student": { kilobytesMax: 910, secondRound: [] },
   "assignment-to-do": {
     kilobytesMax: 1_120,
-    secondRound: ["get-my-submission", "get-student-grades", "get-test-terms"],
+    secondRound: ["get-my-submission", "get-test-terms"],
   },
   "grades-instructor": {
     // Drawing only the cells in view, the menus of columns and the calculation of totals take 40 of these.
@@ -34,7 +34,7 @@ const mainPages = {
   },
 };
 /** No content waits for these. */
-const afterContent = ["get-leader", "list-groups"];
+const afterContent = ["list-groups"];
 
 /** Runs in the page. Notes reads at the moment they're made, because the browser reports requests later. */
 const noteReads = `{

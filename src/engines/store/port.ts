@@ -16,6 +16,7 @@ export const eventLogCompleteTo = Symbol("eventLogCompleteTo");
 export const appliedMigrations = Symbol("appliedMigrations");
 export const isSnapshot = Symbol("isSnapshot");
 export const snapshotStamp = Symbol("snapshotStamp");
+export const sharedLoad = Symbol("sharedLoad");
 
 /** A handle on some tables of the store. `tablesOf` gives it the types of the caller's tables. */
 export interface Database {
@@ -30,6 +31,11 @@ export interface Database {
   readonly [isSnapshot]?: true | undefined;
   /** Set for a read that asked for it, if the store can tell how this snapshot differs from others. */
   readonly [snapshotStamp]?: SnapshotStamp | undefined;
+  /** Set by the read cache. Returns what `load` gave another read under the same key, if its rows are still the same. */
+  readonly [sharedLoad]?: <Result>(
+    key: string,
+    load: (database: Database) => Promise<Result>,
+  ) => Promise<Result>;
 }
 
 /**

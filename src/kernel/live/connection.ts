@@ -3,6 +3,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { batchesOf } from "#base/batches.ts";
 import type { JsonValue } from "#base/json.ts";
 import type { Dependency } from "#engines/store/change-history.ts";
+import { snapshotStamp } from "#engines/store/port.ts";
 import type { SessionClaims } from "../access/authenticator.ts";
 import { type Failure, Refusal, toFailure } from "../declare/errors.ts";
 import type { Origin } from "../declare/operation.ts";
@@ -181,13 +182,20 @@ export class LiveConnection extends Check implements Subscriber {
     if (sync !== undefined) await this.#sync(sync);
   }
 
-  /** Doesn't rely on dependencies: the news of a commit can be late, and some answers don't come from the store. */
+  /**
+   * Doesn't rely on the news of commits, which can be late. It only leaves out the watches whose answers the read cache
+   * would give again. Those that don't come from the store are never among them.
+   */
   async #sync(sync: number): Promise<void> {
     const { checks, dependencies } = this.hub;
-    for (const some of batchesOf(
-      [...this.#subscriptions.values()],
-      syncedTogether[dependencies.store.engine],
-    )) {
+    const { store } = dependencies;
+    const { value: stamp } = await store.read(async (snapshot) => snapshot[snapshotStamp], {
+      wantsStamp: true,
+    });
+    const open = [...this.#subscriptions.values()].filter(
+      (each) => stamp === undefined || !(each instanceof Watch && each.isCurrent(stamp)),
+    );
+    for (const some of batchesOf(open, syncedTogether[store.engine])) {
       for (const subscription of some) checks.touch(subscription);
       await Promise.all(some.map((subscription) => checks.catchUp(subscription)));
       await nextTurn();

@@ -1,7 +1,7 @@
 /** The two things that a client can follow: the answer of a read, and a topic. */
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { minuteMs } from "#base/time-units.ts";
-import type { Dependency } from "#engines/store/change-history.ts";
+import type { Dependency, SnapshotStamp } from "#engines/store/change-history.ts";
 import type { SessionClaims } from "../access/authenticator.ts";
 import { asRefusal, Refusal } from "../declare/errors.ts";
 import type { Origin } from "../declare/operation.ts";
@@ -114,6 +114,11 @@ export class Watch extends Subscription {
     if (digest !== this.digest) this.subscriber.hub.checks.touchAfter(this, disagreeMs);
     this.digest = digest;
     return true;
+  }
+
+  /** Whether the client is known to have the answer of the snapshot with this stamp. A run under way could tell it an older one. */
+  isCurrent(stamp: SnapshotStamp): boolean {
+    return this.running === null && this.subscriber.hub.cache.isCurrent(this.planned(), this.digest, stamp);
   }
 
   override start(): void {

@@ -10,13 +10,20 @@ import type { Dependency } from "#engines/store/change-history.ts";
 import { anyTable } from "#engines/store/changes.ts";
 import { eventTable } from "#engines/store/event-log.ts";
 import { handleOver } from "#engines/store/handle.ts";
-import { appliedMigrations, type Database, snapshotStamp, tablesOf } from "#engines/store/port.ts";
+import {
+  appliedMigrations,
+  type Database,
+  sharedLoad,
+  snapshotStamp,
+  tablesOf,
+} from "#engines/store/port.ts";
 import { type Analysis, analyze, dependenciesOf } from "./dependencies.ts";
 import { type IdColumns, readIdColumns } from "./id-columns.ts";
 import { KeptValues } from "./kept-values.ts";
 import { onSameSnapshot } from "./same-snapshot.ts";
+import { SharedLoads } from "./shared-loads.ts";
 
-const rowsMemoryShare = 3 / 32;
+const rowsMemoryShare = 1 / 16;
 /** The length of all SQL whose analysis is kept. */
 const sqlLengthMax = 2 << 20;
 /** The store writes these outside of commands, so its history doesn't have their changes. */
@@ -38,6 +45,7 @@ export function isInHistory({ table }: Pick<Dependency, "table">): boolean {
 /** Traces the reads of one store. Rows are only kept and used on snapshots with a stamp. */
 export class Tracer {
   readonly rows = new KeptValues<readonly Row[]>(rowsMemoryShare);
+  readonly loads = new SharedLoads();
   readonly #statements = new LRUCache<string, Statement>({
     maxSize: sqlLengthMax,
     sizeCalculation: (_, sql) => sql.length,
@@ -57,7 +65,28 @@ export class Tracer {
       this.#schema = { migrations, idColumns: await readIdColumns(snapshot) };
       this.#statements.clear();
     }
-    return work(onSameSnapshot(snapshot, this.#handle(snapshot, this.#schema.idColumns, found, now)));
+    return work(this.#traced(snapshot, this.#schema.idColumns, found, now));
+  }
+
+  #traced(snapshot: Database, idColumns: IdColumns, found: Dependency[], now: number): Database {
+    const traced = onSameSnapshot(snapshot, this.#handle(snapshot, idColumns, found, now));
+    const stamp = snapshot[snapshotStamp];
+    if (stamp === undefined) return traced;
+    const share: Database[typeof sharedLoad] = async (key, load) => {
+      const own: Dependency[] = [];
+      try {
+        const shared = await this.loads.get(key, stamp, async () => {
+          const value = await load(this.#traced(snapshot, idColumns, own, now));
+          return { value, dependencies: own, canBeKept: own.every(isInHistory) };
+        });
+        found.push(...shared.dependencies);
+        return shared.value;
+      } catch (error) {
+        found.push(...own);
+        throw error;
+      }
+    };
+    return Object.assign(traced, { [sharedLoad]: share });
   }
 
   #handle(snapshot: Database, idColumns: IdColumns, found: Dependency[], now: number): Kysely<unknown> {

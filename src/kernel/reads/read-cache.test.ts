@@ -3,8 +3,10 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { z } from "zod";
-import { exactTime, hasCome, type Time } from "#base/time.ts";
-import { type Database, tablesOf } from "#engines/store/port.ts";
+import { exactTime, hasCome, ReadClock, type Time } from "#base/time.ts";
+import type { Dependency } from "#engines/store/change-history.ts";
+import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
+import { type Database, snapshotStamp, tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { integer, text } from "../declare/column.ts";
 import { operationFor } from "../declare/operation.ts";
@@ -89,6 +91,17 @@ eachEngine("the read cache", (engine) => {
       counts: () => ({ runs, statements: cache.tracer.rows.misses }),
       read: async (now = 0, session?: string) =>
         (await cache.request(dependencies, operation, planned(now, session), false)).output,
+      async isCurrent(level: number, now: number) {
+        const { value } = await store.read(async (snapshot) => snapshot[snapshotStamp], { wantsStamp: true });
+        return cache.isCurrent(
+          planned(now),
+          digestOf(operation, { level }),
+          value ?? assert.fail("no stamp"),
+        );
+      },
+      traced: async <Result>(work: (database: Database) => Promise<Result>, found: Dependency[] = []) =>
+        (await store.read((snapshot) => cache.tracer.trace(snapshot, found, work), { wantsStamp: true }))
+          .value,
       canTakeOver: (level: number, now: number, session?: string) =>
         cache.handOver(planned(now, session), digestOf(operation, { level })) !== null,
     };
@@ -140,6 +153,48 @@ eachEngine("the read cache", (engine) => {
     );
     await set("a", 2);
     assert.equal(canTakeOver(1, 1), false);
+  });
+
+  test("an answer is only known to be current while it would be given again", async (t) => {
+    const { read, set, isCurrent } = await setUp(t, brighterByDay);
+    await read();
+    await set("b", 5);
+    assert.deepEqual(
+      [await isCurrent(1, 1), await isCurrent(7, 1), await isCurrent(1, dawn)],
+      [true, false, false],
+    );
+    await set("a", 2);
+    assert.equal(await isCurrent(1, 1), false);
+  });
+
+  test("reads share a loader's result and its dependencies, until its own rows change", async (t) => {
+    const { traced, set } = await setUp(t);
+    let loads = 0;
+    const sharedLamp = oncePerSnapshot(async (database, id: string) => {
+      loads++;
+      return (await lamp(database, id)) ?? assert.fail("no lamp");
+    });
+    const found: Dependency[][] = [[], [], []];
+    const [first] = await Promise.all(found.map((each) => traced((db) => sharedLamp(db, "a"), each)));
+    assert.deepEqual(
+      found.map((each) => each.map(({ table }) => table)),
+      [["lamps"], ["lamps"], ["lamps"]],
+    );
+    assert.throws(() => Object.assign(first ?? {}, { level: 9 }), TypeError);
+    await set("b", 5);
+    assert.deepEqual([await traced((db) => sharedLamp(db, "a")), loads], [{ level: 1 }, 1]);
+    await set("a", 2);
+    assert.deepEqual([await traced((db) => sharedLamp(db, "a")), loads], [{ level: 2 }, 2]);
+    const ofFailure: Dependency[] = [];
+    await assert.rejects(traced((db) => sharedLamp(db, "never set"), ofFailure));
+    assert.equal(ofFailure.length, 1);
+  });
+
+  test("a loader that takes the time isn't shared between reads", async (t) => {
+    const { traced } = await setUp(t);
+    const brightness = oncePerSnapshot(async (_database, now: Time) => brighterByDay(now));
+    const at = (now: number) => traced((db) => brightness(db, new ReadClock(now)));
+    assert.deepEqual([await at(0), await at(dawn)], [0, 50]);
   });
 
   test("while commands commit, every snapshot gets its own rows", async (t) => {

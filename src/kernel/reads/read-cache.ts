@@ -133,24 +133,31 @@ export class ReadCache {
     const kept = this.#forWatches.get(keyOf(read), this.#told.stamp(this.#toldCount));
     if (kept === undefined || kept.value.digest !== digest) return null;
     const { readAt, validUntil } = kept.value;
-    const isInTime = read.now >= readAt && read.now < Math.min(validUntil, readAt + handOverMsMax);
-    return isInTime ? { digest, validUntil, dependencies: kept.dependencies } : null;
+    const isFresh = read.now >= readAt && read.now < Math.min(validUntil, readAt + handOverMsMax);
+    return isFresh ? { digest, validUntil, dependencies: kept.dependencies } : null;
+  }
+
+  /** Whether the answer with this digest is known to be what the read would give on a snapshot with this stamp. */
+  isCurrent(read: PlannedRead, digest: string | null, stamp: SnapshotStamp): boolean {
+    const isSame = (kept: KeptAnswer) => kept.serialized.digest === digest && isInTime(kept, read.now);
+    return this.answers.get(keyOf(read), stamp, isSame) !== undefined;
   }
 
   /** Drops all rows and answers from memory. No answer depends on this. */
   clear(): void {
     this.tracer.rows.clear();
+    this.tracer.loads.results.clear();
     this.answers.clear();
   }
 
   /** For the metrics page. */
   figures(): Readonly<Record<string, number>> {
-    const { rows } = this.tracer;
+    const { rows, loads } = this.tracer;
     return {
       read_cache_hits_total: rows.hits,
       read_cache_misses_total: rows.misses,
       read_cache_answers_total: this.answers.hits,
-      read_cache_bytes: rows.bytes + this.answers.bytes + this.#forWatches.bytes,
+      read_cache_bytes: rows.bytes + loads.results.bytes + this.answers.bytes + this.#forWatches.bytes,
     };
   }
 
@@ -215,14 +222,14 @@ export class ReadCache {
   }
 }
 
-/** Whether it was made for the same rights, and no instant that it asked about lies between then and now. */
+/** Whether it was made for the same rights, and is right at this time. */
 function fits(kept: KeptAnswer, { actor, found }: Admitted, now: number): boolean {
-  return (
-    now >= kept.readAt &&
-    now < kept.serialized.validUntil &&
-    isDeepStrictEqual(kept.actor, actor) &&
-    isDeepStrictEqual(kept.found, found)
-  );
+  return isInTime(kept, now) && isDeepStrictEqual(kept.actor, actor) && isDeepStrictEqual(kept.found, found);
+}
+
+/** Whether no instant that the read asked about lies between then and now. */
+function isInTime({ readAt, serialized }: KeptAnswer, now: number): boolean {
+  return now >= readAt && now < serialized.validUntil;
 }
 
 function keyOf({ claims, operation, input }: PlannedRead): string {

@@ -104,6 +104,13 @@ const OwnStanding = z
     latePercent: z.int().meta({ description: "The late deduction that has come off these points." }),
     latePoints: latePointsField,
     isExtended: z.boolean().meta({ description: "Whether you have an extension." }),
+    isAdjusted: z.boolean().meta({
+      description:
+        "Whether `points` were entered or curved in the gradebook, and count instead of the work's own.",
+    }),
+    isColumnHidden: z
+      .boolean()
+      .meta({ description: "Whether it's left out of your grades until its column is shown." }),
   })
   .meta({ id: "OwnStanding" });
 

@@ -80,7 +80,7 @@ async function loadCurves(db: Db, courseId: string) {
 export async function loadAfterCurve(database: Database, courseId: string): Promise<AfterCurve> {
   const curves = await loadCurves(tablesOf<GradesTables>(database), courseId);
   return ({ id, points_max_hundredths: max }, points) =>
-    curved(points, { curve: curveAt(curves.get(id), max), pointsMax: max / 100 });
+    curves.has(id) ? curved(points, { curve: curveAt(curves.get(id), max), pointsMax: max / 100 }) : null;
 }
 
 function curveAt(row: GradesTables["grade_curves"] | undefined, hundredthsMax: number): GradeCurve | null {

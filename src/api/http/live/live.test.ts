@@ -250,13 +250,16 @@ test("a client that asks for answers gets each with its change, unless it's long
   assert.equal((await page.gets({ type: "changed", digest: null })).answer, undefined);
 });
 
-test("a commit only repeats the reads of its own rows", async (t) => {
+test("a commit only repeats the reads of its own rows, and a sync none that are current", async (t) => {
   const { connect, watch, say, figures } = await openChat(t);
   const page = await connect({ watch: await Promise.all(["a", "b", "c"].map(watch)), sync: 1 });
   await page.gets({ type: "synced" });
   const before = figures().live_checks_total ?? 0;
   await say("1", "c");
   await page.gets({ type: "changed", id: "c" });
+  assert.equal(figures().live_checks_total, before + 1);
+  page.send({ sync: 2 });
+  await page.gets({ type: "synced" });
   assert.equal(figures().live_checks_total, before + 1);
 });
 

@@ -49,11 +49,12 @@ export async function anyActivitiesById(
   ids: readonly string[],
 ): Promise<Map<string, ActivityRow>> {
   if (ids.length === 0) return new Map();
-  const rows = await select(database)
-    .where("id", "in", [...new Set(ids)])
-    .execute();
-  return new Map(rows.map((row) => [row.id, row]));
+  return new Map((await rowsById(database, [...new Set(ids)])).map((row) => [row.id, row]));
 }
+
+const rowsById = oncePerSnapshot((database, ids: readonly string[]) =>
+  select(database).where("id", "in", ids).execute(),
+);
 
 /** The activities among `ids`, oldest first. With `kind`, only those of that kind. */
 export async function activitiesByIds(

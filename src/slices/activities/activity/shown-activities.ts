@@ -114,9 +114,10 @@ export async function shownActivities(
           ? null
           : {
               state: own.state,
-              points: pointsThatCount(row, own, afterCurve),
+              ...pointsThatCount(row, own, afterCurve),
               ...shownDeduction(own.isOverride ? undefined : lateDeductionIn(own)),
               isExtended: own.isExtended,
+              isColumnHidden: row.graded && !row.posted,
             },
       counts: counts.get(row.id) ?? null,
       deletedAt: row.deleted_at,
@@ -126,10 +127,12 @@ export async function shownActivities(
   });
 }
 
-function pointsThatCount(row: ActivityRow, own: Standing, afterCurve: AfterCurve | undefined): number | null {
-  if (own.hundredths === null) return null;
+/** Like a grade that was entered there, the curve of a hidden column isn't shown yet. */
+function pointsThatCount(row: ActivityRow, own: Standing, afterCurve: AfterCurve | undefined) {
+  if (own.hundredths === null) return { points: null, isAdjusted: false };
   const points = own.hundredths / 100;
-  return own.isZeroForMissing ? points : (afterCurve?.(row, points) ?? points);
+  const curved = row.posted && !own.isZeroForMissing ? (afterCurve?.(row, points) ?? null) : null;
+  return { points: curved ?? points, isAdjusted: own.isOverride || curved !== null };
 }
 
 /** One activity as it is now, after a command. */

@@ -1,6 +1,7 @@
 /** Finds out what someone is in a course, with one query on the snapshot or in the transaction of the work. */
 
 import type { CourseAccess, CourseRole } from "#contributions/membership.ts";
+import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Actor, assistantOf, isWithinCourses, previewsCourse } from "#kernel/declare/actor.ts";
 import { type Parameter, prepared } from "#kernel/declare/prepared.ts";
@@ -107,14 +108,12 @@ async function accessTo(
   return limitByCourseState(known, course);
 }
 
-async function courseWithRole(
-  database: Database,
-  courseId: string,
-  personId: string,
-): Promise<CourseWithRole | null> {
-  const [row] = await courseAndEnrollment(database, { courseId, personId });
-  return row === undefined ? null : withRole(row);
-}
+const courseWithRole = oncePerSnapshot(
+  async (database, courseId: string, personId: string): Promise<CourseWithRole | null> => {
+    const [row] = await courseAndEnrollment(database, { courseId, personId });
+    return row === undefined ? null : withRole(row);
+  },
+);
 
 function withRole(row: Awaited<ReturnType<typeof courseAndEnrollment>>[number]): CourseWithRole {
   const { role, ended_at, limited, published, staged, archivedAt, trashedAt } = row;

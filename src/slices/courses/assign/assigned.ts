@@ -1,5 +1,7 @@
 /** Who activities are for. A course where everything is for everyone costs one query, which the whole class shares. */
+
 import type { Assigned, Dates } from "#contributions/assigned.ts";
+import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { membersBySet } from "../groups/groups-of-people.ts";
 import { sectionIdsByPerson } from "../sections/sections-of-people.ts";
@@ -96,37 +98,40 @@ interface Activity {
   readonly teams: ReadonlyMap<string, readonly string[]> | undefined;
 }
 
-async function loadActivities(
-  database: Database,
-  courseIds: readonly string[],
-): Promise<Map<string, Activity>> {
-  if (courseIds.length === 0) return new Map();
-  const db = tablesOf<CoursesTables>(database);
-  const ids = [...new Set(courseIds)].sort();
-  const rows = await db.selectFrom("assigned_activities").selectAll().where("course_id", "in", ids).execute();
-  if (rows.length === 0) return new Map();
-  const assignees = Map.groupBy(
-    await db.selectFrom("assignees").selectAll().where("course_id", "in", ids).execute(),
-    (row) => row.activity_id,
-  );
-  const teams = new Map<string | null, Activity["teams"]>();
-  for (const setId of new Set(rows.flatMap((row) => row.group_set_id ?? []))) {
-    const groups = [...(await membersBySet(db, setId))];
-    teams.set(
-      setId,
-      new Map(groups.flatMap(([groupId, members]) => [groupId, ...members].map((id) => [id, members]))),
+const loadActivities = oncePerSnapshot(
+  async (database, courseIds: readonly string[]): Promise<ReadonlyMap<string, Activity>> => {
+    if (courseIds.length === 0) return new Map();
+    const db = tablesOf<CoursesTables>(database);
+    const ids = [...new Set(courseIds)].sort();
+    const rows = await db
+      .selectFrom("assigned_activities")
+      .selectAll()
+      .where("course_id", "in", ids)
+      .execute();
+    if (rows.length === 0) return new Map();
+    const assignees = Map.groupBy(
+      await db.selectFrom("assignees").selectAll().where("course_id", "in", ids).execute(),
+      (row) => row.activity_id,
     );
-  }
-  return new Map(
-    rows.map((row) => {
-      const own = assignees.get(row.id) ?? [];
-      const dates = new Map(own.map((each) => [each.assignee_id, datesOfAssignee(each)]));
-      if (row.everyone_else) dates.set(everyoneElse, noDates);
-      const namedIds = own.flatMap(({ kind, assignee_id }) => (kind === "student" ? assignee_id : []));
-      return [row.id, { courseId: row.course_id, dates, namedIds, teams: teams.get(row.group_set_id) }];
-    }),
-  );
-}
+    const teams = new Map<string | null, Activity["teams"]>();
+    for (const setId of new Set(rows.flatMap((row) => row.group_set_id ?? []))) {
+      const groups = [...(await membersBySet(db, setId))];
+      teams.set(
+        setId,
+        new Map(groups.flatMap(([groupId, members]) => [groupId, ...members].map((id) => [id, members]))),
+      );
+    }
+    return new Map(
+      rows.map((row) => {
+        const own = assignees.get(row.id) ?? [];
+        const dates = new Map(own.map((each) => [each.assignee_id, datesOfAssignee(each)]));
+        if (row.everyone_else) dates.set(everyoneElse, noDates);
+        const namedIds = own.flatMap(({ kind, assignee_id }) => (kind === "student" ? assignee_id : []));
+        return [row.id, { courseId: row.course_id, dates, namedIds, teams: teams.get(row.group_set_id) }];
+      }),
+    );
+  },
+);
 
 /** Each student's sections, and what they have kept from earlier ones, by activity. */
 async function loadStudents(

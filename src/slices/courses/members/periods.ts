@@ -2,6 +2,7 @@
 
 import { timeOfId } from "#base/ids.ts";
 import { gradeKey } from "#contributions/grades.ts";
+import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { CoursesTables } from "../tables.ts";
@@ -13,19 +14,21 @@ export async function loadEnrollmentPeriods(
   { courseIds, personIds }: { readonly courseIds: readonly string[]; readonly personIds: readonly string[] },
 ) {
   const rows =
-    courseIds.length === 0 || personIds.length === 0
-      ? []
-      : await tablesOf<CoursesTables>(database)
-          .selectFrom("enrollments")
-          .innerJoin("courses", "courses.id", "enrollments.course_id")
-          .select(["course_id", "person_id", "since", "absences", "stopped_at as stoppedAt"])
-          .where("person_id", "in", personIds)
-          .where("course_id", "in", courseIds)
-          .execute();
+    courseIds.length === 0 || personIds.length === 0 ? [] : await periodRows(database, courseIds, personIds);
   const byKey = new Map(rows.map((row) => [gradeKey(row.course_id, row.person_id), row]));
   const always = { since: 0, absences: [], stoppedAt: null };
   return (courseId: string, personId: string) => byKey.get(gradeKey(courseId, personId)) ?? always;
 }
+
+const periodRows = oncePerSnapshot((database, courseIds: readonly string[], personIds: readonly string[]) =>
+  tablesOf<CoursesTables>(database)
+    .selectFrom("enrollments")
+    .innerJoin("courses", "courses.id", "enrollments.course_id")
+    .select(["course_id", "person_id", "since", "absences", "stopped_at as stoppedAt"])
+    .where("person_id", "in", personIds)
+    .where("course_id", "in", courseIds)
+    .execute(),
+);
 
 /** Everyone who is or was in the course, in any role. */
 export async function everEnrolledIds(database: Database, courseId: string): Promise<string[]> {

@@ -1,6 +1,7 @@
 /** Turns a token into an actor. The seal is opened outside of transactions, and the row is read inside each. */
 
 import type { JsonObject } from "#base/json.ts";
+import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import type { Database } from "#engines/store/port.ts";
 import type { Authenticator } from "#kernel/access/authenticator.ts";
 import {
@@ -39,7 +40,7 @@ export function createAuthenticator(tokens: TokenSealer): Authenticator {
 /** The part that needs no key, for a process that gets claims and never tokens. */
 export const actorOfSession: Authenticator["actorOf"] = async (database, { sessionId }, now) => {
   // Nearly all calls come from people's sessions, so these come first and usually take a single query.
-  const rows = await bySession(database, { id: sessionId });
+  const rows = await sessionRows(database, sessionId);
   if (rows.length === 0) {
     const program = actorOfToken(await byAccessToken(database, { id: sessionId }), { sessionId, now });
     const assistant = assistantOf(program);
@@ -57,6 +58,8 @@ export const actorOfSession: Authenticator["actorOf"] = async (database, { sessi
   if (personId !== null) return viewOf(database, actor, { personId, courseId });
   return courseId === null ? actor : previewOf(actor, courseId);
 };
+
+const sessionRows = oncePerSnapshot((database, id: string) => bySession(database, { id }));
 
 /** One row per role of the person, or one with null if there is none. */
 const bySession = prepared<IdentityTables>()((db, p: Parameter<{ id: string }>) =>

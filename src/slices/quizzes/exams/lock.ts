@@ -1,9 +1,11 @@
 /** While an attempt in a room runs, the student is locked out of everything else. `courses/work/exam-room.ts` applies that. */
+
 import { z } from "zod";
 import { hasCome, type Time } from "#base/time.ts";
 import { hourMs } from "#base/time-units.ts";
 import type { Viewing } from "#contributions/subject.ts";
 import { examLocks } from "#contributions/work-limits.ts";
+import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { Question } from "#kernel/declare/policy.ts";
 import { signedIn } from "#kernel/declare/policy.ts";
@@ -30,13 +32,16 @@ export function isLocking(
   return isInRoom(quiz) && !attempt.is_unlocked && !hasCome(attempt.started_at + lockMsMax, now);
 }
 
-const openAttemptsOf = prepared<QuizzesTables>()((db, p: Parameter<{ readonly studentId: string }>) =>
+const openAttempts = prepared<QuizzesTables>()((db, p: Parameter<{ readonly studentId: string }>) =>
   db
     .selectFrom("quiz_attempts")
     .selectAll()
     .where("student_id", "=", p("studentId"))
     .where("submitted_at", "is", null)
     .orderBy("id", "desc"),
+);
+const openAttemptsOf = oncePerSnapshot((database, studentId: string) =>
+  openAttempts(database, { studentId }),
 );
 
 /**
@@ -47,7 +52,7 @@ async function lockingAttempt({ database, actor, now }: Viewing) {
   if (actor.kind !== "person") return null;
   const db = tablesOf<QuizzesTables>(database);
   const studentId = actor.view?.viewerId ?? actor.personId;
-  for (const attempt of await openAttemptsOf(db, { studentId })) {
+  for (const attempt of await openAttemptsOf(db, studentId)) {
     const [quiz] = await quizzesByIds(db, [attempt.quiz_id]);
     if (quiz === undefined || !isLocking(attempt, quiz, now)) continue;
     if (!isRunning(attempt, await loadRules(db, quiz, studentId), now)) continue;

@@ -50,6 +50,7 @@ export function loadFrame({ read, pages }: Reader): readonly Promise<unknown>[] 
     read("identity.getSchool", {}),
     pages("courses.listCourses", {}),
     read("notifications.countNotifications", {}),
+    read("cluster.getLeader", {}),
   ];
 }
 

@@ -9,11 +9,7 @@ export const headStarts = [
     ({ courseId, assignmentId }, { read }) => [
       ...loadCourseHeader(courseId, { read }),
       read("courses.getCourse", { courseId }).then(async ({ myRole }) => {
-        if (myRole === "student")
-          await Promise.all([
-            read("assignments.getMySubmission", { assignmentId }),
-            read("grades.getStudentGrades", { courseId }),
-          ]);
+        if (myRole === "student") await read("assignments.getMySubmission", { assignmentId });
       }),
       read("courses.listFilledParts", { courseId }).then(async ({ parts }) => {
         if (parts.includes("tests")) await read("autograders.getTestTerms", { assignmentId });

@@ -1,10 +1,9 @@
 /** The top of every activity's page, and what a kind fills the page with. */
 import type { ReactNode } from "react";
 import type { Activity } from "../../../client/contract.ts";
-import { useRead } from "../../../client/data.ts";
 import { AssignedTo } from "../../../shared/assign/assigned-to.tsx";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
-import { useOverrides } from "../../../shared/grading/overrides.ts";
+import { adjustedPoints } from "../../../shared/grading/overrides.ts";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { pointsText } from "../../../shared/numbers.ts";
@@ -75,7 +74,7 @@ export function ActivityHead(
             <MakeUpOffer activityId={activityId} original={activity.suggestedOriginal} />
           </IfOpen>
         )}
-        {activity?.mine?.state === "graded" && <ChangedGrade courseId={courseId} activity={activity} />}
+        {activity?.mine?.state === "graded" && <ChangedGrade activity={activity} />}
         {activity?.isPublished && activity.isInHiddenModule && (
           <Notice tone="warm">{text("work.hiddenHint")}</Notice>
         )}
@@ -85,12 +84,10 @@ export function ActivityHead(
 }
 
 /** Tells a student which grade counts, because the page below shows the points of the work itself. */
-function ChangedGrade({ courseId, activity }: { readonly courseId: string; readonly activity: Activity }) {
-  const points = useOverrides(courseId).get(activity.activityId);
-  const columns = useRead("grades.getStudentGrades", { courseId }).data?.columns;
+function ChangedGrade({ activity }: { readonly activity: Activity }) {
+  const points = adjustedPoints(activity);
   // Everyone gets this notice, so it doesn't reveal whose grade was changed.
-  if (activity.isGraded && columns?.every(({ columnId }) => columnId !== activity.activityId))
-    return <Notice tone="warm">{text("work.hiddenGrade")}</Notice>;
+  if (activity.mine?.isColumnHidden) return <Notice tone="warm">{text("work.hiddenGrade")}</Notice>;
   // An assignment says this next to its grade.
   if (points === undefined || activity.kind === "assignment") return null;
   return (

@@ -13,7 +13,7 @@ import { submissionDraftName } from "../../../client/offline/outbox/unsaved-text
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { lateAmountText } from "../../../shared/grading/late-rule.ts";
-import { useOverrides } from "../../../shared/grading/overrides.ts";
+import { adjustedPoints } from "../../../shared/grading/overrides.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
@@ -40,7 +40,7 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
   const { assignmentId, timeZone } = assignment;
   const mine = useRead("assignments.getMySubmission", { assignmentId });
   useReadAtDates(mine);
-  const override = useOverrides(assignment.courseId).get(assignmentId);
+  const override = adjustedPoints(useRead("activities.getActivity", { activityId: assignmentId }).data);
   const isOpenCourse = useIsOpen();
   const [receipt, setReceipt] = useState<SubmissionReceipt | null>(null);
   const [isAgain, setAgain] = useState(false);
