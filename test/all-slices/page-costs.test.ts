@@ -207,7 +207,7 @@ test("on a return, every answer is kept whole", async (t) => {
     ...[shown.home, pages.gradebook(work.courseId)].map((page) => ["instructor", page] as const),
   ])
     for (const read of [...first, ...later]) {
-      const [cache, page] = [new ReadCache(), { first: [read], later: [], unwatched: [] }];
+      const [cache, page] = [new ReadCache(), { first: [read], later: [], unwatched: [], dropped: [] }];
       await load(t, cache, as, page);
       if ((await load(t, cache, as, page)).length > cache.answers.hits) made.push(read.read);
     }

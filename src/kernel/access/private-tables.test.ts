@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sql } from "kysely";
 import { z } from "zod";
+import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { text } from "../declare/column.ts";
@@ -39,7 +40,10 @@ const count = async (database: Database) => ({
   count: (await tablesOf<Tables>(database).selectFrom("diaries").select("id").execute()).length,
 });
 
+const countOnce = oncePerSnapshot(count);
+
 const careless = [
+  operation({ ...read, name: "diaries.inSharedLoader", handle: ({ db }) => countOnce(db) }),
   operation({ ...read, name: "diaries.inHandler", handle: ({ db }) => count(db) }),
   operation({
     ...read,

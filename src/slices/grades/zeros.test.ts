@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { hourMs } from "#base/time-units.ts";
+import type { CourseActivity } from "../activities/schema.ts";
 import { buildExtension, buildGrade, buildSubmission } from "../assignments/fixtures.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import { setting } from "../assignments/testing.ts";
@@ -140,18 +141,20 @@ eachCourse(
     test("a curve leaves it at 0, and the list of work shows what the gradebook does", async () => {
       const { assignment, courseId, columnId, seen } = await missed();
       const { test: school, people } = built();
-      const listed = async () =>
-        (
-          await school.must<{ mine: { points: number } }>(people.student.token, "activities.getActivity", {
-            activityId: columnId,
-          })
-        ).mine.points;
+      async function listed() {
+        const { mine } = await school.must<CourseActivity>(people.student.token, "activities.getActivity", {
+          activityId: columnId,
+        });
+        return [mine?.points, mine?.isAdjusted, mine?.isColumnHidden];
+      }
       const curve = { method: "add", amount: 3, isCapped: true };
       await teach("grades.curveGradeColumn", { courseId, columnId, curve });
-      assert.deepEqual([(await seen()).curvedPoints, await listed()], [undefined, 0]);
+      assert.deepEqual([(await seen()).curvedPoints, await listed()], [undefined, [0, true, false]]);
       await buildGrade(built(), await buildSubmission(built(), assignment), { points: 5 });
       await teach("assignments.releaseGrades", { assignmentId: columnId });
-      assert.deepEqual([(await seen()).curvedPoints, await listed()], [8, 8]);
+      assert.deepEqual([(await seen()).curvedPoints, await listed()], [8, [8, true, false]]);
+      await teach("grades.updateGradeColumn", { courseId, columnId, posted: false });
+      assert.deepEqual(await listed(), [5, false, true], "the curve of a hidden column isn't shown");
     });
 
     // This comes last, because the classmate's account ends.
