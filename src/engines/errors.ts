@@ -12,6 +12,9 @@ export class Unavailable extends Error {
   }
 }
 
+/** Others are using what this needs: connections, a queue, or the same rows. Nothing was done, and waiting is enough. */
+export class Busy extends Unavailable {}
+
 /** The database takes no connections. The store logs when that begins and ends, so background work doesn't. */
 export class DatabaseDown extends Unavailable {}
 

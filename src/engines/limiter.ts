@@ -4,7 +4,7 @@
  */
 import { type Clock, systemClock } from "#base/clock.ts";
 import { tagOf } from "./caller.ts";
-import { Unavailable } from "./errors.ts";
+import { Busy } from "./errors.ts";
 import { FairQueue, mayTakePlace } from "./fair-queue.ts";
 
 export interface Limiter {
@@ -38,7 +38,7 @@ export function createLimiter({
   });
   const running: string[] = [];
 
-  const tooBusy = () => new Unavailable(busy, { retryAfterMs: 5_000 });
+  const tooBusy = () => new Busy(busy, { retryAfterMs: 5_000 });
 
   function mayStart(owner: string): boolean {
     const held = running.filter((each) => each === owner).length;

@@ -67,6 +67,11 @@ export interface ReadOptions {
   readonly wantsStamp?: boolean;
 }
 
+export interface WriteOptions {
+  /** Where commands run in parallel, those with the same name here run one after the other, on all nodes. */
+  readonly queue?: string | null;
+}
+
 export interface Answer<T> {
   readonly value: T;
   /** The position of this answer. If a client sends it back, it never gets an older read. */
@@ -123,7 +128,7 @@ export interface Store {
    * must not catch database errors. Rejects with `Unavailable` if the queue or the disk is full, with `NotLeader` if
    * another node runs commands, and with `OutcomeUnknown` if the leader or the database was lost on the way.
    */
-  write<T>(work: (tx: WriteTransaction) => Promise<T>): Promise<Answer<T>>;
+  write<T>(work: (tx: WriteTransaction) => Promise<T>, options?: WriteOptions): Promise<Answer<T>>;
   /**
    * Where commands run in parallel, call it before each of a person's. If they are sending very many, it waits up to 3 seconds
    * while another command keeps losing conflicts.

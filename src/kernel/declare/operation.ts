@@ -223,9 +223,9 @@ export interface CommandSpec<
   readonly kind: "command";
   /**
    * For commands that a whole class sends together, and that search and change the same index. On PostgreSQL, those with
-   * the same name here take turns on a node, instead of conflicting.
+   * the same name here take turns, instead of conflicting. A function can leave out the calls that add no row.
    */
-  readonly queue?: string;
+  readonly queue?: string | ((input: z.output<Input>) => string | null);
   /** False if strangers could fill the audit trail with refused calls that say nothing about any account. */
   readonly auditsRefusals?: false;
   /** For a frequent command that changes no setting of graded work. For assistants, only its own activity's grades are then compared. */
@@ -313,7 +313,7 @@ export interface Operation {
   readonly toolResult: ((output: never) => object) | null;
   readonly forAssistants: boolean;
   readonly strong: (input: never) => boolean;
-  readonly queue: string | null;
+  readonly queue: (input: never) => string | null;
   readonly auditsRefusals: boolean;
   readonly leavesWorkAlone: boolean;
   readonly assistantsMay: AssistantTask | null;
@@ -396,6 +396,7 @@ export function operationFor<Tables>() {
   ): Operation {
     const { name, summary, kind, input, policy } = spec;
     const commands = spec.kind === "stream" ? (spec.commands ?? []).map((command) => command.name) : [];
+    const queue = (spec.kind === "command" && spec.queue) || null;
     const canWait =
       spec.kind === "stream" ||
       (spec.kind === "read" &&
@@ -426,7 +427,7 @@ export function operationFor<Tables>() {
       leavesWorkAlone: spec.kind === "command" && spec.leavesWorkAlone === true,
       changesGrades: spec.kind === "command" ? (spec.changesGrades ?? null) : null,
       announcesGrades: spec.kind === "command" ? (spec.announcesGrades ?? null) : null,
-      queue: spec.kind === "command" ? (spec.queue ?? null) : null,
+      queue: typeof queue === "function" ? queue : () => queue,
       auditsRefusals: spec.kind === "command" && spec.auditsRefusals !== false,
       audience: spec.kind === "command" ? (spec.audience ?? null) : null,
       isPrivate: spec.kind === "command" && spec.isPrivate === true,

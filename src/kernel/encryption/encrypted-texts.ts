@@ -107,10 +107,10 @@ export function passTextKeys(from: Database, to: Database): void {
 export function storeWithTextKeys(store: Store, keys: Keys): Store {
   return withAccess(store, {
     read: (work, options) => store.read((database) => work(withTextKeys(database, keys)), options),
-    write: (work) =>
+    write: (work, options) =>
       store.write((tx) => {
         withTextKeys(tx.database, keys);
         return work(tx);
-      }),
+      }, options),
   });
 }

@@ -33,6 +33,7 @@ import type { ReadCache, Serialized } from "../reads/read-cache.ts";
 import type { CallQueue } from "./call-queue.ts";
 import { refuseIfUpdating } from "./during-update.ts";
 import type { FairShare } from "./fair-share.ts";
+import { patientStore } from "./patience.ts";
 import { whilePending } from "./pending-read.ts";
 import { type Admitted, type Asker, admit, answerRead } from "./read.ts";
 import {
@@ -234,11 +235,13 @@ export async function redeem(
 /** Runs a command on this node. Throws `NotLeader` if another node is the leader. */
 export async function callHere(
   kernel: Kernel,
-  dependencies: CallDependencies,
+  given: CallDependencies,
   { request, system, upload }: ForwardedCall,
 ): Promise<CallAnswer> {
   const operation = operationOf(kernel, request);
   if (operation.kind !== "command") throw new Error(`${operation.name} is not a command`);
+  const dependencies =
+    operation.priority === "high" ? { ...given, store: patientStore(given.store, given.clock) } : given;
   const screened = await screen(dependencies, operation, request, system);
   return asCaller(screened.caller, () =>
     runCommand(dependencies, kernel, { operation, request, ...screened }, upload),

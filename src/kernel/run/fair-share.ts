@@ -135,9 +135,10 @@ export function createFairShare(store: Store, clock: Clock, queue: Pick<CallQueu
   const own: Pick<Store, "read" | "write"> = {
     read: (work, options) =>
       shared((each: typeof work) => queue.track("read", () => store.read(each, options)), work),
-    write(work) {
+    write(work, options) {
       const caller = currentCaller();
-      const write = () => shared((each: typeof work) => queue.track("write", () => store.write(each)), work);
+      const write = () =>
+        shared((each: typeof work) => queue.track("write", () => store.write(each, options)), work);
       const hasOwnLine = store.engine === "postgres" && caller.startsWith("person:");
       return hasOwnLine ? inLine(`${caller} commands`, writingMax, write) : write();
     },

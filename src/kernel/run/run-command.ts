@@ -139,7 +139,12 @@ async function runOnce(
     if (events.length > 0) await appendEvents(tx, events, now);
     return { outcome, replayed: false };
   };
-  const { value, position } = await commit(dependencies, operation, key !== null, transact);
+  const { value, position } = await commit(
+    dependencies,
+    operation.queue(one.input as never),
+    key !== null,
+    transact,
+  );
   if ("refusal" in value.outcome) throw refusalOf(value.outcome.refusal);
   const output = await withSecrets(kernel, one, value.outcome.output);
   return { output, position, replayed: value.replayed };
@@ -148,22 +153,30 @@ async function runOnce(
 /** Runs a command's transaction, which only looks for an earlier answer if it `mayBeRetry`. */
 async function commit<T>(
   { store, turns }: CallDependencies,
-  { queue }: RegisteredOperation,
+  queue: string | null,
   hasKey: boolean,
   transact: (tx: WriteTransaction, mayBeRetry: boolean) => Promise<T>,
 ): Promise<Answer<T>> {
-  const write = (mayBeRetry: boolean) => store.write((tx) => transact(tx, mayBeRetry));
-  if (store.engine === "sqlite") return write(hasKey);
+  if (store.engine === "sqlite") return store.write((tx) => transact(tx, hasKey));
   // Before taking a turn, so that no classmate waits along.
   if (currentCaller().startsWith("person:")) await store.giveWay?.();
-  // On PostgreSQL, looking for a key locks a page of the index, where other people's commands add theirs. Few commands are
-  // retries, so we only look if the command fails, as it does when its key is taken.
-  const run = () =>
-    write(false).catch((error: unknown) =>
+  const run = (leaveLine = () => {}) => {
+    const write = (mayBeRetry: boolean) =>
+      store.write(
+        (tx) => {
+          leaveLine();
+          return transact(tx, mayBeRetry);
+        },
+        { queue },
+      );
+    // On PostgreSQL, looking for a key locks a page of the index, where other people's commands add theirs. Few commands are
+    // retries, so we only look if the command fails, as it does when its key is taken.
+    return write(false).catch((error: unknown) =>
       hasKey && !(error instanceof Unavailable || error instanceof NeedsFacts)
         ? write(true)
         : Promise.reject(error),
     );
+  };
   return queue === null ? run() : turns.take(queue, currentCaller(), run);
 }
 

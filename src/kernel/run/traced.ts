@@ -37,9 +37,9 @@ export function tracedStore(store: Store): Store {
       const span = startSpan("store.read", attributes);
       return inSpan(span, () => store.read(span.bind(work), options));
     },
-    write(work) {
+    write(work, options) {
       const span = startSpan("store.write", attributes);
-      return inSpan(span, () => store.write(span.bind(work)));
+      return inSpan(span, () => store.write(span.bind(work), options));
     },
   });
 }

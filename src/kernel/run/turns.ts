@@ -1,38 +1,40 @@
 /**
- * Lets commands take turns on this node. PostgreSQL notices conflicts by index page, so when a class starts a quiz, nearly
- * every attempt would fail once or twice, although each has its own rows. Turns only save that work: transactions stay
- * serializable, so no one has to wait for long.
+ * Lines up this node's commands for a queue of the store (`WriteOptions.queue`). Only the first waits in the database, so the
+ * others hold no connection, and commands outside the queue don't wait behind them.
  */
 import type { Clock } from "#base/clock.ts";
 
-/** After this, a command runs whether it's its turn or not. */
-export const waitMsMax = 8_000;
+/** After this long at the front, a command no longer holds up the next. */
+export const frontMsMax = 2_000;
 
 export class Turns {
   readonly #clock: Clock;
-  /** By name: resolves when the last in that line is done. */
-  readonly #lines = new Map<string, Promise<unknown>>();
+  /** By name: resolves when the last in that line has left it. */
+  readonly #lines = new Map<string, Promise<void>>();
   readonly #callers = new Set<string>();
 
   constructor(clock: Clock) {
     this.#clock = clock;
   }
 
-  /** Runs `work` after those in `line`. A caller has one place at most, so that no one can fill a line. */
-  async take<T>(line: string, caller: string, work: () => Promise<T>): Promise<T> {
-    if (this.#callers.has(caller)) return work();
-    const [turn, done] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
-    const cancel = this.#clock.after(waitMsMax, turn.resolve);
-    void Promise.resolve(this.#lines.get(line)).then(() => turn.resolve());
-    this.#lines.set(line, done.promise);
+  /**
+   * Runs `work` after those in `line`. It calls `leave` once it has its turn in the store. A caller has one place at most, so
+   * that no one can fill a line.
+   */
+  async take<T>(line: string, caller: string, work: (leave: () => void) => Promise<T>): Promise<T> {
+    if (this.#callers.has(caller)) return work(() => {});
+    const before = this.#lines.get(line);
+    const { promise: hasLeft, resolve: leave } = Promise.withResolvers<void>();
+    this.#lines.set(line, hasLeft);
     this.#callers.add(caller);
+    await before;
+    const cancel = this.#clock.after(frontMsMax, leave);
     try {
-      await turn.promise;
-      return await work();
+      return await work(leave);
     } finally {
       cancel();
       this.#callers.delete(caller);
-      done.resolve();
+      leave();
     }
   }
 }

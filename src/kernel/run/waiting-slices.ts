@@ -42,7 +42,7 @@ export function waitForTables(all: readonly Slice[]): WaitingSlices {
 export function storeFollowedBy(store: Store, { run }: WaitingSlices): Store {
   return withAccess(store, {
     read: (work, options) => store.read((database) => run(database, () => work(database)), options),
-    write: (work) => store.write((tx) => run(tx.database, () => work(tx))),
+    write: (work, options) => store.write((tx) => run(tx.database, () => work(tx)), options),
   });
 }
 

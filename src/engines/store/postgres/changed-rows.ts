@@ -78,12 +78,13 @@ export function notingChanges(run: RunQuery, idColumns: IdColumns, changed: Chan
     const overwritten = columns.filter((column) => overwrites(node, column));
     const rowsBefore = overwritten.length === 0 ? undefined : selectRowsBefore(node, target);
     if (rowsBefore === null || writesInWithClause(node)) changed.add(null);
-    const before =
-      rowsBefore == null ? [] : (await run(selecting(overwritten, alias, rowsBefore, query))).rows;
-
     const added = columns.map((column) => `"${alias}"."${column}" as "${addedPrefix}${column}"`).join(", ");
     const clause = added === "" ? "" : `${node.returning === undefined ? " returning" : ","} ${added}`;
-    const result = await run({ ...query, sql: query.sql + clause });
+    // They run in this order, in one round trip.
+    const [{ rows: before }, result] = await Promise.all([
+      rowsBefore == null ? { rows: [] } : run(selecting(overwritten, alias, rowsBefore, query)),
+      run({ ...query, sql: query.sql + clause }),
+    ]);
     if (result.rowCount === 0) return result;
     const keys = [table];
     for (const column of columns) {
@@ -95,6 +96,11 @@ export function notingChanges(run: RunQuery, idColumns: IdColumns, changed: Chan
     changed.add(keys);
     return node.returning === undefined ? { ...result, rows: [] } : result;
   };
+}
+
+/** The only table that a statement changes. Null if we can't tell. */
+export function writtenTable(node: OperationNode): string | null {
+  return isWrite(node) && !writesInWithClause(node) ? (targetOf(node)?.table ?? null) : null;
 }
 
 function isWrite(node: OperationNode): node is Write {

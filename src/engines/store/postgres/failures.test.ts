@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, type TestContext, test } from "node:test";
 import { ManualClock } from "#base/clock.ts";
-import { DatabaseDown, OutcomeUnknown, Unavailable } from "#engines/errors.ts";
+import { Busy, DatabaseDown, OutcomeUnknown, Unavailable } from "#engines/errors.ts";
 import type { Changes } from "../changes.ts";
 import {
   addMark,
@@ -96,7 +96,7 @@ describe("a database in trouble", { timeout: 60_000 }, () => {
       pool.options.connectionTimeoutMillis = 1;
       await assert.rejects(
         withClient(pool, async () => {}),
-        unavailable(/All connections to the database are busy/),
+        (error) => error instanceof Busy && /All connections to the database are busy/.test(error.message),
       );
     });
     await pool.end();

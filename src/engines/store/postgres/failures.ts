@@ -4,7 +4,7 @@
  * balancer it comes from.
  */
 import pg from "pg";
-import { DatabaseDown, OutcomeUnknown, Unavailable } from "#engines/errors.ts";
+import { Busy, DatabaseDown, OutcomeUnknown, Unavailable } from "#engines/errors.ts";
 import { movingMessage } from "../move/departure.ts";
 
 /** One connection broke while it was in use. That needn't be an outage, so it's logged like any other failure. */
@@ -55,7 +55,7 @@ export function failureToBegin(cause: unknown): Unavailable {
     hasCode(cause, /^53300$/) ||
     /^(timeout exceeded when trying|no more connections|query_wait_timeout)/.test(message)
   )
-    return new Unavailable(allBusy, { retryAfterMs: 2_000, cause });
+    return new Busy(allBusy, { retryAfterMs: 2_000, cause });
   if (hasCode(cause, /^(0A000|25006|55000)$/)) return notPrimary(cause);
   return new DatabaseDown(unreachable, { retryAfterMs: 2_000, cause });
 }
@@ -89,6 +89,8 @@ export function unknownCommit(cause: unknown): OutcomeUnknown {
 export function toStoreError(error: unknown): unknown {
   if (error instanceof Unavailable) return error;
   if (isConnectionLoss(error)) return new ConnectionLost(unreachable, { retryAfterMs: 2_000, cause: error });
+  if (hasCode(error, /^(55P03|40)/))
+    return new Busy("The database is busy with other changes to the same data.", { cause: error });
   const reason = temporary.find(([pattern]) => hasCode(error, pattern));
   return reason === undefined ? error : new Unavailable(reason[1], { retryAfterMs: reason[2], cause: error });
 }
@@ -102,7 +104,6 @@ const temporary: readonly (readonly [pattern: RegExp, message: string, retryAfte
   [/^53100$/, "The database's disk is full. Nothing can be changed until there is space.", 30_000],
   [/^53/, "The database has run out of memory or connections.", 5_000],
   [/^57/, "This took longer than the database allows.", 5_000],
-  [/^(55P03|40)/, "The database is busy with other changes to the same data.", 1_000],
   [/^25006$/, "The database is read-only right now, so nothing can be changed.", 5_000],
   [/^58/, "The database's machine has a problem. See its log.", 30_000],
 ];

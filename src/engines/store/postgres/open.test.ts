@@ -5,7 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import pg from "pg";
 import { ManualClock } from "#base/clock.ts";
 import { asCaller } from "#engines/caller.ts";
-import { Unavailable } from "#engines/errors.ts";
+import { Busy } from "#engines/errors.ts";
 import { eventLogCompleteTo, type Migration } from "../port.ts";
 import { eventsNamed, loggedEvents } from "../testing/event-table.ts";
 import { createTestDatabase, nextTimeline } from "../testing/postgres-cluster.ts";
@@ -134,7 +134,7 @@ test("a conflict is retried even when the command answers with another error, an
         throw new Error("hidden", { cause });
       });
   });
-  await assert.rejects(losing, (error) => error instanceof Unavailable && error.retryAfterMs > 0);
+  await assert.rejects(losing, (error) => error instanceof Busy && error.retryAfterMs > 0);
   assert.equal(runs, commandAttemptsMax);
   assert.deepEqual(await positions(store), [commandAttemptsMax]);
 });
@@ -168,7 +168,7 @@ test("what waits for a database that is too busy is bounded", async (t) => {
   const second = store.write(async () => "done");
   await assert.rejects(
     store.write(async () => {}),
-    Unavailable,
+    Busy,
   );
   hold.open();
   await first;

@@ -5,10 +5,10 @@
 
 import type pg from "pg";
 import type { Clock } from "#base/clock.ts";
-import { OutcomeUnknown, Unavailable } from "#engines/errors.ts";
+import { Busy, OutcomeUnknown, Unavailable } from "#engines/errors.ts";
 import type { Changes } from "../changes.ts";
 import { eventTable } from "../event-log.ts";
-import type { Answer, Database, ReadOptions, Store, WriteTransaction } from "../port.ts";
+import type { Answer, Database, ReadOptions, Store, WriteOptions, WriteTransaction } from "../port.ts";
 import { type ChangeBus, createAnnouncements } from "./announcements.ts";
 import { ChangeLog } from "./change-log.ts";
 import { ChangeSet, type IdColumns, readIdColumns } from "./changed-rows.ts";
@@ -126,7 +126,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
   /** Counts the call toward its limit. */
   async function counted<T>(kind: "writes" | "reads", run: () => Promise<T>): Promise<T> {
     if (closing !== null) throw new Unavailable("The store is closing.");
-    if (counts[kind] >= queueMax) throw new Unavailable("Too many requests are waiting for the database.");
+    if (counts[kind] >= queueMax) throw new Busy("Too many requests are waiting for the database.");
     counts[kind] += 1;
     try {
       return await tracked(run());
@@ -135,7 +135,10 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
     }
   }
 
-  async function write<T>(work: (tx: WriteTransaction) => Promise<T>): Promise<Answer<T>> {
+  async function write<T>(
+    work: (tx: WriteTransaction) => Promise<T>,
+    { queue = null }: WriteOptions,
+  ): Promise<Answer<T>> {
     let changed = new ChangeSet();
     const attempt = async (client: pg.PoolClient) => {
       changed = new ChangeSet();
@@ -144,6 +147,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
         migrations: applied,
         idColumns,
         changed,
+        queue,
         position: server.sql.position,
       });
     };
@@ -290,7 +294,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
       return primary?.history ?? server.history;
     },
     giveWay: () => starvation.giveWay(),
-    write: (work) => counted("writes", () => write(work)),
+    write: (work, wanted = {}) => counted("writes", () => write(work, wanted)),
     read: (work, wanted = {}) =>
       counted("reads", () =>
         read(work, wanted).catch((error: unknown) => Promise.reject(toStoreError(error))),

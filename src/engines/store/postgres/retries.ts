@@ -1,6 +1,6 @@
 /** Runs a transaction again if that can help: after a conflict or a migration, and while the database is gone for a moment. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { Unavailable } from "#engines/errors.ts";
+import { Busy } from "#engines/errors.ts";
 import { hasCode, isConflict, isUnreachable, toStoreError } from "./failures.ts";
 import { isOutdatedStatement } from "./prepared-statements.ts";
 
@@ -33,7 +33,7 @@ export class Retries {
         const isRace = hasCode(error, /^23505$/) && ++duplicates <= duplicatesMax;
         if (isRace || isConflict(error) || isOutdatedStatement(error)) {
           if (++conflicts === commandAttemptsMax)
-            throw new Unavailable("Too many people are changing the same data at the same time.", {
+            throw new Busy("Too many people are changing the same data at the same time.", {
               cause: error,
             });
           this.conflicts += 1;

@@ -16,6 +16,8 @@ import { clientDatabase } from "./dialect.ts";
 import { insertPendingEvents } from "./event-sequencer.ts";
 import { failureToBegin, hasCode, isConflict, isConnectionLoss, unknownCommit } from "./failures.ts";
 import { isOutdatedStatement, statementRunner } from "./prepared-statements.ts";
+import { waitForTurn } from "./queues.ts";
+import { RepeatedReads } from "./repeated-reads.ts";
 
 /** Limits on what one command or read may ask of the database. */
 const commandStatementMsMax = 10_000;
@@ -25,11 +27,10 @@ const idleMsMax = 10_000;
 /** A pooler that has no free connection lets BEGIN wait. */
 const beginMsMax = 10_000;
 
-/**
- * Serializable, so that a command sees and changes rows as if it ran alone, like on SQLite. Without sequential scans,
- * the predicate locks stay on index pages, so that commands on different rows do not conflict.
- */
-const beginCommand = `begin isolation level serializable; set local enable_seqscan = off;
+/** A command sees and changes rows as if it ran alone, like on SQLite. */
+const beginCommand = "begin isolation level serializable";
+/** Without sequential scans, the predicate locks stay on index pages, so that commands on distant rows do not conflict. */
+const commandSettings = `set local enable_seqscan = off;
   set local statement_timeout = ${commandStatementMsMax}; set local lock_timeout = ${commandLockMsMax};
   set local idle_in_transaction_session_timeout = ${idleMsMax}`;
 
@@ -38,6 +39,7 @@ export interface CommandOptions {
   readonly idColumns: IdColumns;
   /** Gets what the command changes, also if it fails in the end. */
   readonly changed: ChangeSet;
+  readonly queue: string | null;
   /** SQL for the primary's position. */
   readonly position: string;
 }
@@ -58,8 +60,8 @@ export async function runCommand<T>(
   /** The error that makes this attempt fail, even if the work has replaced it with another. */
   let fatal: unknown = null;
   let isOpen = true;
-  await queryEach(client, beginCommand, beginMsMax).catch(cannotBegin);
-  const run = await statementRunner(client, "command");
+  const run = await statementRunner(client, "command").catch(cannotBegin);
+  await begin(client, options.queue).catch(cannotBegin);
   const send = async (sql: string, values?: readonly unknown[]) => {
     sendTogether(client);
     try {
@@ -79,8 +81,9 @@ export async function runCommand<T>(
     send(sql, values).catch((error: unknown) => {
       fatal ??= error;
     });
+  const reads = new RepeatedReads(({ sql, parameters }) => query(sql, parameters));
   const database = clientDatabase(
-    notingChanges(({ sql, parameters }) => query(sql, parameters), options.idColumns, options.changed),
+    notingChanges(reads.run, options.idColumns, options.changed),
     options.migrations,
   );
   let hasEvents = false;
@@ -98,6 +101,7 @@ export async function runCommand<T>(
         void sendAhead(`release savepoint ${savepoint}`);
         return value;
       } catch (error) {
+        reads.forget();
         if (fatal === null) await query(`rollback to savepoint ${savepoint}; release savepoint ${savepoint}`);
         throw error;
       }
@@ -112,6 +116,7 @@ export async function runCommand<T>(
   try {
     value = await work(tx).finally(() => {
       isOpen = false;
+      reads.forget();
     });
     if (fatal !== null) throw fatal;
   } catch (error) {
@@ -128,6 +133,15 @@ export async function runCommand<T>(
   if (position === null && fatal !== null) throw fatal;
   assert(position !== null, "a command hid a database error; nothing was changed");
   return { value, position, hasEvents };
+}
+
+async function begin(client: pg.PoolClient, queue: string | null): Promise<void> {
+  const send = (first: string) => queryEach(client, `${first}; ${commandSettings}`, beginMsMax);
+  if (queue === null) await send(beginCommand);
+  else
+    await send(`${beginCommand}; ${waitForTurn(queue)}`).catch((error: unknown) =>
+      hasCode(error, /^55P03$/) ? send(`rollback; ${beginCommand}`) : Promise.reject(error),
+    );
 }
 
 /** Null if a statement had failed, so that nothing was committed. */

@@ -75,3 +75,11 @@ export async function until(isTrue: () => boolean | Promise<boolean>, between = 
     await sleep(5);
   }
 }
+
+/** Whether a command is waiting in the database for its turn in a queue. */
+export async function isWaitingForTurn(database: TestDatabase): Promise<boolean> {
+  const { rowCount } = await database.query(
+    "select from pg_stat_activity where datname = current_database() and wait_event = 'relation'",
+  );
+  return rowCount === 1;
+}

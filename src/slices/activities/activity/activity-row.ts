@@ -4,7 +4,14 @@ import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { courseRowFrom } from "#slices/courses/api.ts";
 import type { ActivityRow } from "../tables.ts";
-import { activitiesIn, insertActivity, removeActivity, saveActivity, withActivities } from "./rows.ts";
+import {
+  activitiesIn,
+  anyActivitiesById,
+  insertActivity,
+  joinActivities,
+  removeActivity,
+  saveActivity,
+} from "./rows.ts";
 
 type WithId = { readonly id: string; readonly course_id: string };
 
@@ -26,8 +33,11 @@ export function activityRows<Tables>() {
     /** The rows among `ids`, oldest first. */
     async function byIds(database: Database, ids: readonly string[]): Promise<Row[]> {
       if (ids.length === 0) return [];
-      const rows = await select(database).where("id", "in", ids).orderBy("id").execute();
-      return withActivities(database, rows as Own[]);
+      const [rows, activities] = await Promise.all([
+        select(database).where("id", "in", ids).orderBy("id").execute(),
+        anyActivitiesById(database, ids),
+      ]);
+      return joinActivities(rows as Own[], activities);
     }
 
     return {

@@ -76,6 +76,15 @@ export async function withActivities<Row extends { readonly id: string }>(
     database,
     rows.map(({ id }) => id),
   );
+  return joinActivities(rows, activities, inTrash);
+}
+
+/** The same for activities that are loaded already. */
+export function joinActivities<Row extends { readonly id: string }>(
+  rows: readonly Row[],
+  activities: ReadonlyMap<string, ActivityRow>,
+  inTrash = false,
+): (Row & ActivityRow)[] {
   return rows.flatMap((row) => {
     const activity = activities.get(row.id);
     return activity !== undefined && (inTrash || activity.deleted_at === null) ? { ...row, ...activity } : [];

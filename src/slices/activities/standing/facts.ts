@@ -52,15 +52,14 @@ export async function recordFacts(
   const activity = ids.length === 0 ? undefined : (await anyActivitiesById(tx, [activityId])).get(activityId);
   if (activity === undefined) return;
   const db = tablesOf<ActivitiesTables>(tx);
-  const rows = await factsTable(tx)
-    .selectAll()
-    .where("activity_id", "=", activityId)
-    .where("owner_id", "in", ids)
-    .execute();
+  const [rows, derived] = await Promise.all([
+    factsTable(tx).selectAll().where("activity_id", "=", activityId).where("owner_id", "in", ids).execute(),
+    derive(tx, source, activity, ids),
+  ]);
   // 0.4 stored points after their late deduction, so replacing its facts changes no score.
   const hasHistory = activity.update_cursor === null || activity.facts_cursor === null;
   const stale = new Map(rows.map((row) => [row.owner_id, { ...row }]));
-  for (const row of await derive(tx, source, activity, ids)) {
+  for (const row of derived) {
     const { activity_id, owner_id, course_id: _, ...columns } = row;
     const before = stale.get(owner_id);
     stale.delete(owner_id);

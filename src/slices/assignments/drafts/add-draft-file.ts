@@ -17,6 +17,7 @@ export const addDraftFile = operation({
   summary: "Adds a file to your draft.",
   kind: "command",
   priority: "high",
+  queue: "submissions",
   accepts: "blob",
   input: z.strictObject({ assignmentId: assignmentIdField, uploadId: uploadIdField }),
   output: Draft,

@@ -71,7 +71,13 @@ export function requireDraftVersion(row: SubmissionDraftsTable | undefined, vers
 }
 
 /** Saves the draft's text, or only records that its files have changed. */
-export async function touchDraft(
+export const touchDraft: typeof writeDraft = async (step, submitter, ...change) => {
+  await writeDraft(step, submitter, ...change);
+  await recordWork(step.tx, submitter.assignment.id, [submitter.owner.key]);
+};
+
+/** Like `touchDraft`, but leaves `recordWork` to the caller. */
+export async function writeDraft(
   { tx, now }: Pick<CommandContext<AssignmentsTables, unknown, unknown>, "tx" | "now">,
   { assignment, owner }: SubmissionContext,
   personId: string,
@@ -90,7 +96,6 @@ export async function touchDraft(
     })
     .onConflict((conflict) => conflict.columns(["assignment_id", "owner_key"]).doUpdateSet(changes))
     .execute();
-  await recordWork(tx, assignment.id, [owner.key]);
 }
 
 /** The files that a student is about to submit. */

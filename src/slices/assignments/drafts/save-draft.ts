@@ -6,7 +6,7 @@ import { assignmentIdField } from "../schema.ts";
 import { Draft, draftVersionField, textAnswerField } from "../submissions/submission-schema.ts";
 import { loadSubmissionContext, openRefusals, requireOpen } from "../submissions/submitting.ts";
 import { operation } from "../tables.ts";
-import { draftOf, draftRow, requireDraftVersion, touchDraft } from "./drafts.ts";
+import { draftOf, draftRow, requireDraftVersion, touchDraft, writeDraft } from "./drafts.ts";
 
 /** Saves the text of a draft. The version protects changes from another window or device. */
 export const saveDraft = operation({
@@ -14,6 +14,8 @@ export const saveDraft = operation({
   summary: "Saves the text of your draft.",
   kind: "command",
   priority: "high",
+  // Later saves only change the draft's own row, and a class sends too many of them for one queue.
+  queue: ({ version }) => (version === 0 ? "submissions" : null),
   input: z.strictObject({
     assignmentId: assignmentIdField,
     text: textAnswerField,
@@ -36,7 +38,9 @@ export const saveDraft = operation({
       throw new Refusal("no_text", "This assignment accepts only files, no text.");
     const row = await draftRow(tx, submitter);
     requireDraftVersion(row, input.version);
-    await touchDraft({ tx, now }, submitter, personId, row, input.text);
+    // The student's standing only says whether there is a text.
+    const save = Boolean(row?.text) === Boolean(input.text) ? writeDraft : touchDraft;
+    await save({ tx, now }, submitter, personId, row, input.text);
     return draftOf(tx, submitter);
   },
 });

@@ -7,17 +7,13 @@ import { gradesSharingLateDays, requireCostSeen, seenCostFields } from "#slices/
 import { audienceOfWork, submitsAssignment } from "../policy.ts";
 import { signerOf } from "../receipts/signing.ts";
 import { assignmentIdField } from "../schema.ts";
+import { recordWork } from "../submissions/facts.ts";
 import { nextAttempt } from "../submissions/next-attempt.ts";
 import { draftVersionField, SubmissionReceipt, textAnswerField } from "../submissions/submission-schema.ts";
-import {
-  loadSubmissionContext,
-  requireOpen,
-  submitRefusals,
-  takeAttempt,
-} from "../submissions/submitting.ts";
+import { addAttempt, loadSubmissionContext, requireOpen, submitRefusals } from "../submissions/submitting.ts";
 import { type AssignmentsTable, operation, type SubmissionDraftFilesTable } from "../tables.ts";
 import { requireAccepted } from "./accepted-files.ts";
-import { draftFiles, draftRow, filesInDraft, requireDraftVersion, touchDraft } from "./drafts.ts";
+import { draftFiles, draftRow, filesInDraft, requireDraftVersion, writeDraft } from "./drafts.ts";
 
 /**
  * Submits the draft as the next attempt and empties it. The version is the one on the screen, so a double click or
@@ -28,6 +24,7 @@ export const submitDraft = operation({
   summary: "Submits your draft, and returns a signed receipt with hashes of the files and text.",
   kind: "command",
   priority: "high",
+  queue: "submissions",
   input: z.strictObject({
     assignmentId: assignmentIdField,
     version: draftVersionField,
@@ -63,7 +60,7 @@ export const submitDraft = operation({
   async handle({ input, found, actor, tx, now: sentAt, newId, random, emit, blobs, facts, slices }) {
     const { personId } = personOf(actor);
     const submitter = await loadSubmissionContext(tx, found.row, personId);
-    const row = await draftRow(tx, submitter);
+    const [row, files] = await Promise.all([draftRow(tx, submitter), filesInDraft(tx, submitter)]);
     // This call may have waited, and a later one may have changed the draft.
     const now = Math.max(sentAt, row?.updated_at ?? 0);
     requireOpen(submitter, now);
@@ -71,16 +68,16 @@ export const submitDraft = operation({
     const wasSaved =
       row?.text === input.savingText && Boolean(row?.text) && row?.version === input.version + 1;
     if (!wasSaved) requireDraftVersion(row, input.version);
-    const files = await filesInDraft(tx, submitter);
     const written = input.text ?? row?.text ?? "";
     const text = written.trim() === "" ? null : written;
     requireWork(submitter.assignment, files, text);
     await requireCostSeen({ database: tx, actor, now, slices }, nextAttempt(tx, submitter, personId), input);
     const context = { tx, now, newId, random, emit, blobs, slices };
     const work = { files, text, queuedAt: input.queuedAt };
-    const receipt = await takeAttempt(context, submitter, personId, work, facts.sign);
+    const { receipt, changedIds } = await addAttempt(context, submitter, personId, work, facts.sign);
     await draftFiles.remove({ tx, blobs }, files);
-    await touchDraft({ tx, now }, submitter, personId, row, "");
+    await writeDraft({ tx, now }, submitter, personId, row, "");
+    await recordWork(tx, found.row.id, [...changedIds, submitter.owner.key]);
     return receipt;
   },
 });

@@ -136,18 +136,18 @@ export async function partsOf(
       join.onRef("grades.submission_id", "=", "submissions.id").onRef("grades.attempt", "=", "made.attempt"),
     )
     .select(["grades.student_id as studentId", "needs_regrading", ...gradeColumns]);
-  const parts = [
-    ...(await own.$if(isSome, (each) => each.where("submissions.student_id", "in", ids)).execute()),
-    ...(await shared.$if(isSome, (each) => each.where("submission_members.student_id", "in", ids)).execute()),
-  ];
-  const grades = await graded
-    .where("grades.assignment_id", "in", assignmentIds)
-    .$if(isSome, (each) => each.where("grades.student_id", "in", ids))
-    // One student's grades are found by their course. Otherwise SQLite would read the whole class's.
-    .$if(ids.length === 1, (each) => each.where("grades.course_id", "in", ["", ...courseIds]))
-    .execute();
+  const [ownParts, sharedParts, grades] = await Promise.all([
+    own.$if(isSome, (each) => each.where("submissions.student_id", "in", ids)).execute(),
+    shared.$if(isSome, (each) => each.where("submission_members.student_id", "in", ids)).execute(),
+    graded
+      .where("grades.assignment_id", "in", assignmentIds)
+      .$if(isSome, (each) => each.where("grades.student_id", "in", ids))
+      // One student's grades are found by their course. Otherwise SQLite would read the whole class's.
+      .$if(ids.length === 1, (each) => each.where("grades.course_id", "in", ["", ...courseIds]))
+      .execute(),
+  ]);
   const work = new Map(
-    parts
+    [...ownParts, ...sharedParts]
       .sort((one, other) => one.ownAttempt - other.ownAttempt)
       .map((part) => [gradeKey(part.submissionId, part.studentId), ungradedPart(part)]),
   );

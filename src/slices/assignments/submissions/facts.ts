@@ -67,12 +67,12 @@ export const assignmentFacts: FactSource = async (database, activity, ownerIds) 
       .select("owner_key")
       .where("assignment_id", "=", id)
       .where("owner_key", "in", ownerIds);
-  const drafts = [
-    ...(await ownersIn("submission_drafts").where("text", "<>", "").execute()),
-    ...(await ownersIn("submission_draft_files").execute()),
-  ];
-  const drafting = new Set(drafts.map((row) => row.owner_key));
-  const counted = await workThatCounts(db, { assignments: [id], studentIds: ownerIds });
+  const [texts, files, counted] = await Promise.all([
+    ownersIn("submission_drafts").where("text", "<>", "").execute(),
+    ownersIn("submission_draft_files").execute(),
+    workThatCounts(db, { assignments: [id], studentIds: ownerIds }),
+  ]);
+  const drafting = new Set([...texts, ...files].map((row) => row.owner_key));
   const factsOfWork = await loadFactsOfWork(db, activity, [...counted.values()]);
   return ownerIds.map((ownerId) => {
     const work = counted.get(gradeKey(id, ownerId));

@@ -47,10 +47,12 @@ export async function hasSeenOthersWork(
   const since = isAllowed ? extension.updated_at : 0;
 
   const seen = db.selectFrom("seen_work").select("seen_at").where("assignment_id", "=", id);
-  const reviews = await seen.where("student_id", "in", owner.memberIds).execute();
+  const [reviews, periodsOf] = await Promise.all([
+    seen.where("student_id", "in", owner.memberIds).execute(),
+    loadEnrollmentPeriods(db, { courseIds: [courseId], personIds: owner.memberIds }),
+  ]);
   if (!assignment.allows_revision && reviews.some(({ seen_at }) => seen_at >= since)) return true;
 
-  const periodsOf = await loadEnrollmentPeriods(db, { courseIds: [courseId], personIds: owner.memberIds });
   for (const { until, taught } of owner.memberIds.flatMap((each) => periodsOf(courseId, each).absences))
     if (taught && until >= since && (await hadWork(db, id, until, "!=", owner.key))) return true;
 

@@ -111,17 +111,28 @@ export interface Work {
 }
 
 /** Makes `work` the next attempt. The caller has checked the content; this checks whether it can be submitted now. */
-export async function takeAttempt(
+export async function takeAttempt(...attempt: Parameters<typeof addAttempt>): Promise<SubmissionReceipt> {
+  const [{ tx }] = attempt;
+  const { receipt, changedIds } = await addAttempt(...attempt);
+  await recordWork(tx, receipt.assignmentId, changedIds);
+  return receipt;
+}
+
+/** Like `takeAttempt`, but the caller calls `recordWork` for the `changedIds`. */
+export async function addAttempt(
   { tx, now, newId, random, emit, blobs, slices }: Context,
   submitter: SubmissionContext,
   personId: string,
   { files, text, queuedAt, staff }: Work,
   sign: Sign,
-): Promise<SubmissionReceipt> {
+): Promise<{ readonly receipt: SubmissionReceipt; readonly changedIds: readonly string[] }> {
   const { assignment, owner, dates } = submitter;
   if (staff === undefined) requireOpen(submitter, now);
   const { personId: submittedBy, receivedAt } = staff ?? { personId, receivedAt: now };
-  const earlier = await submissionOf(tx, assignment.id, owner);
+  const [earlier, pseudonymKey] = await Promise.all([
+    submissionOf(tx, assignment.id, owner),
+    pseudonymKeyOf(tx, assignment.id),
+  ]);
   const state = earlier === undefined ? null : await stateOf(tx, earlier);
   const allowance = await allowanceOf({ database: tx, slices }, submitter, earlier);
   const next = submit(state, { ...allowance, ...(staff && { attemptsMax: null, mayFollowGrade: true }) });
@@ -206,7 +217,6 @@ export async function takeAttempt(
       )
       .execute();
   }
-  await recordWork(tx, assignment.id, part?.changedIds ?? [personId]);
   emit(submissionReceived, {
     assignmentId: assignment.id,
     courseId: assignment.course_id,
@@ -214,10 +224,10 @@ export async function takeAttempt(
     studentId: personId,
     studentIds: owner.groupId === null ? [personId] : [...owner.memberIds],
     attempt,
-    hidesNames: (await pseudonymKeyOf(tx, assignment.id)) !== null,
+    hidesNames: pseudonymKey !== null,
     sawReceipt: staff === undefined && queuedAt === undefined,
   });
-  return {
+  const shown = {
     submissionId,
     assignmentId: assignment.id,
     attempt,
@@ -230,6 +240,7 @@ export async function takeAttempt(
     textSha256: textFacts?.sha256 ?? null,
     receipt,
   };
+  return { receipt: shown, changedIds: part?.changedIds ?? [personId] };
 }
 
 const noFile: FileColumns = { file_name: "", media_type: "", bytes: 0, sha256: "" };

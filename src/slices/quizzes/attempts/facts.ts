@@ -25,23 +25,18 @@ export const quizFacts: FactSource = async (database, activity, studentIds) => {
     .orderBy("id")
     .execute();
   const submittedIds = attempts.flatMap(({ id, submitted_at }) => (submitted_at === null ? [] : id));
-  const quiz =
-    submittedIds.length === 0
-      ? undefined
-      : await db
-          .selectFrom("quizzes")
-          .select("grade_method")
-          .where("id", "=", activity.id)
-          .executeTakeFirst();
-  const byHand =
+  const [quiz, byHand = []] =
     submittedIds.length === 0
       ? []
-      : await db
-          .selectFrom("quiz_answers")
-          .select(({ fn }) => ["student_id", fn.max("graded_at").as("at")])
-          .where("attempt_id", "in", submittedIds)
-          .groupBy("student_id")
-          .execute();
+      : await Promise.all([
+          db.selectFrom("quizzes").select("grade_method").where("id", "=", activity.id).executeTakeFirst(),
+          db
+            .selectFrom("quiz_answers")
+            .select(({ fn }) => ["student_id", fn.max("graded_at").as("at")])
+            .where("attempt_id", "in", submittedIds)
+            .groupBy("student_id")
+            .execute(),
+        ]);
   const gradedAt = new Map(byHand.map((row) => [row.student_id, Number(row.at ?? 0)]));
   return [...Map.groupBy(attempts, (row) => row.student_id)].map(([studentId, own]) => {
     const submitted = own.filter((row) => row.submitted_at !== null);

@@ -130,8 +130,10 @@ async function requireStartable(
   quiz: QuizzesTable,
   { studentId, now }: { readonly studentId: string; readonly now: number },
 ) {
-  const rules = await loadRules(db, quiz, studentId);
-  const earlier = await attemptsOf(db, quiz.id, studentId);
+  const [rules, earlier] = await Promise.all([
+    loadRules(db, quiz, studentId),
+    attemptsOf(db, quiz.id, studentId),
+  ]);
   const running = earlier.find((attempt) => isRunning(attempt, rules, now));
   const obstacle = running === undefined ? obstacleOf(rules, earlier.length, now) : null;
   if (obstacle !== null) throw new Refusal(obstacle, messages[obstacle], { kind: "failed_precondition" });
