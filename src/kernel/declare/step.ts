@@ -51,6 +51,8 @@ export interface StepDependencies {
   readonly causedBy?: string | null;
   /** The person whom histories name for what the steps change. */
   readonly personId?: string | undefined;
+  /** For steps that several nodes may take together. See `WriteOptions`. */
+  readonly queue?: string;
 }
 
 /** When a transaction's work happens, and the person whose command or job it is. */
@@ -113,7 +115,7 @@ export async function takeStep<Tables, Result>(
 
 /** The steps of one job. `check` runs first in each transaction, and throws if the job is no longer ours. */
 export function stepsOf<Tables>(
-  { store, clock, random, causedBy = null, personId }: StepDependencies,
+  { store, clock, random, causedBy = null, personId, queue = null }: StepDependencies,
   check: (database: Database) => Promise<void> = async () => {},
 ): Steps<Tables> {
   const nextId = createIdSource(random);
@@ -122,10 +124,13 @@ export function stepsOf<Tables>(
       return (await store.read((database) => work(tablesOf<Tables>(database)))).value;
     },
     async write(work) {
-      const { value } = await store.write(async (transaction) => {
-        await check(transaction.database);
-        return takeStep(transaction, { clock, random, nextId, causedBy, personId }, work);
-      });
+      const { value } = await store.write(
+        async (transaction) => {
+          await check(transaction.database);
+          return takeStep(transaction, { clock, random, nextId, causedBy, personId }, work);
+        },
+        { queue },
+      );
       return value;
     },
   };

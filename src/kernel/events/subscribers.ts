@@ -168,26 +168,29 @@ function clusterStep(
     const mine = events.filter((event) => wanted.has(event.type));
     if (mine.length > 0 || last.position - position >= silentEventsMax) {
       chunk = 1;
-      const { value: taken } = await store.write(async (transaction) => {
-        const { database } = transaction;
-        // Another node may have been faster. Then continue from its position.
-        if ((await subscriberPosition(database, subscriber.name)) !== position) return false;
-        const now = clock.now();
-        const newId = (): string => nextId(now);
-        for (const event of mine) {
-          await subscriber.take({
-            database,
-            slices: services.slices,
-            event,
-            now,
-            newId,
-            enqueue: (type, input) => enqueueJob(database, { id: newId(), type, input, now }),
-            inStep: (work) => takeStep(transaction, { ...options, nextId }, work),
-          });
-        }
-        await setSubscriberPosition(database, subscriber.name, last.position);
-        return true;
-      });
+      const { value: taken } = await store.write(
+        async (transaction) => {
+          const { database } = transaction;
+          // Another node may have been faster. Then continue from its position.
+          if ((await subscriberPosition(database, subscriber.name)) !== position) return false;
+          const now = clock.now();
+          const newId = (): string => nextId(now);
+          for (const event of mine) {
+            await subscriber.take({
+              database,
+              slices: services.slices,
+              event,
+              now,
+              newId,
+              enqueue: (type, input) => enqueueJob(database, { id: newId(), type, input, now }),
+              inStep: (work) => takeStep(transaction, { ...options, nextId }, work),
+            });
+          }
+          await setSubscriberPosition(database, subscriber.name, last.position);
+          return true;
+        },
+        { queue: subscriber.name },
+      );
       chunk = clusterChunkMax;
       if (!taken) return 0;
       known = last.position;

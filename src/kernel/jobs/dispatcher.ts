@@ -144,7 +144,7 @@ export function createDispatcher({ store, clock, random, jobs, nodeId, log }: Di
 
   return async (request) => {
     if (request.kind === "claim") {
-      const { value, position } = await store.write((tx) => claim(tx, request));
+      const { value, position } = await store.write((tx) => claim(tx, request), { queue: "job claims" });
       for (const { id: jobId, name: job, worker: from } of value.taken)
         log("info", "took over a job", { event: "job-taken-over", jobId, job, from });
       return { claims: value.claims, isLost: false, position };

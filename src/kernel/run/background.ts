@@ -186,12 +186,10 @@ function oncePerInstant(schedule: Schedule): Schedule {
 }
 
 function scheduled(slice: Slice, dependencies: StepDependencies, services: Services): readonly Schedule[] {
-  const steps = stepsOf<never>(dependencies);
-  return (slice.schedules ?? []).map(({ name, everyMs, run }) => ({
-    name,
-    everyMs,
-    run: (now) => run({ now, services, ...steps } as never),
-  }));
+  return (slice.schedules ?? []).map(({ name, everyMs, run }) => {
+    const steps = stepsOf<never>({ ...dependencies, queue: name });
+    return { name, everyMs, run: (now) => run({ now, services, ...steps } as never) };
+  });
 }
 
 function nodeSchedulesOf(

@@ -13,6 +13,7 @@ export const markNotificationsRead = operation({
   name: "notifications.markNotificationsRead",
   summary: "Marks notifications as read: selected ones, all, or those about something you've read.",
   kind: "command",
+  queue: "notifications",
   input: z.strictObject({
     notificationIds: z
       .array(notificationIdField)

@@ -1,6 +1,6 @@
 /** What a whole class sends together, on two nodes with PostgreSQL: no conflicts, and few round trips. */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { after, before, type TestContext, test } from "node:test";
 import pg from "pg";
 import { slices } from "#app/slices.ts";
 import { ManualClock } from "#base/clock.ts";
@@ -22,7 +22,7 @@ const commands: readonly (readonly [operation: string, roundTripsMax: number, in
   ["assignments.saveDraft", 15, { version: 0, text: "Twice" }],
   ["assignments.saveDraft", 13, { version: 1, text: "Twice a day" }],
   ["assignments.submitDraft", 22, { version: 2, text: "Twice a day." }],
-  ["quizzes.startAttempt", 18, {}],
+  ["quizzes.startAttempt", 19, {}],
   ["quizzes.saveAnswer", 12, { position: 0, sequence: 1, response: { text: "Mars" } }],
   ["quizzes.submitAttempt", 17, {}],
 ];
@@ -85,23 +85,36 @@ async function addWork() {
   };
 }
 
-test("two students who send the same command to different nodes don't conflict", async () => {
+type Statement = string | pg.QueryConfig;
+type Send = () => Promise<unknown>;
+
+/** Lets `around` see every statement. It must send them in their order. */
+function intercept(t: TestContext, around: (client: pg.Client, sql: string, send: Send) => Promise<unknown>) {
+  const query: (this: pg.Client, ...all: [Statement]) => Promise<unknown> = pg.Client.prototype.query;
+  t.mock.method(pg.Client.prototype, "query", function (this: pg.Client, ...all: [Statement]) {
+    return around(this, typeof all[0] === "string" ? all[0] : all[0].text, () => query.apply(this, all));
+  });
+}
+
+test("two students who send the same command to different nodes don't conflict", async (t) => {
   const send = await addWork();
   const conflicts = () => Object.values(nodes).map(({ store }) => store.status().figures.conflicts_total);
+  // The worst order: both have read before either writes.
+  let mayWrite = gate();
+  const writers = new Set<pg.Client>();
+  intercept(t, (client, sql, send) => {
+    if (/^(insert into|update) "/.test(sql)) writers.add(client);
+    return writers.has(client) ? mayWrite.opened.then(send) : send();
+  });
   for (const [operation, , input] of commands) {
     const earlier = conflicts();
-    const [hasWorked, mayCommit] = [gate(), gate()];
-    let haveBothWorked = false;
-    nodes.student.hooks.beforeCommit = () => Promise.resolve(hasWorked.open()).then(() => mayCommit.opened);
-    nodes.classmate.hooks.beforeCommit = async () => {
-      haveBothWorked = true;
-      await mayCommit.opened;
-    };
+    mayWrite = gate();
+    writers.clear();
     const first = send("student", operation, input);
-    await hasWorked.opened;
+    await until(() => writers.size === 1);
     const second = send("classmate", operation, input);
-    await until(async () => haveBothWorked || (await isWaitingForTurn(database)));
-    mayCommit.open();
+    await until(async () => writers.size === 2 || (await isWaitingForTurn(database)));
+    mayWrite.open();
     await Promise.all([first, second]);
     assert.deepEqual(conflicts(), earlier, operation);
   }
@@ -124,17 +137,15 @@ test("each command takes few round trips", async (t) => {
   const send = await addWork();
   const unanswered = new Map<pg.Client, number>();
   let roundTrips = 0;
-  const query: (this: pg.Client, config: pg.QueryConfig) => Promise<unknown> = pg.Client.prototype.query;
-  t.mock.method(pg.Client.prototype, "query", function (this: pg.Client, config: pg.QueryConfig) {
-    const add = (count: number) => unanswered.set(this, (unanswered.get(this) ?? 0) + count);
-    if (!unanswered.get(this)) roundTrips += 1;
+  intercept(t, (client, _sql, send) => {
+    const add = (count: number) => unanswered.set(client, (unanswered.get(client) ?? 0) + count);
+    if (!unanswered.get(client)) roundTrips += 1;
     add(1);
-    return query.call(this, config).finally(() => add(-1));
+    return send().finally(() => add(-1));
   });
   for (const [operation, roundTripsMax, input] of commands) {
     roundTrips = 0;
     await send("student", operation, input);
-    t.diagnostic(`${operation}: ${roundTrips}`);
-    assert.ok(roundTrips <= roundTripsMax + 100, `${operation} took ${roundTrips} round trips`);
+    assert.ok(roundTrips <= roundTripsMax, `${operation} took ${roundTrips} round trips`);
   }
 });

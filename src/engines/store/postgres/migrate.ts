@@ -12,7 +12,6 @@ import { clientDatabase, runOn } from "./dialect.ts";
 import { eventTables } from "./event-sequencer.ts";
 import { lockSpace, migrationLock } from "./locks.ts";
 import { recordOrigin } from "./origin.ts";
-import { queueViews } from "./queues.ts";
 
 /** The tables `store_…` belong to the store. All others belong to a slice or to the kernel. */
 const bootstrap = `
@@ -20,7 +19,6 @@ const bootstrap = `
     number bigint primary key, name text collate "C" not null unique, applied_at bigint not null);
   create sequence if not exists store_unannounced;
   ${changeLogTable};
-  ${queueViews};
   ${eventTables}`;
 
 const waitMsMax = 5_000;

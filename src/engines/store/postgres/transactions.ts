@@ -16,7 +16,7 @@ import { clientDatabase } from "./dialect.ts";
 import { insertPendingEvents } from "./event-sequencer.ts";
 import { failureToBegin, hasCode, isConflict, isConnectionLoss, unknownCommit } from "./failures.ts";
 import { isOutdatedStatement, statementRunner } from "./prepared-statements.ts";
-import { waitForTurn } from "./queues.ts";
+import { beginInTurn } from "./queues.ts";
 import { RepeatedReads } from "./repeated-reads.ts";
 
 /** Limits on what one command or read may ask of the database. */
@@ -27,10 +27,13 @@ const idleMsMax = 10_000;
 /** A pooler that has no free connection lets BEGIN wait. */
 const beginMsMax = 10_000;
 
-/** A command sees and changes rows as if it ran alone, like on SQLite. */
-const beginCommand = "begin isolation level serializable";
-/** Without sequential scans, the predicate locks stay on index pages, so that commands on distant rows do not conflict. */
-const commandSettings = `set local enable_seqscan = off;
+/**
+ * Serializable, so that a command sees and changes rows as if it ran alone, like on SQLite. Without sequential scans,
+ * the predicate locks stay on index pages, so that commands on distant rows do not conflict.
+ */
+const beginCommand = (
+  first: string,
+) => `begin isolation level serializable; ${first}; set local enable_seqscan = off;
   set local statement_timeout = ${commandStatementMsMax}; set local lock_timeout = ${commandLockMsMax};
   set local idle_in_transaction_session_timeout = ${idleMsMax}`;
 
@@ -61,7 +64,8 @@ export async function runCommand<T>(
   let fatal: unknown = null;
   let isOpen = true;
   const run = await statementRunner(client, "command").catch(cannotBegin);
-  await begin(client, options.queue).catch(cannotBegin);
+  const begin = (first = "") => queryEach(client, beginCommand(first), beginMsMax);
+  await (options.queue === null ? begin() : beginInTurn(client, options.queue, begin)).catch(cannotBegin);
   const send = async (sql: string, values?: readonly unknown[]) => {
     sendTogether(client);
     try {
@@ -133,15 +137,6 @@ export async function runCommand<T>(
   if (position === null && fatal !== null) throw fatal;
   assert(position !== null, "a command hid a database error; nothing was changed");
   return { value, position, hasEvents };
-}
-
-async function begin(client: pg.PoolClient, queue: string | null): Promise<void> {
-  const send = (first: string) => queryEach(client, `${first}; ${commandSettings}`, beginMsMax);
-  if (queue === null) await send(beginCommand);
-  else
-    await send(`${beginCommand}; ${waitForTurn(queue)}`).catch((error: unknown) =>
-      hasCode(error, /^55P03$/) ? send(`rollback; ${beginCommand}`) : Promise.reject(error),
-    );
 }
 
 /** Null if a statement had failed, so that nothing was committed. */
