@@ -52,7 +52,7 @@ export interface StepDependencies {
   /** The person whom histories name for what the steps change. */
   readonly personId?: string | undefined;
   /** For steps that several nodes may take together. See `WriteOptions`. */
-  readonly queue?: string;
+  readonly queue?: string | null;
 }
 
 /** When a transaction's work happens, and the person whose command or job it is. */

@@ -47,7 +47,7 @@ test("a command in a queue waits for the one on another node, and sees what that
   );
 });
 
-test("a frozen command doesn't stop its queue, and both still count", async (t) => {
+test("a frozen command doesn't stop its queue, and both still count (long)", async (t) => {
   const { store } = await openOne(t);
   const [hasAdded, mayCommit] = [gate(), gate()];
   const frozen = addNext(store, "marks", () => Promise.resolve(hasAdded.open()).then(() => mayCommit.opened));
