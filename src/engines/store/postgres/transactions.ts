@@ -16,6 +16,8 @@ import { clientDatabase } from "./dialect.ts";
 import { insertPendingEvents } from "./event-sequencer.ts";
 import { failureToBegin, hasCode, isConflict, isConnectionLoss, unknownCommit } from "./failures.ts";
 import { isOutdatedStatement, statementRunner } from "./prepared-statements.ts";
+import { beginInTurn } from "./queues.ts";
+import { RepeatedReads } from "./repeated-reads.ts";
 
 /** Limits on what one command or read may ask of the database. */
 const commandStatementMsMax = 10_000;
@@ -27,9 +29,11 @@ const beginMsMax = 10_000;
 
 /**
  * Serializable, so that a command sees and changes rows as if it ran alone, like on SQLite. Without sequential scans,
- * the predicate locks stay on index pages, so that commands on different rows do not conflict.
+ * the predicate locks stay on index pages, so that commands on distant rows do not conflict.
  */
-const beginCommand = `begin isolation level serializable; set local enable_seqscan = off;
+const beginCommand = (
+  first: string,
+) => `begin isolation level serializable; ${first}; set local enable_seqscan = off;
   set local statement_timeout = ${commandStatementMsMax}; set local lock_timeout = ${commandLockMsMax};
   set local idle_in_transaction_session_timeout = ${idleMsMax}`;
 
@@ -38,6 +42,7 @@ export interface CommandOptions {
   readonly idColumns: IdColumns;
   /** Gets what the command changes, also if it fails in the end. */
   readonly changed: ChangeSet;
+  readonly queue: string | null;
   /** SQL for the primary's position. */
   readonly position: string;
 }
@@ -58,8 +63,9 @@ export async function runCommand<T>(
   /** The error that makes this attempt fail, even if the work has replaced it with another. */
   let fatal: unknown = null;
   let isOpen = true;
-  await queryEach(client, beginCommand, beginMsMax).catch(cannotBegin);
-  const run = await statementRunner(client, "command");
+  const run = await statementRunner(client, "command").catch(cannotBegin);
+  const begin = (first = "") => queryEach(client, beginCommand(first), beginMsMax);
+  await (options.queue === null ? begin() : beginInTurn(client, options.queue, begin)).catch(cannotBegin);
   const send = async (sql: string, values?: readonly unknown[]) => {
     sendTogether(client);
     try {
@@ -79,8 +85,9 @@ export async function runCommand<T>(
     send(sql, values).catch((error: unknown) => {
       fatal ??= error;
     });
+  const reads = new RepeatedReads(({ sql, parameters }) => query(sql, parameters));
   const database = clientDatabase(
-    notingChanges(({ sql, parameters }) => query(sql, parameters), options.idColumns, options.changed),
+    notingChanges(reads.run, options.idColumns, options.changed),
     options.migrations,
   );
   let hasEvents = false;
@@ -98,6 +105,7 @@ export async function runCommand<T>(
         void sendAhead(`release savepoint ${savepoint}`);
         return value;
       } catch (error) {
+        reads.forget();
         if (fatal === null) await query(`rollback to savepoint ${savepoint}; release savepoint ${savepoint}`);
         throw error;
       }
@@ -112,6 +120,7 @@ export async function runCommand<T>(
   try {
     value = await work(tx).finally(() => {
       isOpen = false;
+      reads.forget();
     });
     if (fatal !== null) throw fatal;
   } catch (error) {
