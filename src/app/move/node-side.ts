@@ -1,14 +1,17 @@
 /** What a node does for a move: it records changes on request, and never runs a school that is only partly there. */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import type { JsonValue } from "#base/json.ts";
 import type { Blobs } from "#engines/blobs/port.ts";
 import { Unavailable } from "#engines/errors.ts";
+import { touches } from "#engines/store/changes.ts";
 import { type Departure, type Move, MoveRefused } from "#engines/store/move/departure.ts";
-import { readMove } from "#engines/store/move/move-table.ts";
+import { moveTable, readMove } from "#engines/store/move/move-table.ts";
 import type { Store } from "#engines/store/port.ts";
 import type { Log } from "#kernel/declare/log.ts";
+import { createWorkLoop, restMsMax } from "#kernel/run/work-loop.ts";
 import { askRunningNode } from "../control-socket.ts";
 
 const arrivalPollMs = 250;
@@ -77,19 +80,31 @@ export async function untilSchoolIsHere(store: Store, isInCluster: boolean, log:
  * Calls `onMoved` once the school runs somewhere else, or if this node started just before a move into its database.
  * Returns a function that stops watching.
  */
-export function watchForDeparture(store: Store, clock: Clock, onMoved: (why: string) => void): () => void {
-  let isWatching = true;
-  let cancel = clock.after(departurePollMs, () => void look());
-  async function look(): Promise<void> {
-    // The store reports its own problems.
-    const move = await readMove(store).catch(() => null);
-    if (move?.state === "moved") onMoved(`the school has moved to ${move.place}`);
-    else if (move?.state === "arriving")
-      onMoved(`a school is arriving from ${move.place}, so start this node again`);
-    else if (isWatching) cancel = clock.after(departurePollMs, () => void look());
-  }
+export function watchForDeparture(
+  store: Store,
+  clock: Clock,
+  onMoved: (why: string) => void,
+): () => Promise<void> {
+  const loop = createWorkLoop({
+    clock,
+    async step() {
+      // The store reports its own problems.
+      const move = await readMove(store).catch(() => undefined);
+      if (move?.state === "moved") onMoved(`the school has moved to ${move.place}`);
+      else if (move?.state === "arriving")
+        onMoved(`a school is arriving from ${move.place}, so start this node again`);
+      // On PostgreSQL, the command that moves a school writes to the database itself, and no node hears of it.
+      return store.engine === "sqlite" && move !== undefined ? restMsMax : departurePollMs;
+    },
+    failed: () => {},
+  });
+  // Not immediately, so that the command gets its answer and the other nodes get the commit.
+  const unsubscribe = store.onChange(
+    (changes) => touches(changes, moveTable) && loop.lookWithin(departurePollMs),
+  );
+  loop.start();
   return () => {
-    isWatching = false;
-    cancel();
+    unsubscribe();
+    return loop.close();
   };
 }

@@ -38,6 +38,7 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
   const { folder, clock = systemClock, questionMsMax = 3_000 } = options;
   const file = join(folder, indexFileName);
   const waiting = new Set<() => void>();
+  const listeners = new Set<() => void>();
   let knownPosition = -1;
   const limiter = createLimiter({
     atOnceMax: 1,
@@ -52,6 +53,11 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
   const writer = indexThread<IndexWriter>({ file, does: "writes" });
   const reader = indexThread<IndexReader>({ file, does: "reads" });
   const write: Far<IndexWriter> = async (name, ...values) => guarded(() => writer.call(name, values));
+  const change: Far<IndexWriter> = async (name, ...values) => {
+    const result = await write(name, ...values);
+    for (const listener of listeners) listener();
+    return result;
+  };
 
   /**
    * If a search is not answered in time, its thread is stopped. The next search starts a new one. Each waits for its turn
@@ -144,7 +150,7 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
       await write("startOver", version);
     },
     async apply(changes, upTo) {
-      await write("apply", changes, upTo);
+      await change("apply", changes, upTo);
       if (upTo !== null) reached(upTo);
     },
     reaches: (position, msMax) =>
@@ -161,6 +167,10 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
         waiting.add(look);
         look();
       }),
+    onChange(listener) {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
     search: (question) => ask("search", question),
     sources: (question) => ask("sources", question),
     rank: (question) => whenLoaded(() => ask("rank", question)),
@@ -174,9 +184,9 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
     corrections: (words) => ask("corrections", words),
     nextFile: (now, queue = "waiting") => write("nextFile", now, queue),
     beginFile: (queued) => write("beginFile", queued),
-    copyFile: (queued) => write("copyFile", queued),
-    addFileEntries: (queued, entries) => write("addFileEntries", queued, entries),
-    settleFile: (queued, outcome) => write("settleFile", queued, outcome),
+    copyFile: (queued) => change("copyFile", queued),
+    addFileEntries: (queued, entries) => change("addFileEntries", queued, entries),
+    settleFile: (queued, outcome) => change("settleFile", queued, outcome),
     status: () => write("status"),
     async close() {
       if (closed) return;

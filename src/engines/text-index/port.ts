@@ -222,6 +222,8 @@ export interface TextIndex {
   apply(changes: readonly SourceChange[], upTo: number | null): Promise<void>;
   /** Waits up to `msMax` for the index to reach `position`. Returns whether it has. */
   reaches(position: number, msMax: number): Promise<boolean>;
+  /** Calls `listener` when there may be new files to read or texts to embed. Only in the process that owns the index. */
+  onChange(listener: () => void): () => void;
   search(question: TextQuestion): Promise<Hits>;
   /** The sources of these audiences and kinds, so that the caller can check them before a search. */
   sources(question: Pick<TextQuestion, "audiences" | "kinds" | "limit">): Promise<readonly Source[]>;

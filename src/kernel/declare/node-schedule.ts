@@ -1,4 +1,6 @@
 /** Scheduled work of a slice on every node, for the node's own files. */
+import type { Rest } from "./rest.ts";
+import type { Services } from "./services.ts";
 import type { NodeDependencies } from "./subscriber.ts";
 
 export interface NodeScheduleRun extends NodeDependencies {
@@ -13,6 +15,8 @@ export interface NodeSchedule {
   readonly name: string;
   /** How long to wait when there is nothing more to do. */
   readonly everyMs: number;
-  /** Does part of the work. Returns whether there is more to do now. */
-  run(run: NodeScheduleRun): Promise<boolean>;
+  /** Does part of the work. Returns whether there is more to do now, or a rest. */
+  run(run: NodeScheduleRun): Promise<boolean | Rest>;
+  /** Listens for changes outside the store that end a rest. Returns a function that stops listening. */
+  readonly onChange?: (services: Services, listener: () => void) => () => void;
 }

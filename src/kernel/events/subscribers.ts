@@ -16,7 +16,7 @@ import type { Services } from "../declare/services.ts";
 import { takeStep } from "../declare/step.ts";
 import type { ClusterSubscriber, LocalSubscriber, Subscriber } from "../declare/subscriber.ts";
 import { enqueueJob } from "../jobs/job-queue.ts";
-import { createWorkLoop } from "../run/work-loop.ts";
+import { createWorkLoop, restMsMax } from "../run/work-loop.ts";
 import { readEvents } from "./event-log.ts";
 import {
   eventLogEnd,
@@ -51,7 +51,7 @@ const clusterChunkMax = 64;
 const localChunkMax = 512;
 /** A subscriber with rare events still saves its position this often, so that old events can be trimmed. */
 export const silentEventsMax = 1_024;
-/** How often to look without a signal, in case another node's commit went unnoticed. */
+/** How soon a subscriber passes events that it doesn't want, and how often we look for a commit that went unnoticed. */
 const restMs = 10_000;
 
 export function createSubscribers(options: SubscribersOptions): Subscribers {
@@ -61,7 +61,7 @@ export function createSubscribers(options: SubscribersOptions): Subscribers {
   assert(!names.includes(trimmedMark), `no subscriber is called ${trimmedMark}`);
   /**
    * On PostgreSQL, every node runs the subscribers of the cluster. Each is left to the node that took its last events, and
-   * the others only look at their regular times. One that then finds events takes over.
+   * the others only look after `restMs`. One that then finds events takes over.
    */
   const leftToOthers = new Set<Subscriber>();
   const loops = subscribers.map((subscriber) =>
@@ -79,7 +79,7 @@ export function createSubscribers(options: SubscribersOptions): Subscribers {
         }),
     }),
   );
-  // One look for all finds out whose events have come. The others pass them at their next regular look.
+  // One look for all finds out whose events have come. The others pass them later.
   const wanted = subscribers.map((subscriber) =>
     subscriber.where !== "once" && subscriber.pass !== undefined
       ? null
@@ -102,6 +102,7 @@ export function createSubscribers(options: SubscribersOptions): Subscribers {
       for (const [at, subscriber] of subscribers.entries()) {
         const hasNews = value.events?.some(({ type }) => wanted[at]?.has(type) ?? true) ?? true;
         if (hasNews && !leftToOthers.has(subscriber)) loops[at]?.wake();
+        else loops[at]?.lookWithin(restMs);
       }
       return restMs;
     },
@@ -164,7 +165,7 @@ function clusterStep(
     if (known !== null && known !== position && store.engine === "postgres") leftToOthers.add(subscriber);
     known = position;
     const last = events.at(-1);
-    if (last === undefined) return restMs;
+    if (last === undefined) return restMsMax;
     const mine = events.filter((event) => wanted.has(event.type));
     if (mine.length > 0 || last.position - position >= silentEventsMax) {
       chunk = 1;

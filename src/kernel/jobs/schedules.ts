@@ -2,18 +2,29 @@
  * Scheduled work, such as trimming: some runs once in the cluster, on the leader, and some on each node for its own
  * files. With PostgreSQL every node does all of it, so each part must be safe to repeat, and small enough that commands
  * don't wait.
+ *
+ * A schedule that rests is woken by commits to the tables that it has read. It still waits `everyMs` between two runs,
+ * so a busy node runs it no more often than a timer would.
  */
 import { assert } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
+import { handleOver } from "#engines/store/handle.ts";
+import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
 import type { Log } from "../declare/log.ts";
-import { createWorkLoop } from "../run/work-loop.ts";
+import type { Rest } from "../declare/rest.ts";
+import { onSameSnapshot } from "../reads/same-snapshot.ts";
+import { createWorkLoop, restMsUntil } from "../run/work-loop.ts";
+
+type Read = <Result>(work: (database: Database) => Promise<Result>) => Promise<Result>;
 
 export interface Schedule {
   readonly name: string;
   /** How long to wait when there is nothing more to do. */
   readonly everyMs: number;
-  /** Does part of the work. Returns true if there is more to do now, or a number of milliseconds to wait. */
-  readonly run: (now: number) => Promise<boolean | number>;
+  /** Does part of the work. Returns true if there is more to do now, a number of milliseconds to wait, or a rest. */
+  readonly run: (now: number, read: Read) => Promise<boolean | number | Rest>;
+  /** Listens for changes outside the store that end a rest. Returns a function that stops listening. */
+  readonly onChange?: (listener: () => void) => (() => void) | undefined;
 }
 
 export interface Schedules {
@@ -24,37 +35,86 @@ export interface Schedules {
   close(): Promise<void>;
 }
 
-export function createSchedules({
-  schedules,
-  clock,
-  log,
-}: {
-  readonly schedules: readonly Schedule[];
+interface Dependencies {
+  readonly store: Pick<Store, "read" | "onChange">;
   readonly clock: Clock;
   readonly log: Log;
-}): Schedules {
-  const loops = schedules.map(({ name, everyMs, run }) => {
-    assert(everyMs > 0, `the schedule ${name} rests between its runs`);
-    return createWorkLoop({
-      clock,
-      step: async () => {
-        const next = await run(clock.now());
-        if (typeof next === "number") return next;
-        return next ? 0 : everyMs;
-      },
-      failed: (error, retryInMs) =>
-        log("error", "a schedule failed", { schedule: name, retryInMs, err: error }),
-    });
-  });
+}
+
+export function createSchedules({
+  schedules,
+  ...dependencies
+}: Dependencies & { readonly schedules: readonly Schedule[] }): Schedules {
+  const all = schedules.map((schedule) => loopOf(schedule, dependencies));
+  const subscriptions: ((() => void) | undefined)[] = [];
   return {
     start() {
-      for (const loop of loops) loop.start();
+      subscriptions.push(
+        dependencies.store.onChange((changes) => {
+          // The other keys name rows.
+          const tables = changes?.filter((key) => !key.includes("."));
+          for (const { words, changed } of all)
+            if (tables?.some((name) => words.has(name)) ?? true) changed();
+        }),
+        ...all.map(({ schedule, changed }) => schedule.onChange?.(changed)),
+      );
+      for (const { loop } of all) loop.start();
     },
     async settle() {
-      await Promise.all(loops.map((loop) => loop.settle()));
+      await Promise.all(all.map(({ loop }) => loop.settle()));
     },
     async close() {
-      await Promise.all(loops.map((loop) => loop.close()));
+      for (const unsubscribe of subscriptions.splice(0)) unsubscribe?.();
+      await Promise.all(all.map(({ loop }) => loop.close()));
     },
   };
+}
+
+function loopOf(schedule: Schedule, { store, clock, log }: Dependencies) {
+  const { name, everyMs, run } = schedule;
+  assert(everyMs > 0, `the schedule ${name} rests between its runs`);
+  /** The words in all SQL that it has read with. The names of its tables are among them. */
+  const words = new Set<string>();
+  let hasChanged = false;
+  let restsSince: number | null = null;
+  const read: Read = async (work) =>
+    (await store.read((snapshot) => work(notingWords(snapshot, words)))).value;
+  const loop = createWorkLoop({
+    clock,
+    async step() {
+      [hasChanged, restsSince] = [false, null];
+      const wordsBefore = words.size;
+      const next = await run(clock.now(), read);
+      if (typeof next === "number") return next;
+      if (typeof next === "boolean") return next ? 0 : everyMs;
+      // If it has read a table for the first time, we may have ignored a commit that its snapshot didn't have.
+      if (hasChanged || words.size > wordsBefore) return everyMs;
+      restsSince = clock.monotonic();
+      return restMsUntil(next.until, clock, everyMs);
+    },
+    failed: (error, retryInMs) =>
+      log("error", "a schedule failed", { schedule: name, retryInMs, err: error }),
+  });
+  function changed(): void {
+    hasChanged = true;
+    if (restsSince === null) return;
+    // At least a millisecond, so that the command's answer is sent first.
+    loop.lookWithin(Math.max(1, restsSince + everyMs - clock.monotonic()));
+    restsSince = null;
+  }
+  return { schedule, loop, words, changed };
+}
+
+function notingWords(snapshot: Database, words: Set<string>): Database {
+  const db = tablesOf(snapshot);
+  const executor = db.getExecutor();
+  const handle = handleOver(
+    executor,
+    () => db.introspection,
+    (query) => {
+      for (const word of query.sql.match(/[a-z]\w*/g) ?? []) words.add(word);
+      return executor.executeQuery(query);
+    },
+  );
+  return onSameSnapshot(snapshot, handle);
 }

@@ -9,7 +9,7 @@ import type { EventLogTables } from "../events/event-log-tables.ts";
 import { endedJobRetentionMs } from "../run/trim.ts";
 import { findJob } from "./job-admin.ts";
 import { enqueueJob } from "./job-queue.ts";
-import { endLease } from "./leases.ts";
+import { endLease, runningJobs } from "./leases.ts";
 
 const discardedMax = 64;
 const discardReason = "On hold since the school was restored, and not sent.";
@@ -38,6 +38,34 @@ export function createScheduler(
       periods.set(job, period);
     }
   };
+}
+
+/**
+ * When a worker that has looked at `lookedAt` has something to do again without a commit: a job is due, a lease ends or
+ * a period begins. Milliseconds UTC.
+ */
+export async function nextWorkAt(
+  { store }: StepDependencies,
+  jobs: readonly Job[],
+  lookedAt: number,
+): Promise<number> {
+  const { value: first } = await store.read(async (database) => ({
+    running: await runningJobs(database),
+    waiting: await tablesOf<EventLogTables>(database)
+      .selectFrom("jobs")
+      .select("due_at")
+      .where("state", "=", "waiting")
+      .orderBy("due_at")
+      .limit(1)
+      .executeTakeFirst(),
+  }));
+  return Math.min(
+    first.waiting?.due_at ?? Infinity,
+    ...first.running.map((row) => row.lease_until ?? 0),
+    ...jobs.flatMap(({ everyMs }) =>
+      everyMs === undefined ? [] : lookedAt - (lookedAt % everyMs) + everyMs,
+    ),
+  );
 }
 
 /** Discards the jobs that were held while a restored school was closed. A few per transaction. */

@@ -19,14 +19,14 @@ import type { Services } from "../declare/services.ts";
 import type { StepDependencies } from "../declare/step.ts";
 import type { EventLogTables } from "../events/event-log-tables.ts";
 import type { CallQueue } from "../run/call-queue.ts";
-import { createWorkLoop } from "../run/work-loop.ts";
+import { createWorkLoop, restMsUntil } from "../run/work-loop.ts";
 import { Attempt, type AttemptOptions } from "./attempt.ts";
 import { createDispatcher } from "./dispatcher.ts";
 import { isAbandoned, runningJobs } from "./leases.ts";
 import type { Claim, ClaimRequest } from "./messages.ts";
 import { dispatchOnLeader } from "./remote.ts";
 import type { JobHost } from "./run-job.ts";
-import { createScheduler, discardHeld } from "./upkeep.ts";
+import { createScheduler, discardHeld, nextWorkAt } from "./upkeep.ts";
 
 export interface WorkerOptions extends StepDependencies {
   readonly jobs: readonly Job[];
@@ -44,7 +44,7 @@ export interface WorkerOptions extends StepDependencies {
   readonly callQueue?: Pick<CallQueue, "isOverloaded">;
 }
 
-/** How often to look without a commit, because jobs also become due and leases end as time passes. */
+/** How often to look without a commit while a job is due that this node can't start, such as a paused one. */
 const restMs = 1_000;
 /** An overloaded node still starts jobs this often, because some send mail that people are waiting for. */
 const overloadRestMs = 10_000;
@@ -91,12 +91,17 @@ export function createWorker(options: WorkerOptions): Background {
   const loop = createWorkLoop({
     clock,
     async step() {
-      if (options.callQueue?.isOverloaded() && clock.monotonic() - lookedAt < overloadRestMs) return restMs;
+      const sinceLookMs = clock.monotonic() - lookedAt;
+      if (options.callQueue?.isOverloaded() && sinceLookMs < overloadRestMs) return restMs;
       lookedAt = clock.monotonic();
+      const startedAt = clock.now();
       try {
         const hasClaimed = jobs.size > 0 && (await claim());
         isWaitingForLeader = false;
-        return hasClaimed ? 0 : restMs;
+        if (hasClaimed) return 0;
+        // While commits keep waking the worker, asking how long it can rest would only add work.
+        if (sinceLookMs < restMs) return restMs;
+        return restMsUntil(await nextWorkAt(options, options.jobs, startedAt), clock, restMs);
       } catch (err) {
         // An election, or a leader with the previous version. Growing delays would keep jobs waiting afterwards.
         if (!(err instanceof Unavailable)) throw err;
@@ -206,7 +211,7 @@ export function createWorker(options: WorkerOptions): Background {
 }
 
 /**
- * The kinds of jobs of which one is due. It runs every second, and stops at the first of each kind. A subquery
+ * The kinds of jobs of which one is due. It runs often, and stops at the first of each kind. A subquery
  * of its own for each kind would take PostgreSQL far longer to plan than to run.
  */
 function dueQuery(jobs: readonly Job[]) {

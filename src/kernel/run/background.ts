@@ -85,6 +85,7 @@ export async function clusterWork({
             .flatMap((slice) => scheduled(slice, { store, clock, random }, services))
             .map((schedule) => (schedule.everyMs < cleanUpEveryMsMin ? schedule : oncePerInstant(schedule))),
         ],
+        store,
         clock,
         log,
       });
@@ -142,8 +143,9 @@ export function nodeWork({
       ...(blobs.shared === undefined ? fileCare({ store, blobs, log }) : []),
       oldTextRemoval(store),
       ...(dependencies.group == null ? [] : [keepFilesSchedule({ store, blobs, clock })]),
-      ...slices.flatMap((slice) => nodeSchedulesOf(slice, { store, services, signal: closing.signal })),
+      ...slices.flatMap((slice) => nodeSchedulesOf(slice, { services, signal: closing.signal })),
     ],
+    store,
     clock,
     log,
   });
@@ -177,8 +179,8 @@ function oncePerInstant(schedule: Schedule): Schedule {
   let doneAt: number | null = null;
   return {
     ...schedule,
-    async run(now) {
-      const next = now === doneAt ? false : await schedule.run(now);
+    async run(now, read) {
+      const next = now === doneAt ? false : await schedule.run(now, read);
       doneAt = next === false ? now : null;
       return next;
     },
@@ -186,26 +188,23 @@ function oncePerInstant(schedule: Schedule): Schedule {
 }
 
 function scheduled(slice: Slice, dependencies: StepDependencies, services: Services): readonly Schedule[] {
-  const steps = stepsOf<never>(dependencies);
+  const { write } = stepsOf<never>(dependencies);
   return (slice.schedules ?? []).map(({ name, everyMs, run }) => ({
     name,
     everyMs,
-    run: (now) => run({ now, services, ...steps } as never),
+    run: (now, read) => run({ now, services, read, write } as never),
   }));
 }
 
 function nodeSchedulesOf(
   { nodeSchedules = [] }: Slice,
-  {
-    store,
-    services,
-    signal,
-  }: Pick<KernelDependencies, "store"> & Pick<NodeScheduleRun, "services" | "signal">,
+  { services, signal }: Pick<NodeScheduleRun, "services" | "signal">,
 ): readonly Schedule[] {
-  return nodeSchedules.map(({ name, everyMs, run }) => ({
+  return nodeSchedules.map(({ name, everyMs, run, onChange }) => ({
     name,
     everyMs,
-    run: (now) => run({ now, services, signal, read: async (work) => (await store.read(work)).value }),
+    run: (now, read) => run({ now, services, signal, read }),
+    onChange: (listener) => onChange?.(services, listener),
   }));
 }
 

@@ -40,7 +40,12 @@ async function setUp(t: TestContext, engine: TestEngine) {
   const store = await engine.open(t, { clock, migrations: migrationsOf([]) });
   const logged: string[] = [];
   const log = (_level: string, line: string) => logged.push(line);
-  const schedules = createSchedules({ schedules: [trimSchedule(store, [subscriber], [print])], clock, log });
+  const schedules = createSchedules({
+    schedules: [trimSchedule(store, [subscriber], [print])],
+    store,
+    clock,
+    log,
+  });
   t.after(() => schedules.close());
   return {
     store,

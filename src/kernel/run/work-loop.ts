@@ -4,6 +4,7 @@
  */
 
 import type { Clock } from "#base/clock.ts";
+import { minuteMs } from "#base/time-units.ts";
 import { asCaller, background } from "#engines/caller.ts";
 import { DatabaseDown } from "#engines/errors.ts";
 import { counter } from "#engines/telemetry/measurements.ts";
@@ -22,6 +23,8 @@ export interface WorkLoop {
   start(): void;
   /** Signals that there may be something to do. Does nothing before the start. */
   wake(): void;
+  /** The same, but the step can wait this long. It's never put off, so a flood of signals causes one step in that time. */
+  lookWithin(delayMs: number): void;
   /** Runs until there is nothing more to do, or a step fails. If the loop wasn't started, nothing runs afterwards. */
   settle(): Promise<void>;
   /** Stops after the current step. */
@@ -35,6 +38,13 @@ const countFailure = counter(
 
 const retryMsMin = 1_000;
 export const retryMsMax = 60_000;
+/** A loop that waits for a signal still looks this often, because the machine's clock can be set. */
+export const restMsMax = minuteMs;
+
+/** How long a loop can wait if it has no work before `instant` (milliseconds UTC), and a signal for anything new. */
+export function restMsUntil(instant: number, clock: Clock, restMsMin: number): number {
+  return Math.max(restMsMin, Math.min(instant - clock.now(), restMsMax));
+}
 
 export function createWorkLoop({ clock, step, failed }: WorkLoopOptions): WorkLoop {
   let running: Promise<void> | null = null;
@@ -43,11 +53,25 @@ export function createWorkLoop({ clock, step, failed }: WorkLoopOptions): WorkLo
   let closed = false;
   let failures = 0;
   let cancelTimer = (): void => {};
+  /** When the next step starts at the latest, on the monotonic clock. */
+  let nextAt = Infinity;
+
+  function lookWithin(delayMs: number): void {
+    const at = clock.monotonic() + delayMs;
+    if (!isStarted || closed || at >= nextAt) return;
+    cancelTimer();
+    [nextAt, cancelTimer] = [at, clock.after(delayMs, run)];
+  }
+
+  function forgetTimer(): void {
+    cancelTimer();
+    nextAt = Infinity;
+  }
 
   async function work(): Promise<void> {
-    cancelTimer();
     do {
       woken = false;
+      forgetTimer();
       let delayMs: number;
       try {
         delayMs = await step();
@@ -61,9 +85,10 @@ export function createWorkLoop({ clock, step, failed }: WorkLoopOptions): WorkLo
         }
         // Signals also wait for the retry, so that a failing step doesn't run all the time.
         woken = false;
+        forgetTimer();
       }
       if (delayMs === 0) woken = true;
-      else if (isStarted && !closed && !woken) cancelTimer = clock.after(delayMs, run);
+      else if (!woken) lookWithin(delayMs);
     } while (woken && !closed);
   }
 
@@ -73,6 +98,8 @@ export function createWorkLoop({ clock, step, failed }: WorkLoopOptions): WorkLo
     // Someone's command may have woken the loop, but the work isn't theirs.
     running = untraced(() => asCaller(background, work)).finally(() => {
       running = null;
+      // A signal can come between the last step and this.
+      if (woken) run();
     });
   }
 
@@ -85,6 +112,9 @@ export function createWorkLoop({ clock, step, failed }: WorkLoopOptions): WorkLo
       if (!isStarted) return;
       // After a failure, only the timer tries again.
       if (failures === 0 || running !== null) run();
+    },
+    lookWithin(delayMs) {
+      if (failures === 0 || running !== null) lookWithin(delayMs);
     },
     async settle() {
       run();

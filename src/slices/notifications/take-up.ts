@@ -5,6 +5,7 @@
  */
 
 import { minuteMs } from "#base/time-units.ts";
+import { restUntilDue } from "#kernel/declare/rest.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { budgetOf } from "./budget.ts";
 import { nextDigest } from "./mail-time.ts";
@@ -41,7 +42,7 @@ export const mailNotifications = schedule({
         .execute(),
     );
     for (const { person_id } of due) await write((step) => takeUp(step, person_id));
-    return due.length > 0;
+    return due.length > 0 || restUntilDue(read, "notifications", "mail_at");
   },
 });
 

@@ -5,11 +5,14 @@ import type { SearchEngines } from "./rank.ts";
 
 /** Less than a second of work. Then it's the next course's or author's turn, or the node can stop. */
 const textsAtOnce = 12;
+/** The embedder doesn't announce that it works again, or that an admin has chosen another model. */
+const modelCheckMs = 10_000;
 
 export const embedPassages: NodeSchedule = {
   name: "search.embedPassages",
   everyMs: 1_000,
-  run: ({ services }) => embedNext(services),
+  run: async ({ services, now }) => (await embedNext(services)) || { until: now + modelCheckMs },
+  onChange: ({ textIndex }, listener) => textIndex.onChange(listener),
 };
 
 /** Embeds a few texts. Returns false if there were none, or the model doesn't work. */

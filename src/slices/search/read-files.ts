@@ -11,6 +11,7 @@ import { Unavailable } from "#engines/errors.ts";
 import type { FileOutcome, FileQueue, IndexEntry, QueuedFile } from "#engines/text-index/port.ts";
 import { searchable } from "#kernel/declare/indexed-source.ts";
 import type { NodeSchedule, NodeScheduleRun } from "#kernel/declare/node-schedule.ts";
+import { type Rest, restUntilChange } from "#kernel/declare/rest.ts";
 import { withPageTexts } from "./page-texts.ts";
 
 const attemptsMax = 10;
@@ -27,19 +28,28 @@ export const readFiles: NodeSchedule = {
   name: "search.readFiles",
   everyMs: 500,
   run: (run) => readNext("waiting", readText, run),
+  onChange: ({ textIndex }, listener) => textIndex.onChange(listener),
 };
 
 export const readScans: NodeSchedule = {
   name: "search.readScans",
   everyMs: 2_000,
   run: (run) => readNext("scanning", readWithScans, run),
+  onChange: ({ textIndex }, listener) => textIndex.onChange(listener),
 };
 
-async function readNext(queue: FileQueue, read: typeof readText, run: NodeScheduleRun): Promise<boolean> {
+async function readNext(
+  queue: FileQueue,
+  read: typeof readText,
+  run: NodeScheduleRun,
+): Promise<boolean | Rest> {
   const { now, services, signal } = run;
   const { textIndex } = services;
   const file = await textIndex.nextFile(now, queue);
-  if (file === null || signal.aborted) return false;
+  if (signal.aborted) return false;
+  // A file that waits for another attempt becomes due without a change.
+  if (file === null)
+    return (await textIndex.nextFile(Number.MAX_SAFE_INTEGER, queue)) === null && restUntilChange;
   if (file.attempts > attemptsMax) {
     const problem =
       "The server stopped each time it read this file. Export it again and upload the new file.";

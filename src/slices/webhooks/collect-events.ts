@@ -3,7 +3,9 @@
  * is paused, or whose token has expired, catches up later. Unlike there, each message is then sent by its own job,
  * because one that the receiver rejects must not hold up the others.
  */
+
 import type { JsonObject } from "#base/json.ts";
+import { restUntilChange } from "#kernel/declare/rest.ts";
 import type { ScheduleRun } from "#kernel/declare/slice-schedule.ts";
 import { readEvents } from "#kernel/events/event-log.ts";
 import { eventLogEnd } from "#kernel/events/event-log-ends.ts";
@@ -24,7 +26,7 @@ export const collectEvents = schedule({
     );
     let hasMore = false;
     for (const webhook of webhooks) if (await collect(run, webhook)) hasMore = true;
-    return hasMore;
+    return hasMore || restUntilChange;
   },
 });
 

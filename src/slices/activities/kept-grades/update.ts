@@ -6,6 +6,7 @@
 
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { restUntilChange } from "#kernel/declare/rest.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import { everEnrolledIds } from "#slices/courses/api.ts";
 import { allActivitiesIn, setActivity } from "../activity/rows.ts";
@@ -34,7 +35,7 @@ export const keepOldGrades = scheduleFor<ActivitiesTables>()({
         )
         .limit(1)
         .executeTakeFirst();
-    if ((await read(next)) === undefined) return false;
+    if ((await read(next)) === undefined) return restUntilChange;
     await write(async ({ tx }) => {
       const { course_id: courseId, update_cursor: after } = (await next(tx)) ?? {};
       if (courseId === undefined) return;

@@ -9,6 +9,7 @@ import type { School } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
+import { restUntilChange } from "#kernel/declare/rest.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import { everEnrolledIds, membersBySet } from "#slices/courses/api.ts";
 import { anyActivitiesById, setActivity } from "../activity/rows.ts";
@@ -187,7 +188,7 @@ export const recordFactsAgain = scheduleFor<ActivitiesTables>()({
         .where("kind", "in", ["", ...kindsOf(slices).keys()])
         .limit(1)
         .executeTakeFirst();
-    if ((await read(next)) === undefined) return false;
+    if ((await read(next)) === undefined) return restUntilChange;
     await write(async ({ tx }) => {
       const activity = await next(tx);
       if (activity === undefined) return;

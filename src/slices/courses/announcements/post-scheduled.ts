@@ -10,13 +10,12 @@ export const postScheduled = scheduleFor<CoursesTables>()({
   name: "courses.postScheduled",
   everyMs: 5_000,
   async run({ read, write, now }) {
-    const due = await read((db) =>
+    const next = await read((db) =>
       db
         .selectFrom("announcements")
         .innerJoin("courses", "courses.id", "announcements.course_id")
-        .select("announcements.id as id")
+        .select(["announcements.id as id", "announcements.posted_at as at"])
         .where("announcements.posted", "=", false)
-        .where("announcements.posted_at", "<=", now)
         .where("announcements.removed_at", "is", null)
         .where("courses.published", "=", true)
         .where("courses.staged", "=", false)
@@ -26,7 +25,8 @@ export const postScheduled = scheduleFor<CoursesTables>()({
         .limit(atOnceMax)
         .execute(),
     );
-    if (due.length === 0) return false;
+    const due = next.filter(({ at }) => at <= now);
+    if (due.length === 0) return { until: next[0]?.at ?? Infinity };
     await write(async ({ tx, emit, now: postedAt }) => {
       // It may have been removed or postponed a moment ago.
       const posted = await tx

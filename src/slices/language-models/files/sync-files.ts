@@ -2,9 +2,11 @@
  * Every node makes its model files, and those of the tutoring server, match the table. So a node that joins later, was
  * down, or was restored from a backup gets them in the same way as the first.
  */
+
 import { type FileState, ModelFileError, type ModelFiles } from "#engines/model-files/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { NodeSchedule, NodeScheduleRun } from "#kernel/declare/node-schedule.ts";
+import { restUntilChange } from "#kernel/declare/rest.ts";
 import type { LanguageModelsTables, ModelFilesTable } from "../tables.ts";
 import { allFiles, placeFor } from "./files.ts";
 import { problemLengthMax, reportDownload } from "./report-download.ts";
@@ -18,18 +20,26 @@ export const syncFiles: NodeSchedule = {
     if (restoredCopy.closedSince() !== null) return false;
     const rows = await run.read((database) => allFiles(tablesOf<LanguageModelsTables>(database)));
     const places = { node: languageModels.nodeFiles, chat: languageModels.host.files };
+    let isAllDone = true;
     for (const files of new Set<ModelFiles>([places.node, places.chat])) {
       const wanted = rows.filter(({ kind }) => placeFor<ModelFiles>(kind, places) === files);
-      await syncMachine(run, files, wanted).catch((error: unknown) => {
+      const isDone = await syncMachine(run, files, wanted).catch((error: unknown) => {
         // The tutoring server is down. `language-models.listModels` tells admins.
         if (!(error instanceof ModelFileError)) throw error;
+        return false;
       });
+      isAllDone &&= isDone;
     }
-    return false;
+    return isAllDone && restUntilChange;
   },
 };
 
-async function syncMachine(run: NodeScheduleRun, files: ModelFiles, rows: ModelFilesTable[]): Promise<void> {
+/** Returns whether the machine has all its files, and no download is left to report. */
+async function syncMachine(
+  run: NodeScheduleRun,
+  files: ModelFiles,
+  rows: ModelFilesTable[],
+): Promise<boolean> {
   const states = await files.sync(
     rows.map(({ repository, path, revision, sha256, bytes, requested_at }) => ({
       repository,
@@ -40,12 +50,12 @@ async function syncMachine(run: NodeScheduleRun, files: ModelFiles, rows: ModelF
       requestedAt: requested_at,
     })),
   );
-  if (rows.length === 0) return;
+  if (rows.length === 0) return true;
   const reported = await run.read((database) =>
     tablesOf<LanguageModelsTables>(database).selectFrom("language_model_downloads").selectAll().execute(),
   );
   const isAllDone = reported.length === 0 && rows.every((row, at) => row.is_ready && states[at]?.isReady);
-  if (isAllDone) return;
+  if (isAllDone) return true;
   const machine = await files.machine();
   for (const [at, row] of rows.entries()) {
     const found = states[at];
@@ -67,6 +77,7 @@ async function syncMachine(run: NodeScheduleRun, files: ModelFiles, rows: ModelF
       ...(problem !== null && { problem }),
     });
   }
+  return false;
 }
 
 async function sendAdapter(

@@ -2,10 +2,12 @@
  * Makes the media server match the tables. A job does it immediately after a host's decision. A schedule repeats it for all
  * rooms, which covers what happens elsewhere, such as leaving the course, and any time that the server was down.
  */
+
 import { isDeepStrictEqual } from "node:util";
 import { z } from "zod";
 import { batchesOf } from "#base/batches.ts";
 import { type MediaParticipant, type MediaServer, MediaServerFailure } from "#engines/media-server/port.ts";
+import { restUntilChange } from "#kernel/declare/rest.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Steps } from "#kernel/declare/step.ts";
 import { stageOfClass } from "../class/classes.ts";
@@ -40,8 +42,9 @@ export const syncAllMedia = scheduleFor<LiveClassesTables>()({
   name: "live-classes.syncAllMedia",
   everyMs: 5_000,
   async run({ services: { mediaServer: server, restoredCopy }, read, write, now }) {
+    if (server === null) return restUntilChange;
     // A restored copy must not end the classes of the real school.
-    if (server === null || restoredCopy.closedSince() !== null) return false;
+    if (restoredCopy.closedSince() !== null) return false;
     const rooms = await server.rooms();
     const failures = [];
     for (const some of batchesOf(rooms, roomsAtOnce)) {

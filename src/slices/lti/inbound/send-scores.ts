@@ -11,6 +11,7 @@ import { gradebookFacts } from "#contributions/gradebook.ts";
 import { launchable } from "#contributions/launchable.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { restUntilDue } from "#kernel/declare/rest.ts";
 import type { ScheduleRun } from "#kernel/declare/slice-schedule.ts";
 import { workInGradebook } from "#slices/activities/api.ts";
 import { logDisclosure } from "#slices/consent/api.ts";
@@ -58,7 +59,8 @@ export const sendScores = schedule({
         .limit(1)
         .executeTakeFirst(),
     );
-    if (due === undefined) return false;
+    // One that waits for a lease or a retry has its `check_at` in the past.
+    if (due === undefined) return restUntilDue(read, "lti_passbacks", "check_at");
     const update = (changes: Partial<LtiPassbacksTable>, waitsUntil: number) =>
       write(({ tx }) =>
         tx

@@ -1,3 +1,4 @@
+import { restUntilDue } from "#kernel/declare/rest.ts";
 import { materialUpdated } from "../events.ts";
 import { datesOf } from "../material/materials.ts";
 import { schedule } from "../tables.ts";
@@ -16,7 +17,7 @@ export const releaseDue = schedule({
     const isDue = await read((db) =>
       db.selectFrom("materials").select("id").where("release_due_at", "<=", now).limit(1).executeTakeFirst(),
     );
-    if (isDue === undefined) return false;
+    if (isDue === undefined) return restUntilDue(read, "materials", "release_due_at");
     return write(async ({ tx, emit, now: moment }) => {
       const rows = await tx
         .selectFrom("materials")

@@ -1,7 +1,9 @@
 /** Classifies new content in the background, so that posting never waits for a model. It only opens cases. */
+
 import { tablesOf } from "#engines/store/port.ts";
 import { mutedPosts } from "#kernel/access/posting.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
+import { restUntilChange } from "#kernel/declare/rest.ts";
 import { type ScheduleRun, scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
@@ -65,7 +67,7 @@ export const classifyBacklog = scheduleFor<ModerationTables>()({
       db.selectFrom("moderation_backlog").select("course_id").distinct().orderBy("course_id").execute(),
     );
     for (const { course_id } of courses) await takeTurn(run, course_id);
-    return courses.length > 0;
+    return courses.length > 0 || restUntilChange;
   },
 });
 

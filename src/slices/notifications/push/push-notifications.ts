@@ -5,6 +5,7 @@
 
 import { minuteMs } from "#base/time-units.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
+import { restUntilDue } from "#kernel/declare/rest.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { budgetOf } from "../budget.ts";
 import { kindNamed } from "../kinds.ts";
@@ -37,7 +38,7 @@ export const pushNotifications = schedule({
     );
     for (const personId of new Set(due.map((row) => row.person_id)))
       await write((step) => pushTo(step, slices, personId));
-    return due.length > 0;
+    return due.length > 0 || restUntilDue(read, "waiting_pushes", "due_at");
   },
 });
 

@@ -2,6 +2,7 @@
 
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
+import { restUntilDue } from "#kernel/declare/rest.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Subscriber } from "#kernel/declare/subscriber.ts";
 import {
@@ -100,7 +101,7 @@ export const allocateReviews = scheduleFor<ReviewsTables>()({
         .limit(1)
         .executeTakeFirst(),
     );
-    if (due === undefined) return false;
+    if (due === undefined) return restUntilDue(read, "review_checks", "check_at");
     await write(async (step) => {
       const { tx } = step;
       const [round] = await roundsWith(tx, "id", [due.id]);

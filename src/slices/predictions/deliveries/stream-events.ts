@@ -5,6 +5,7 @@
 
 import type { KafkaMessage } from "#engines/kafka/producer.ts";
 import type { LoggedEvent } from "#kernel/declare/event.ts";
+import { restUntilChange } from "#kernel/declare/rest.ts";
 import { readEvents } from "#kernel/events/event-log.ts";
 import { eventLogStart } from "#kernel/events/event-log-ends.ts";
 import { logDisclosureOutside } from "#slices/consent/api.ts";
@@ -21,14 +22,15 @@ export const streamEvents = schedule({
   everyMs: 1_000,
   async run(run) {
     const { kafka, restoredCopy, slices } = run.services;
-    const row = kafka === null ? null : await openDelivery(run, "kafka", kafka.address);
-    if (kafka === null || row === null) return false;
+    if (kafka === null) return restUntilChange;
+    const row = await openDelivery(run, "kafka", kafka.address);
+    if (row === null) return false;
     const { start, events } = await run.read(async (db) => ({
       start: await eventLogStart(db),
       events: await readEvents(db, { after: row.position, limit: batchEventsMax }),
     }));
     const last = events.at(-1);
-    if (last === undefined) return false;
+    if (last === undefined) return restUntilChange;
     const people = new Set(events.flatMap(({ data }) => peopleIn(data)));
     const optedOut = await optedOutAmong({ read: run.read, slices }, [...people]);
     const source = `urn:lyceum:${restoredCopy.copyId}`;

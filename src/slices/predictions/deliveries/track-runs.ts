@@ -1,6 +1,8 @@
 /** Sends each trained version to MLflow as a run, and keeps its status there up to date. */
+
 import { type Kysely, sql } from "kysely";
 import type { TrackedRun } from "#engines/mlflow/client.ts";
+import { restUntilChange } from "#kernel/declare/rest.ts";
 import type { ForecastQuality, ModelComparison } from "../schema.ts";
 import { type PredictionsTables, type PredictionVersionsTable, schedule } from "../tables.ts";
 import { deliver, openDelivery } from "./delivery.ts";
@@ -17,12 +19,13 @@ export const trackRuns = schedule({
   everyMs: 10_000,
   async run(run) {
     const { mlflow } = run.services;
-    const row = mlflow === null ? null : await openDelivery(run, "mlflow", mlflow.address);
-    if (mlflow === null || row === null) return false;
+    if (mlflow === null) return restUntilChange;
+    const row = await openDelivery(run, "mlflow", mlflow.address);
+    if (row === null) return false;
     const version = await run.read((db) =>
       untrackedVersions(db, mlflow.address).selectAll().orderBy("id").limit(1).executeTakeFirst(),
     );
-    if (version === undefined) return false;
+    if (version === undefined) return restUntilChange;
     return deliver(run, row, async () => {
       await mlflow.logRun(runFor(version));
       await run.write(({ tx }) =>

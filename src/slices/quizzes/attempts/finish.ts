@@ -61,64 +61,42 @@ export const submitOverdue = scheduleFor<QuizzesTables>()({
   name: "quizzes.submitOverdue",
   everyMs: 2_000,
   async run({ read, write, now, services: { slices } }) {
-    const overdue = await read(async (db) => {
-      const courseIds = (await openAttempts(db).select("course_id").distinct().execute()).map(
-        (row) => row.course_id,
-      );
-      return [
-        ...new Set([
-          ...(await overdueIds(db, courseIds, now)),
-          ...(await idsInArchivedCourses(db, courseIds)),
-        ]),
-      ];
-    });
+    const ends = await read(endsOfOpenAttempts);
+    const overdue = ends.filter(({ at }) => at <= now);
+    if (overdue.length === 0) return { until: ends.reduce((first, { at }) => Math.min(first, at), Infinity) };
     await Promise.all(
-      overdue.slice(0, submittedTogether).map((id) => write((step) => finishIfOverdue(step, slices, id))),
+      overdue.slice(0, submittedTogether).map(({ id }) => write((step) => finishIfOverdue(step, slices, id))),
     );
     return overdue.length > submittedTogether;
   },
 });
 
-const openAttempts = (db: Kysely<QuizzesTables>) =>
-  db.selectFrom("quiz_attempts").where("submitted_at", "is", null);
-
-async function overdueIds(
-  db: Kysely<QuizzesTables>,
-  courseIds: readonly string[],
-  now: number,
-): Promise<string[]> {
-  const attempts = await openAttempts(db)
-    .select(["id", "quiz_id", "student_id", "started_at", "submitted_at"])
+/** When each open attempt has to end. No one can submit in an archived course, so those end even without a deadline. */
+async function endsOfOpenAttempts(db: Kysely<QuizzesTables>): Promise<{ id: string; at: number }[]> {
+  const attempts = await db
+    .selectFrom("quiz_attempts")
+    .select(["id", "course_id", "quiz_id", "student_id", "started_at"])
+    .where("submitted_at", "is", null)
     .execute();
+  if (attempts.length === 0) return [];
+  const courseIds = [...new Set(attempts.map((row) => row.course_id))];
   const quizzes = await quizzesWithTrash(db, [...new Set(attempts.map((row) => row.quiz_id))]);
   const rules = await loadClassRules(db, courseIds);
-  return attempts.flatMap((row) => {
-    const quiz = quizzes.get(row.quiz_id);
-    return quiz === undefined || isRunning(row, rules.of(quiz, row.student_id), now) ? [] : row.id;
+  const archived = await archivedSince(db, courseIds);
+  return attempts.flatMap(({ id, course_id, quiz_id, student_id, started_at }) => {
+    const quiz = quizzes.get(quiz_id);
+    if (quiz === undefined) return [];
+    return {
+      id,
+      at: archived.get(course_id) ?? deadlineOf(rules.of(quiz, student_id), started_at) ?? Infinity,
+    };
   });
 }
 
 /** An attempt also ends on time while its quiz is in the trash. */
 async function quizzesWithTrash(db: Kysely<QuizzesTables>, ids: readonly string[]) {
-  const rows =
-    ids.length === 0
-      ? []
-      : await db.selectFrom("quizzes").select(["id", "attempts_max"]).where("id", "in", ids).execute();
+  const rows = await db.selectFrom("quizzes").select(["id", "attempts_max"]).where("id", "in", ids).execute();
   return new Map((await withActivities(db, rows, { inTrash: true })).map((quiz) => [quiz.id, quiz]));
-}
-
-/** No one can submit there, so without a deadline these would stay open and ungraded forever. */
-async function idsInArchivedCourses(
-  db: Kysely<QuizzesTables>,
-  courseIds: readonly string[],
-): Promise<string[]> {
-  const archived = await archivedSince(db, courseIds);
-  if (archived.size === 0) return [];
-  const rows = await openAttempts(db)
-    .select("id")
-    .where("course_id", "in", [...archived.keys()])
-    .execute();
-  return rows.map(({ id }) => id);
 }
 
 /** Looks again, because the student may just have been given more time. */

@@ -1,6 +1,8 @@
 /** Does the updates that are due: those of students right here, and those of whole courses in jobs. */
+
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import { guideVersion } from "#engines/guide/topics.ts";
+import { restUntilDue } from "#kernel/declare/rest.ts";
 import type { ScheduleRun } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { eventLogEnd } from "#kernel/events/event-log-ends.ts";
@@ -30,6 +32,7 @@ export const runUpdates = schedule({
         .limit(studentsAtOnce)
         .execute(),
     );
+    if (due.length === 0) return restUntilDue(run.read, "skill_updates", "due_at");
     const students = due.filter(({ kind }) => kind === "student");
     for (const [courseId, updates] of Map.groupBy(students, (update) => update.course_id))
       await updateStudents(run, courseId, updates);
