@@ -22,23 +22,22 @@ export interface ContributionPoint<Value> {
   of(slices: Contributors): Value[];
 }
 
+/** Every request asks several points, so each list of slices is only searched once, unless it's in here. */
+export const stillGrowing = new WeakSet<Contributors>();
+
 /** Declares a contribution point: `export const searchable = contributionPoint<IndexedKind>()`. */
 export function contributionPoint<Value>(): ContributionPoint<Value> {
   const point = Symbol();
-  // Every request asks several points, so each slice's list is only searched once.
-  const known = new WeakMap<readonly Contribution[], Value[]>();
+  const known = new WeakMap<Contributors, readonly Value[]>();
   function of(slices: Contributors): Value[] {
-    const values: Value[] = [];
-    for (const { contributes } of slices) {
-      if (contributes === undefined) continue;
-      let own = known.get(contributes);
-      if (own === undefined) {
-        own = contributes.filter((each) => each.point === point).map((each) => each.value as Value);
-        known.set(contributes, own);
-      }
-      for (const value of own) values.push(value);
+    let values = known.get(slices);
+    if (values === undefined) {
+      values = slices
+        .flatMap(({ contributes = [] }) => contributes.filter((each) => each.point === point))
+        .map((each) => each.value as Value);
+      if (!stillGrowing.has(slices)) known.set(slices, values);
     }
-    return values;
+    return [...values];
   }
   return Object.assign((value: Value) => ({ point, value }), { of });
 }

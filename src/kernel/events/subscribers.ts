@@ -16,7 +16,7 @@ import type { Services } from "../declare/services.ts";
 import { takeStep } from "../declare/step.ts";
 import type { ClusterSubscriber, LocalSubscriber, Subscriber } from "../declare/subscriber.ts";
 import { enqueueJob } from "../jobs/job-queue.ts";
-import { createWorkLoop, restMsMax } from "../run/work-loop.ts";
+import { createWorkLoop } from "../run/work-loop.ts";
 import { readEvents } from "./event-log.ts";
 import {
   eventLogEnd,
@@ -165,7 +165,8 @@ function clusterStep(
     if (known !== null && known !== position && store.engine === "postgres") leftToOthers.add(subscriber);
     known = position;
     const last = events.at(-1);
-    if (last === undefined) return restMsMax;
+    // The watcher says when there are more.
+    if (last === undefined) return Infinity;
     const mine = events.filter((event) => wanted.has(event.type));
     if (mine.length > 0 || last.position - position >= silentEventsMax) {
       chunk = 1;

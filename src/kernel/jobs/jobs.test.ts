@@ -16,8 +16,9 @@ import { migrationsOf } from "../tables.ts";
 import { createDispatcher, retryDelayMs } from "./dispatcher.ts";
 import { findJob, type JobEntry, jobPage, requeueJob, withdrawJob } from "./job-admin.ts";
 import { enqueueJob, updateWaitingJob } from "./job-queue.ts";
-import { endLease, leaseMs } from "./leases.ts";
+import { endLease, leaseMs, updateJob } from "./leases.ts";
 import { jobAbout } from "./progress.ts";
+import { nextWorkAt } from "./upkeep.ts";
 import { createWorker } from "./worker.ts";
 
 interface Tables {
@@ -426,6 +427,19 @@ eachEngine("jobs", (engine) => {
     clock.advance(5_000);
     await worker.settle();
     assert.deepEqual(await results(), [2]);
+  });
+
+  test("an idle worker rests until a job is due, a lease ends or a period begins", async (t) => {
+    const { store, clock, enqueue } = await setUp(t, engine);
+    const now = clock.now();
+    const next = (...jobs: Job[]) => nextWorkAt({ store, clock, random: seededRandom(1) }, jobs, now);
+    assert.equal(await next(doubling()), Infinity);
+    assert.equal(await next({ ...doubling(), everyMs: 3_600_000 }), now + 3_600_000);
+    const id = await enqueue(1, { notBefore: now + 50_000 });
+    assert.equal(await next(), now + 50_000);
+    const lease = { state: "running", worker: "a dead node", lease_until: now + leaseMs } as const;
+    await store.write(({ database }) => updateJob(database, id, lease));
+    assert.equal(await next(), now + leaseMs);
   });
 
   test("a job that waits for other work is only logged once it gives up", async (t) => {

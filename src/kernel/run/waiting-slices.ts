@@ -4,6 +4,7 @@
  */
 import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
 import { withAccess } from "#engines/store/with-access.ts";
+import { stillGrowing } from "../contributions/point.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { Subscriber } from "../declare/subscriber.ts";
 import type { Table } from "../declare/table.ts";
@@ -27,13 +28,16 @@ export function waitForTables(all: readonly Slice[]): WaitingSlices {
     if (applied.length > 0 && !pending.isSubsetOf(new Set(applied)))
       for (const { name } of await existingTables(database)) tables.add(name);
     for (const name of applied) pending.delete(name);
+    if (pending.size === 0) stillGrowing.delete(slices);
   }
   const hasTable = (name: string) => pending.size === 0 || tables.has(name);
+  const slices = all.map((slice) => {
+    const [first] = slice.migrations;
+    return waiting(slice, all, () => first === undefined || !pending.has(first.name), hasTable);
+  });
+  if (pending.size > 0) stillGrowing.add(slices);
   return {
-    slices: all.map((slice) => {
-      const [first] = slice.migrations;
-      return waiting(slice, all, () => first === undefined || !pending.has(first.name), hasTable);
-    }),
+    slices,
     run: (database, work) => (pending.size === 0 ? work() : look(database).then(work)),
   };
 }

@@ -12,7 +12,7 @@ import { untraced } from "#engines/telemetry/spans.ts";
 
 export interface WorkLoopOptions {
   readonly clock: Clock;
-  /** Does part of the work. Returns when to look again, in milliseconds, or 0 for now. */
+  /** Does part of the work. Returns when to look again, in milliseconds: 0 for now, Infinity for only after a signal. */
   readonly step: () => Promise<number>;
   /** Called after each failure, with the time until the next attempt. Not while the database is down. */
   readonly failed: (error: unknown, retryInMs: number) => void;
