@@ -5,9 +5,11 @@ import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { hourMs } from "#base/time-units.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
+import { restOf } from "#kernel/testing/rest-of.ts";
 import type { BuiltCourse, Persona } from "../fixtures.ts";
 import { eachCourse, runScenarios, type Scenario, turnedAway } from "../testing.ts";
 import type { Announcement } from "./announcement-schema.ts";
+import { postScheduled } from "./post-scheduled.ts";
 
 type Name = `courses.${
   | "postAnnouncement"
@@ -221,6 +223,7 @@ eachCourse("announcements over time", [], (built) => {
     await remove(never.announcementId);
     assert.deepEqual(await titles("student"), []);
     assert.deepEqual(await titles("assistant", { list: "scheduled" }), ["Put off", "Soon"]);
+    assert.deepEqual(await restOf(postScheduled, kernel.kernel, now), { until: now + hourMs });
     const position = await lastPosition();
     kernel.clock.advance(hourMs - 1_000);
     await kernel.kernel.settle();
