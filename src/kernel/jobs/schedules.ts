@@ -21,7 +21,12 @@ export interface Schedule {
   readonly name: string;
   /** How long to wait when there is nothing more to do. */
   readonly everyMs: number;
-  /** Does part of the work. Returns true if there is more to do now, a number of milliseconds to wait, or a rest. */
+  /** Does part of the work. Returns true if there is more to do now, or a number of milliseconds to wait. */
+  readonly run: (now: number) => Promise<boolean | number>;
+}
+
+/** One that can also return a rest, if it does all its reading with `read`. */
+export interface RestingSchedule extends Omit<Schedule, "run"> {
   readonly run: (now: number, read: Read) => Promise<boolean | number | Rest>;
   /** Listens for changes outside the store that end a rest. Returns a function that stops listening. */
   readonly onChange?: (listener: () => void) => (() => void) | undefined;
@@ -44,7 +49,7 @@ interface Dependencies {
 export function createSchedules({
   schedules,
   ...dependencies
-}: Dependencies & { readonly schedules: readonly Schedule[] }): Schedules {
+}: Dependencies & { readonly schedules: readonly RestingSchedule[] }): Schedules {
   const all = schedules.map((schedule) => loopOf(schedule, dependencies));
   const subscriptions: ((() => void) | undefined)[] = [];
   return {
@@ -70,7 +75,7 @@ export function createSchedules({
   };
 }
 
-function loopOf(schedule: Schedule, { store, clock, log }: Dependencies) {
+function loopOf(schedule: RestingSchedule, { store, clock, log }: Dependencies) {
   const { name, everyMs, run } = schedule;
   assert(everyMs > 0, `the schedule ${name} rests between its runs`);
   /** The words in all SQL that it has read with. The names of its tables are among them. */

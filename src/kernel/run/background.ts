@@ -18,7 +18,7 @@ import { createSubscribers } from "../events/subscribers.ts";
 import { type CollectorDependencies, collectSchedule, sweepSchedule } from "../files/collector.ts";
 import { keepFilesSchedule } from "../files/keep-files.ts";
 import { scrubSchedule } from "../files/scrub.ts";
-import { createSchedules, type Schedule } from "../jobs/schedules.ts";
+import { createSchedules, type RestingSchedule, type Schedule } from "../jobs/schedules.ts";
 import { createWorker } from "../jobs/worker.ts";
 import type { KernelDependencies } from "../kernel.ts";
 import type { CallQueue } from "./call-queue.ts";
@@ -175,7 +175,7 @@ function fileCare(dependencies: CollectorDependencies): readonly Schedule[] {
 const cleanUpEveryMsMin = hourMs;
 
 /** For schedules that clean up. Tests settle often while their clock stands still, and then nothing gets older. */
-function oncePerInstant(schedule: Schedule): Schedule {
+function oncePerInstant(schedule: RestingSchedule): RestingSchedule {
   let doneAt: number | null = null;
   return {
     ...schedule,
@@ -187,7 +187,11 @@ function oncePerInstant(schedule: Schedule): Schedule {
   };
 }
 
-function scheduled(slice: Slice, dependencies: StepDependencies, services: Services): readonly Schedule[] {
+function scheduled(
+  slice: Slice,
+  dependencies: StepDependencies,
+  services: Services,
+): readonly RestingSchedule[] {
   const { write } = stepsOf<never>(dependencies);
   return (slice.schedules ?? []).map(({ name, everyMs, run }) => ({
     name,
@@ -199,7 +203,7 @@ function scheduled(slice: Slice, dependencies: StepDependencies, services: Servi
 function nodeSchedulesOf(
   { nodeSchedules = [] }: Slice,
   { services, signal }: Pick<NodeScheduleRun, "services" | "signal">,
-): readonly Schedule[] {
+): readonly RestingSchedule[] {
   return nodeSchedules.map(({ name, everyMs, run, onChange }) => ({
     name,
     everyMs,
