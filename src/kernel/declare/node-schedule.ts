@@ -1,6 +1,7 @@
 /** Scheduled work of a slice on every node, for the node's own files. */
-import type { Rest } from "./rest.ts";
+
 import type { Services } from "./services.ts";
+import type { Rest } from "./slice-schedule.ts";
 import type { NodeDependencies } from "./subscriber.ts";
 
 export interface NodeScheduleRun extends NodeDependencies {

@@ -1,5 +1,5 @@
 /** Scheduled work of a slice, on the leader: reminders, closing dates, cleaning up. */
-import type { Rest } from "./rest.ts";
+import { tablesOf } from "#engines/store/port.ts";
 import type { Services } from "./services.ts";
 import type { Steps } from "./step.ts";
 
@@ -35,4 +35,34 @@ export function scheduleFor<Tables>() {
     everyMs: spec.everyMs,
     run: spec.run.bind(spec),
   });
+}
+
+/**
+ * A schedule returns this if it has no work before `until`, unless a commit changes a table that it has read with `read`.
+ * If its work can come in another way, such as from another server, it returns false and keeps looking.
+ */
+export interface Rest {
+  /** Milliseconds UTC. */
+  readonly until: number;
+}
+
+/** Only a change can bring new work. */
+export const restUntilChange: Rest = { until: Infinity };
+
+/** For a table whose rows are due at the time in `column`, which needs an index. */
+export async function restUntilDue<Tables, Table extends keyof Tables & string>(
+  read: Steps<Tables>["read"],
+  table: Table,
+  column: keyof Tables[Table] & string,
+): Promise<Rest> {
+  const first = await read((db) =>
+    tablesOf<Record<string, Record<string, number>>>(db)
+      .selectFrom<string>(table)
+      .select<string>(column)
+      .where<string, null>(column, "is not", null)
+      .orderBy<string>(column)
+      .limit(1)
+      .executeTakeFirst(),
+  );
+  return { until: first?.[column] ?? Infinity };
 }

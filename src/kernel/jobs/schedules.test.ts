@@ -6,7 +6,7 @@ import { ManualClock } from "#base/clock.ts";
 import type { Changes } from "#engines/store/changes.ts";
 import { type Database, type Migration, tablesOf } from "#engines/store/port.ts";
 import { eachEngine, type TestEngine } from "#engines/store/testing/each-engine.ts";
-import { restUntilDue } from "../declare/rest.ts";
+import { restUntilDue } from "../declare/slice-schedule.ts";
 import type { Steps } from "../declare/step.ts";
 import { restMsMax } from "../run/work-loop.ts";
 import { createSchedules } from "./schedules.ts";

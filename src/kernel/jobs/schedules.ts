@@ -11,7 +11,7 @@ import type { Clock } from "#base/clock.ts";
 import { handleOver } from "#engines/store/handle.ts";
 import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
 import type { Log } from "../declare/log.ts";
-import type { Rest } from "../declare/rest.ts";
+import type { Rest } from "../declare/slice-schedule.ts";
 import { onSameSnapshot } from "../reads/same-snapshot.ts";
 import { createWorkLoop, restMsUntil } from "../run/work-loop.ts";
 

@@ -5,7 +5,7 @@
  */
 
 import { minuteMs } from "#base/time-units.ts";
-import { restUntilDue } from "#kernel/declare/rest.ts";
+import { restUntilDue } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { budgetOf } from "./budget.ts";
 import { nextDigest } from "./mail-time.ts";

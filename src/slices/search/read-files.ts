@@ -11,7 +11,7 @@ import { Unavailable } from "#engines/errors.ts";
 import type { FileOutcome, FileQueue, IndexEntry, QueuedFile } from "#engines/text-index/port.ts";
 import { searchable } from "#kernel/declare/indexed-source.ts";
 import type { NodeSchedule, NodeScheduleRun } from "#kernel/declare/node-schedule.ts";
-import { type Rest, restUntilChange } from "#kernel/declare/rest.ts";
+import { type Rest, restUntilChange } from "#kernel/declare/slice-schedule.ts";
 import { withPageTexts } from "./page-texts.ts";
 
 const attemptsMax = 10;

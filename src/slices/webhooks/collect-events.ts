@@ -5,8 +5,7 @@
  */
 
 import type { JsonObject } from "#base/json.ts";
-import { restUntilChange } from "#kernel/declare/rest.ts";
-import type { ScheduleRun } from "#kernel/declare/slice-schedule.ts";
+import { restUntilChange, type ScheduleRun } from "#kernel/declare/slice-schedule.ts";
 import { readEvents } from "#kernel/events/event-log.ts";
 import { eventLogEnd } from "#kernel/events/event-log-ends.ts";
 import { addMessage } from "./send-message.ts";

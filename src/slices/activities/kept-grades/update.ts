@@ -6,8 +6,7 @@
 
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { restUntilChange } from "#kernel/declare/rest.ts";
-import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
+import { restUntilChange, scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import { everEnrolledIds } from "#slices/courses/api.ts";
 import { allActivitiesIn, setActivity } from "../activity/rows.ts";
 import { loadStandings } from "../standing/load-standings.ts";

@@ -6,7 +6,7 @@
 import { type FileState, ModelFileError, type ModelFiles } from "#engines/model-files/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { NodeSchedule, NodeScheduleRun } from "#kernel/declare/node-schedule.ts";
-import { restUntilChange } from "#kernel/declare/rest.ts";
+import { restUntilChange } from "#kernel/declare/slice-schedule.ts";
 import type { LanguageModelsTables, ModelFilesTable } from "../tables.ts";
 import { allFiles, placeFor } from "./files.ts";
 import { problemLengthMax, reportDownload } from "./report-download.ts";

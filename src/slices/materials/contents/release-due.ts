@@ -1,4 +1,4 @@
-import { restUntilDue } from "#kernel/declare/rest.ts";
+import { restUntilDue } from "#kernel/declare/slice-schedule.ts";
 import { materialUpdated } from "../events.ts";
 import { datesOf } from "../material/materials.ts";
 import { schedule } from "../tables.ts";

@@ -3,8 +3,7 @@
 import { tablesOf } from "#engines/store/port.ts";
 import { mutedPosts } from "#kernel/access/posting.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
-import { restUntilChange } from "#kernel/declare/rest.ts";
-import { type ScheduleRun, scheduleFor } from "#kernel/declare/slice-schedule.ts";
+import { restUntilChange, type ScheduleRun, scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
 import { roleOf } from "#slices/courses/api.ts";

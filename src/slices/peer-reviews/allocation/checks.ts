@@ -2,8 +2,7 @@
 
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
-import { restUntilDue } from "#kernel/declare/rest.ts";
-import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
+import { restUntilDue, scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Subscriber } from "#kernel/declare/subscriber.ts";
 import {
   assignmentDueChanged,

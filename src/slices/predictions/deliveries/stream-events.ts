@@ -5,7 +5,7 @@
 
 import type { KafkaMessage } from "#engines/kafka/producer.ts";
 import type { LoggedEvent } from "#kernel/declare/event.ts";
-import { restUntilChange } from "#kernel/declare/rest.ts";
+import { restUntilChange } from "#kernel/declare/slice-schedule.ts";
 import { readEvents } from "#kernel/events/event-log.ts";
 import { eventLogStart } from "#kernel/events/event-log-ends.ts";
 import { logDisclosureOutside } from "#slices/consent/api.ts";

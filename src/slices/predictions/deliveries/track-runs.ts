@@ -2,7 +2,7 @@
 
 import { type Kysely, sql } from "kysely";
 import type { TrackedRun } from "#engines/mlflow/client.ts";
-import { restUntilChange } from "#kernel/declare/rest.ts";
+import { restUntilChange } from "#kernel/declare/slice-schedule.ts";
 import type { ForecastQuality, ModelComparison } from "../schema.ts";
 import { type PredictionsTables, type PredictionVersionsTable, schedule } from "../tables.ts";
 import { deliver, openDelivery } from "./delivery.ts";

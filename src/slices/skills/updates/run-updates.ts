@@ -2,8 +2,7 @@
 
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import { guideVersion } from "#engines/guide/topics.ts";
-import { restUntilDue } from "#kernel/declare/rest.ts";
-import type { ScheduleRun } from "#kernel/declare/slice-schedule.ts";
+import { restUntilDue, type ScheduleRun } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { eventLogEnd } from "#kernel/events/event-log-ends.ts";
 import { updateWaitingJob } from "#kernel/jobs/job-queue.ts";
