@@ -18,7 +18,7 @@ export async function bench(options: BenchOptions): Promise<void> {
   const users = Math.floor(size.people * 0.9);
   await withSides({ ...options, users, size, processes: 1, serverUrl: null }, async (sides) => {
     await sleep(restMs / 2);
-    // In two of these, V8 collects the garbage of the start, which takes more CPU than all the rest.
+    // In some of these, V8 collects the garbage of the start, which takes more CPU than all the rest.
     for (let period = 0; period < (sample ? 1 : 4); period++)
       for (const line of await Promise.all(sides.map((side) => atRest(side, restMs)))) print(line);
     // Forgets the peak of the start, when the school was indexed (proc_pid_clear_refs(5)).
