@@ -18,7 +18,7 @@ import { createSubscribers } from "../events/subscribers.ts";
 import { type CollectorDependencies, collectSchedule, sweepSchedule } from "../files/collector.ts";
 import { keepFilesSchedule } from "../files/keep-files.ts";
 import { scrubSchedule } from "../files/scrub.ts";
-import { createSchedules, type Schedule } from "../jobs/schedules.ts";
+import { createSchedules, type RestingSchedule, type Schedule } from "../jobs/schedules.ts";
 import { createWorker } from "../jobs/worker.ts";
 import type { KernelDependencies } from "../kernel.ts";
 import type { CallQueue } from "./call-queue.ts";
@@ -85,6 +85,7 @@ export async function clusterWork({
             .flatMap((slice) => scheduled(slice, { store, clock, random }, services))
             .map((schedule) => (schedule.everyMs < cleanUpEveryMsMin ? schedule : oncePerInstant(schedule))),
         ],
+        store,
         clock,
         log,
       });
@@ -142,8 +143,9 @@ export function nodeWork({
       ...(blobs.shared === undefined ? fileCare({ store, blobs, log }) : []),
       oldTextRemoval(store),
       ...(dependencies.group == null ? [] : [keepFilesSchedule({ store, blobs, clock })]),
-      ...slices.flatMap((slice) => nodeSchedulesOf(slice, { store, services, signal: closing.signal })),
+      ...slices.flatMap((slice) => nodeSchedulesOf(slice, { services, signal: closing.signal })),
     ],
+    store,
     clock,
     log,
   });
@@ -173,37 +175,38 @@ function fileCare(dependencies: CollectorDependencies): readonly Schedule[] {
 const cleanUpEveryMsMin = hourMs;
 
 /** For schedules that clean up. Tests settle often while their clock stands still, and then nothing gets older. */
-function oncePerInstant(schedule: Schedule): Schedule {
+function oncePerInstant(schedule: RestingSchedule): RestingSchedule {
   let doneAt: number | null = null;
   return {
     ...schedule,
-    async run(now) {
-      const next = now === doneAt ? false : await schedule.run(now);
+    async run(now, read) {
+      const next = now === doneAt ? false : await schedule.run(now, read);
       doneAt = next === false ? now : null;
       return next;
     },
   };
 }
 
-function scheduled(slice: Slice, dependencies: StepDependencies, services: Services): readonly Schedule[] {
+function scheduled(
+  slice: Slice,
+  dependencies: StepDependencies,
+  services: Services,
+): readonly RestingSchedule[] {
   return (slice.schedules ?? []).map(({ name, everyMs, run }) => {
-    const steps = stepsOf<never>({ ...dependencies, queue: name });
-    return { name, everyMs, run: (now) => run({ now, services, ...steps } as never) };
+    const { write } = stepsOf<never>({ ...dependencies, queue: name });
+    return { name, everyMs, run: (now, read) => run({ now, services, read, write } as never) };
   });
 }
 
 function nodeSchedulesOf(
   { nodeSchedules = [] }: Slice,
-  {
-    store,
-    services,
-    signal,
-  }: Pick<KernelDependencies, "store"> & Pick<NodeScheduleRun, "services" | "signal">,
-): readonly Schedule[] {
-  return nodeSchedules.map(({ name, everyMs, run }) => ({
+  { services, signal }: Pick<NodeScheduleRun, "services" | "signal">,
+): readonly RestingSchedule[] {
+  return nodeSchedules.map(({ name, everyMs, run, onChange }) => ({
     name,
     everyMs,
-    run: (now) => run({ now, services, signal, read: async (work) => (await store.read(work)).value }),
+    run: (now, read) => run({ now, services, signal, read }),
+    onChange: (listener) => onChange?.(services, listener),
   }));
 }
 
