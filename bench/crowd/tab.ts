@@ -14,7 +14,7 @@ import type { LiveMessage, LiveRequest } from "#kernel/live/protocol.ts";
 import { latestPosition } from "#kernel/run/position.ts";
 import { batchPath } from "#shared/batched-reads.ts";
 import { ClientSocket } from "../game/socket.ts";
-import { addressOf, beforeBatches, type Page, type Read, servedBy, contractHas } from "./pages.ts";
+import { addressOf, beforeBatches, contractHas, type Page, type Read, servedBy } from "./pages.ts";
 
 const triesMax = 4;
 const timeoutMs = 30_000;
