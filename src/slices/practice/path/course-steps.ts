@@ -1,23 +1,22 @@
 /** What a student could do next in their courses, each with its reason. */
 
 import { present } from "#base/assert.ts";
-import { hasCome, startOfToday } from "#base/time.ts";
+import { hasCome } from "#base/time.ts";
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import type { OwnReading } from "#contributions/reading.ts";
-import { seesPrivateRows } from "#kernel/access/view.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { workOfStudent } from "#slices/activities/api.ts";
 import { outlineOf } from "#slices/courses/api.ts";
 import { materialSubject, readingByCourse } from "#slices/materials/api.ts";
-import { type MasteryFacts, shownEvidenceByCourse } from "#slices/skills/api.ts";
+import { shownEvidenceByCourse } from "#slices/skills/api.ts";
 import { sourcesIn } from "../extracts/extracts.ts";
-import { cardMs, type DueDates, dueDatesByCourse, loadDeck, sessionLength } from "../flashcards/deck.ts";
+import { cardMs, type DueDates, loadDeck, sessionLength } from "../flashcards/deck.ts";
 import { cardsPath, problemPath, roundPath } from "../paths.ts";
 import type { Attending, Practicing } from "../questions/catalog.ts";
 import type { Student } from "../questions/student.ts";
-import { type Recent, recentAnswersByCourse, slotsFor } from "../rounds/choose-questions.ts";
+import { type Recent, slotsFor } from "../rounds/choose-questions.ts";
 import { activeSkills, offersPlacement, planPlacement, type Slot } from "../rounds/plan-round.ts";
-import { type Exam, examsByCourse, planOf } from "../study/exams.ts";
+import { type Exam, planOf } from "../study/exams.ts";
 import { loadStudying, loadTopics, minutesForProblem, type Studying, tasksOf } from "../study/topics.ts";
 import { type NextStep, StepReason } from "./next-steps.ts";
 
@@ -28,100 +27,51 @@ type Step = Pick<NextStep, "kind" | "reason" | "path"> & Partial<NextStep> & { r
 
 const minutesFor = (count: number, eachMs: number) => Math.ceil((count * eachMs) / minuteMs);
 
-/**
- * The steps that the student hasn't postponed. Courses take turns: the one that they practiced longest ago comes first.
- * Work that is due soon comes before any other step, so then we don't look for others. A locked session gets the
- * steps that need no private data. `courses` has what was loaded on the way, for callers that need it too.
- */
-export async function possibleSteps({ courseIds, ...student }: Attending, actor: Actor) {
-  if (courseIds.length === 0) return { steps: [], courses: [] };
-  const isLocked = !seesPrivateRows(actor);
-  const isPostponed = isLocked ? () => false : await loadPostponed({ ...student, courseIds });
-  const due = (await workSteps({ ...student, courseIds })).filter((step) => !isPostponed(step));
-  if (due.length > 0) return { steps: due, courses: [] };
-  const courses = [];
-  for (const own of await loadOwnFacts({ ...student, courseIds }, isLocked))
-    courses.push(await studySteps({ ...student, courseId: own.courseId }, actor, own));
-  const steps = courses
-    .sort((one, other) => one.practicedAt - other.practicedAt)
-    .flatMap((course) => course.steps)
-    .filter((step) => !isPostponed(step));
-  return { steps, courses };
-}
-
 function completed(courseId: string, { subjectId, ...step }: Step): NextStep {
   const stepId = [step.kind, subjectId ?? []].flat().join(":");
   return { courseId, title: "", label: "", skillTitle: "", dueAt: null, minutes: null, ...step, stepId };
 }
 
-interface OwnFacts extends MasteryFacts {
-  readonly courseId: string;
-  readonly recent: Recent;
-  readonly dueDates: DueDates | null;
-  readonly exam: Exam | undefined;
+/** What a student has practiced and planned, by course. A locked session has no due cards or exams, which are private. */
+export interface OwnPractice {
+  readonly recent: ReadonlyMap<string, Recent>;
+  readonly dueDates: ReadonlyMap<string, DueDates> | null;
+  readonly exams: ReadonlyMap<string, Exam> | null;
 }
 
-/** The student's own rows, for all courses together. The rest is loaded course by course, so that a class shares it. */
-async function loadOwnFacts(attending: Attending, isLocked: boolean): Promise<OwnFacts[]> {
+/**
+ * What there is to read and practice in each course, planned only when the caller asks for that course. The student's
+ * own rows are loaded for all of them together, and the rest course by course, so that a class shares it.
+ */
+export async function* studySteps(attending: Attending, actor: Actor, own: OwnPractice) {
   const { db, slices, courseIds, studentId, now } = attending;
+  if (courseIds.length === 0) return;
   const reading = await readingByCourse(db, attending);
   const evidence = await shownEvidenceByCourse(db, { slices, courseIds, studentIds: [studentId], now });
-  const recent = await recentAnswersByCourse(attending);
-  const dueDates = isLocked ? null : await dueDatesByCourse(attending);
-  const exams = isLocked ? null : await examsByCourse(attending);
-  return courseIds.map((courseId) => ({
-    courseId,
-    exam: exams?.get(courseId),
-    reading: reading.get(courseId) ?? [],
-    evidence: present(evidence.get(courseId), "each course has a result"),
-    recent: recent.get(courseId) ?? [],
-    dueDates: dueDates && (dueDates.get(courseId) ?? []),
-  }));
+  for (const courseId of courseIds) {
+    const practicing = { ...attending, courseId };
+    const studying = await loadStudying(practicing, actor, {
+      reading: reading.get(courseId) ?? [],
+      evidence: present(evidence.get(courseId), "each course has a result"),
+    });
+    const { student } = studying;
+    const exam = own.exams?.get(courseId);
+    const slots = slotsFor(student, own.recent.get(courseId) ?? [], { kind: "practice" });
+    const steps = [
+      ...(exam === undefined ? [] : await plannedSteps(practicing, actor, studying, exam)),
+      ...(await readingSteps(practicing, student)),
+      ...problemSteps(practicing, studying),
+      ...roundSteps(practicing, student, slots),
+      ...(own.dueDates === null
+        ? []
+        : await cardSteps(practicing, student, own.dueDates.get(courseId) ?? [])),
+    ];
+    yield { studying, steps: steps.map((step) => completed(courseId, step)) };
+  }
 }
 
-/** What there is to read and practice in a course, and when the student last practiced there (0 if never). */
-async function studySteps(
-  practicing: Practicing,
-  actor: Actor,
-  { recent, dueDates, exam, ...facts }: OwnFacts,
-) {
-  const studying = await loadStudying(practicing, actor, facts);
-  const { student } = studying;
-  const steps = [
-    ...(exam === undefined ? [] : await plannedSteps(practicing, actor, studying, exam)),
-    ...(await readingSteps(practicing, student)),
-    ...problemSteps(practicing, studying),
-    ...roundSteps(practicing, student, slotsFor(student, recent, { kind: "practice" })),
-    ...(dueDates === null ? [] : await cardSteps(practicing, student, dueDates)),
-  ];
-  return {
-    studying,
-    steps: steps.map((step) => completed(practicing.courseId, step)),
-    practicedAt: student.isPersonalized ? (recent[0]?.answered_at ?? 0) : 0,
-  };
-}
-
-/** "Not now" lasts for a day. For placement it's final, since the Practice page still offers that. */
-async function loadPostponed({ db, courseIds, studentId, now }: Attending) {
-  const rows = await db
-    .selectFrom("practice_suggestions")
-    .select(["course_id", "step_id", "reason", "updated_at"])
-    .where("course_id", "in", courseIds)
-    .where("person_id", "=", studentId)
-    .where("outcome", "=", "postponed")
-    .where((row) =>
-      row.or([row("updated_at", ">", startOfToday(now) - dayMs), row("reason", "=", "placement")]),
-    )
-    .execute();
-  const postponed = new Set(
-    rows
-      .filter((row) => row.reason === "placement" || !hasCome(row.updated_at + dayMs, now))
-      .map((row) => `${row.course_id} ${row.step_id}`),
-  );
-  return ({ courseId, stepId }: NextStep) => postponed.has(`${courseId} ${stepId}`);
-}
-
-async function workSteps({ db, slices, courseIds, studentId, now }: Attending): Promise<NextStep[]> {
+/** The work that is due soon, in all of these courses. */
+export async function workSteps({ db, slices, courseIds, studentId, now }: Attending): Promise<NextStep[]> {
   return (
     await workOfStudent({ database: db, slices, now }, { personId: studentId, courseIds, reader: "own" })
   )

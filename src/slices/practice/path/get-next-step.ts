@@ -15,8 +15,8 @@ import { isPersonalized } from "#slices/skills/api.ts";
 import type { Practicing } from "../questions/catalog.ts";
 import { Week } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { possibleSteps } from "./course-steps.ts";
-import { firstStep, isWeekDone, NextStep } from "./next-steps.ts";
+import { findStep } from "./find-step.ts";
+import { isWeekDone, NextStep } from "./next-steps.ts";
 import { loadProfile, loadWeek } from "./profile.ts";
 
 /** For the school's home page, the newest courses are considered. Each course's own home page has its step too. */
@@ -80,11 +80,11 @@ export async function chooseNextStep(
     .map((course) => course.courseId)
     .filter((id) => !closed.some((book) => book.courseId === id));
   const locked = isLocked(actor);
-  const possible = await possibleSteps({ db, slices, courseIds, studentId, now, isForGraders: false }, actor);
   const personalized = !locked && (await isPersonalized(db, studentId));
   const profile = locked ? null : await loadProfile(db, studentId);
   const week = locked ? { minutes: 0, goalMinutes: null } : await loadWeek({ db, studentId, now }, profile);
-  const step = firstStep(possible.steps, { goal: personalized ? (profile?.goal ?? null) : null, week });
-  const studying = courseId === undefined ? undefined : possible.courses[0]?.studying;
+  const goal = personalized ? (profile?.goal ?? null) : null;
+  const attending = { db, slices, courseIds, studentId, now, isForGraders: false };
+  const { step, studying } = await findStep(attending, actor, { personalized, goal, week });
   return { step, courses, personalized, profile, week, studying };
 }

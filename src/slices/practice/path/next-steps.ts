@@ -51,6 +51,9 @@ export type NextStep = z.output<typeof NextStep>;
 /** These come first whatever the goal, and also once the time for the week is reached. */
 const urgent: readonly StepReason[] = ["due_soon", "pinned", "planned"];
 
+/** Whether the step comes before those of any other course. */
+export const isUrgent = ({ reason }: NextStep): boolean => urgent.includes(reason);
+
 /** Whatever the goal, a course's own problems come before questions and cards that are made from its terms. */
 const orders: Readonly<Record<Goal, readonly StepReason[]>> = {
   keep_up: [
@@ -107,14 +110,17 @@ const orders: Readonly<Record<Goal, readonly StepReason[]>> = {
 export const isWeekDone = ({ minutes, goalMinutes }: Week): boolean =>
   goalMinutes !== null && minutes >= goalMinutes;
 
+/** What a student wants from practice, and how much of it they have had this week. */
+export interface Aims {
+  readonly goal: Goal | null;
+  readonly week: Week;
+}
+
 /** The step to suggest, or null. Of equal steps the earlier one wins. */
-export function firstStep(
-  steps: readonly NextStep[],
-  { goal, week }: { readonly goal: Goal | null; readonly week: Week },
-): NextStep | null {
+export function firstStep(steps: readonly NextStep[], { goal, week }: Aims): NextStep | null {
   const order = orders[goal ?? "keep_up"];
   const [first] = steps
-    .filter(({ reason, kind }) => !isWeekDone(week) || urgent.includes(reason) || kind === "reading")
+    .filter((step) => !isWeekDone(week) || isUrgent(step) || step.kind === "reading")
     .toSorted(
       (one, other) =>
         order.indexOf(one.reason) - order.indexOf(other.reason) || (one.dueAt ?? 0) - (other.dueAt ?? 0),
