@@ -1,17 +1,20 @@
 /** Compares the visits of two checkouts in alternating pairs. */
 import { present } from "#base/assert.ts";
 import { median, milliseconds } from "../cluster/figures.ts";
-import type { Visit } from "./visits.ts";
 
 /** Browsers keep compiled code from the third visit on. */
 export const warmUps = 3;
 
-/** The times of each visit. They take turns at going first. */
-export async function inTurns(visits: readonly Visit[], rounds: number): Promise<number[][]> {
-  const sides = visits.map((visit) => ({ visit, times: [] as number[] }));
+/** What each visit measured. They take turns at going first. */
+export async function inTurns<Result>(
+  visits: readonly (() => Promise<Result>)[],
+  rounds: number,
+): Promise<Result[][]> {
+  const sides = visits.map((visit) => ({ visit, results: [] as Result[] }));
   for (let round = 0; round < rounds; round++)
-    for (const { visit, times } of round % 2 === 0 ? sides : sides.toReversed()) times.push(await visit());
-  return sides.map(({ times }) => times);
+    for (const { visit, results } of round % 2 === 0 ? sides : sides.toReversed())
+      results.push(await visit());
+  return sides.map(({ results }) => results);
 }
 
 /** The medians, and the median ratio of the pairs. */

@@ -7,16 +7,22 @@ import { password } from "./school.ts";
 /** Opens a page from its address. Returns the milliseconds from the start of the navigation. */
 export type Visit = () => Promise<number>;
 
-/** Runs in the page. Content is there in the first frame that has a heading and no placeholder. */
-const contentShown = (isNewPage = "true") => `new Promise((done) => {
+/** Runs in the page. Resolves with the time of the first frame in which the condition holds. */
+export const shownWhen = (condition: string) => `new Promise((done) => {
   const look = () => {
-    if (${isNewPage} && document.querySelector("main h1") && document.querySelector("main section") && !document.querySelector(".skeleton"))
+    if (${condition})
       // Once the frame is painted.
       scheduler.postTask(() => done(performance.now()), { priority: "user-blocking" });
     else requestAnimationFrame(look);
   };
   requestAnimationFrame(look);
 })`;
+
+/** Content is there in the first frame that has a heading and no placeholder. */
+const contentShown = (isNewPage = "true") =>
+  shownWhen(
+    `${isNewPage} && document.querySelector("main h1") && document.querySelector("main section") && !document.querySelector(".skeleton")`,
+  );
 
 /** How long the pointer is on a link before the click. */
 const restMs = 200;

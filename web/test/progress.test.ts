@@ -453,3 +453,41 @@ test("a laptop shows twelve columns, under a band for each category", async () =
   assert(last && frame && last.x + last.width <= frame.x + frame.width, "the twelfth column is in sight");
   await soon(async () => assert.deepEqual(await findings(page), []));
 });
+
+test("averages, statistics and sorting wait until all students have loaded", async () => {
+  const large = await demo.call<{ courseId: string }>("ines", "courses.createCourse", {
+    ...{ code: "SKY-900", term: "Autumn", title: "A large class" },
+  });
+  const { columnId } = await demo.call<{ columnId: string }>("ines", "grades.addGradeColumn", {
+    ...{ ...large, title: "Lab", pointsMax: 100 },
+  });
+  const cells = [];
+  for (let points = 10; points <= 36; points++) {
+    const email = `student-${points}@school.example`;
+    const { person } = await demo.call<{ person: { id: string } }>("rowan", "identity.addPerson", {
+      ...{ name: `Student ${points}`, email, roles: ["student"] },
+    });
+    await demo.call("ines", "courses.enrollPerson", { ...large, email, role: "student" });
+    cells.push({ columnId, studentId: person.id, version: 1, points, excused: false });
+  }
+  await demo.call("ines", "grades.setGradeCells", { ...large, cells });
+  const page = await demo.tabOf("ines");
+  const rest = Promise.withResolvers<void>();
+  await page.route(/list-gradebook-rows.*cursor/, (route) => rest.promise.then(() => route.continue()));
+  await page.goto(`/courses/${large.courseId}/grades`);
+  await page.getByText(say("grid.loading", { count: 25 })).waitFor();
+  for (const action of ["grid.sort.number.down", "gradeStats.open"] as const) {
+    await page.getByRole("columnheader", { name: /^Lab/ }).getByRole("button").click();
+    await page.getByRole("menuitem", { name: say(action) }).click();
+  }
+  const [dialog, averages] = [page.getByRole("dialog", { name: "Lab" }), page.locator(".gradebook tfoot")];
+  const first = page.locator(".gradebook-cell").first();
+  await page.getByText(say("grid.sortWaits")).waitFor();
+  assert.doesNotMatch(`${await dialog.textContent()} ${await averages.textContent()}`, /\d/);
+  assert.match((await first.getAttribute("aria-label")) ?? "", /^Student 10/);
+
+  rest.resolve();
+  await dialog.getByText(say("gradeStats.graded", { count: 27, of: 27 })).waitFor();
+  await averages.getByText("23", { exact: true }).first().waitFor();
+  assert.match((await first.getAttribute("aria-label")) ?? "", /^Student 36/);
+});

@@ -27,6 +27,9 @@ export const listGradebookRows = operation({
     groupId: z.string().max(64).optional().meta({ description: "Return only members of this group." }),
     studentId: personField("the only student to return").optional(),
     limit: z.int().min(1).max(pageLimitMax).default(pageLimitMax),
+    firstLimit: z.int().min(1).max(pageLimitMax).optional().meta({
+      description: "Replaces `limit` for the first page, so that there is something to show sooner.",
+    }),
     cursor: pageFields.cursor,
   }),
   output: pageOf(GradebookRow),
@@ -36,7 +39,8 @@ export const listGradebookRows = operation({
     const members = groupId === undefined ? undefined : await membersInCourse(db, courseId, groupId);
     const visible = onlyAmong(members, await visibleStudents(db, found, input.sectionId));
     const among = onlyAmong(studentId === undefined ? undefined : new Set([studentId]), visible);
-    const page = await studentsByName(db, courseId, { ...input, among });
+    const limit = input.cursor === undefined ? (input.firstLimit ?? input.limit) : input.limit;
+    const page = await studentsByName(db, courseId, { ...input, among, limit });
     const book = await loadBook(db, courseId, slices);
     const studentIds = page.items.map(({ personId }) => personId);
     const lines = await loadLines(db, book, { studentIds, reader: "staff", now });

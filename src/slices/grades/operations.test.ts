@@ -315,6 +315,9 @@ eachCourse("grades", slices, (built) => {
     const second = await find({ groupId, limit: 1, cursor: first.next });
     assert.deepEqual([...first.ids, ...second.ids].sort(), [student.id, classmate.id].sort());
     assert.equal(second.next, null);
+    assert.deepEqual(await find({ groupId, firstLimit: 1 }), first);
+    const rest = await find({ firstLimit: 1, cursor: (await find({ firstLimit: 1 })).next });
+    assert.deepEqual(rest.ids, (await find({})).ids.slice(1));
     assert.deepEqual((await find({ groupId: "none" })).ids, []);
   });
 });

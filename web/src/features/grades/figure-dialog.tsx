@@ -4,6 +4,7 @@ import { numberIn } from "../../../../src/shared/text/typed-number.ts";
 import { IfOpen } from "../../shared/course/if-open.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Dialog } from "../../ui/dialog.tsx";
+import { Skeleton } from "../../ui/elements.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { text } from "../../ui/text.ts";
 import { ContactDialog } from "../progress/interventions/record-intervention.tsx";
@@ -15,10 +16,12 @@ interface FigureDialogProps {
   readonly courseId: string;
   readonly figure: Figure;
   readonly rows: readonly Row[];
+  /** False while more students are loading. */
+  readonly isWhole: boolean;
   readonly onClose: () => void;
 }
 
-export function FigureDialog({ courseId, figure, rows, onClose }: FigureDialogProps) {
+export function FigureDialog({ courseId, figure, rows, isWhole, onClose }: FigureDialogProps) {
   const [limit, setLimit] = useState(String(figure.max * 0.5));
   const [writingTo, setWritingTo] = useState<"missing" | "below" | null>(null);
   const values = valuesOf(figure, rows);
@@ -41,22 +44,28 @@ export function FigureDialog({ courseId, figure, rows, onClose }: FigureDialogPr
   );
   return (
     <Dialog title={figure.title} isOpen={true} isLive onClose={onClose}>
-      <p className="soft">{text("gradeStats.graded", { count: values.length, of: rows.length })}</p>
-      {values.length > 0 && <Histogram figure={figure} series={[values]} />}
-      <IfOpen>
-        {recipients.missing.length > 0 && <div>{write("missing")}</div>}
-        <div className="scheme-line">
-          <NumberField
-            isKept={false}
-            label={text(`gradeStats.below.${figure.unit}`)}
-            value={limit}
-            onChange={setLimit}
-            isRequired
-            step={0.01}
-          />
-          {write("below")}
-        </div>
-      </IfOpen>
+      {isWhole ? (
+        <>
+          <p className="soft">{text("gradeStats.graded", { count: values.length, of: rows.length })}</p>
+          {values.length > 0 && <Histogram figure={figure} series={[values]} />}
+          <IfOpen>
+            {recipients.missing.length > 0 && <div>{write("missing")}</div>}
+            <div className="scheme-line">
+              <NumberField
+                isKept={false}
+                label={text(`gradeStats.below.${figure.unit}`)}
+                value={limit}
+                onChange={setLimit}
+                isRequired
+                step={0.01}
+              />
+              {write("below")}
+            </div>
+          </IfOpen>
+        </>
+      ) : (
+        <Skeleton />
+      )}
       <div className="dialog-actions">
         <Button onPress={onClose}>{text("close")}</Button>
       </div>

@@ -10,7 +10,7 @@ import { EmptyState } from "../../ui/elements.tsx";
 import { Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { useMedia } from "../../ui/media.ts";
-import { ErrorNotice } from "../../ui/notice.tsx";
+import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import { type Book, type Column, cellIn, type Row } from "./book.ts";
 import { type MenuChoice, useColumnMenu } from "./columns/use-column-menu.ts";
@@ -52,10 +52,11 @@ export function GradebookTable({
     ...(group === everyGroup ? {} : { groupId: group }),
   });
   const all = loaded.data ?? noRows;
-  const { rows, layout, sorting, sortBy, state, show } = useView(book, all);
+  const { isWhole } = loaded;
+  const { rows, layout, sorting, sortBy, isSortWaiting, state, show } = useView(book, all, isWhole);
   const hasEarlierMaximums = useMemo(
-    () => all.some(({ cells }) => cells.some((cell) => cell.earlierPointsMax !== undefined)),
-    [all],
+    () => isWhole && all.some(({ cells }) => cells.some((cell) => cell.earlierPointsMax !== undefined)),
+    [all, isWhole],
   );
   const saver = useCellSaver(book, all.length);
   const isNarrow = useMedia(narrow);
@@ -94,6 +95,7 @@ export function GradebookTable({
           rows={all}
         />
       ))}
+      {isSortWaiting && <Notice>{text("grid.sortWaits")}</Notice>}
       <Loaded of={loaded}>
         {() => (
           <>
@@ -102,12 +104,11 @@ export function GradebookTable({
             )}
             {rows.length > 0 && !isNarrow && (
               <GradebookGrid
-                {...{ book, layout, rows, sorting, saver, actionsOf, onDetails, onStudent }}
-                isWhole={loaded.isWhole}
+                {...{ book, layout, rows, sorting, isWhole, saver, actionsOf, onDetails, onStudent }}
                 isReadOnly={!isOpenCourse}
               />
             )}
-            {rows.length === 0 && loaded.isWhole ? (
+            {rows.length === 0 && isWhole ? (
               <EmptyState
                 icon="people"
                 title={text(isFiltered ? "progress.noneFound" : "noStudents")}
@@ -116,23 +117,23 @@ export function GradebookTable({
             ) : (
               <p className="faint">
                 <span role="status">
-                  {text(loaded.isWhole ? "grid.count" : "grid.loading", { count: rows.length })}
+                  {text(isWhole ? "grid.count" : "grid.loading", { count: rows.length })}
                 </span>{" "}
                 {!isNarrow && text(isOpenCourse ? "grid.hint" : "grid.hintArchived")}
               </p>
             )}
-            {!loaded.isWhole && <ErrorNotice error={loaded.error} onRetry={() => void loaded.refetch()} />}
+            {!isWhole && <ErrorNotice error={loaded.error} onRetry={() => void loaded.refetch()} />}
           </>
         )}
       </Loaded>
       {open !== null && "column" in open && (
-        <ColumnDialog {...open} {...{ book, rows, saver }} isWhole={loaded.isWhole} onClose={close} />
+        <ColumnDialog {...open} {...{ book, rows, isWhole, saver }} onClose={close} />
       )}
       {open !== null && "cell" in open && (
         <SetGradeCellDialog courseId={courseId} open={open.cell} onClose={close} />
       )}
       {open !== null && "figure" in open && (
-        <FigureDialog courseId={courseId} figure={open.figure} rows={rows} onClose={close} />
+        <FigureDialog {...open} {...{ courseId, rows, isWhole }} onClose={close} />
       )}
     </>
   );

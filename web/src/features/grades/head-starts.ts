@@ -2,6 +2,7 @@
 
 import { headStart } from "../../app/head-start/head-start.ts";
 import { loadCourseLayout } from "../courses/load-layout.ts";
+import { rowsInput } from "./rows-input.ts";
 
 export const headStarts = [
   headStart("/courses/$courseId/grades", ({ courseId }, { read, pages }) => [
@@ -10,7 +11,7 @@ export const headStarts = [
       mayTeach
         ? Promise.all([
             read("grades.getGradebook", { courseId }),
-            pages("grades.listGradebookRows", { courseId, search: "" }),
+            pages("grades.listGradebookRows", rowsInput({ courseId, search: "" })),
             read("courses.listGroupSets", { courseId }),
             mayManage && read("grades.listCorrections", { courseId }),
           ])

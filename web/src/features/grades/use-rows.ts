@@ -1,11 +1,11 @@
 import { useMemo } from "react";
-import type { ReadInput } from "../../client/contract.ts";
 import { usePages } from "../../client/data.ts";
 import { useWhole } from "../../shared/use-whole.ts";
+import { type RowsFilter, rowsInput } from "./rows-input.ts";
 
 /** All rows of a gradebook, as a result for `Loaded`. They appear page by page, until it `isWhole`. */
-export function useRows(input: Omit<ReadInput<"grades.listGradebookRows">, "cursor">) {
-  const pages = usePages("grades.listGradebookRows", input);
+export function useRows(filter: RowsFilter) {
+  const pages = usePages("grades.listGradebookRows", rowsInput(filter));
   useWhole(pages);
   const data = useMemo(() => pages.data?.pages.flatMap(({ items }) => items), [pages.data]);
   return {

@@ -23,12 +23,18 @@ function filterInAddress() {
   };
 }
 
-/** As in a spreadsheet, rows are sorted and filtered when people ask for it. Entering a grade moves and hides nothing. */
-export function useView(book: Book, all: readonly Row[]) {
+const byName: Sorting = { figure: null, isDescending: false };
+
+/**
+ * As in a spreadsheet, rows are sorted and filtered when people ask for it. Entering a grade moves and hides nothing.
+ * Sorting waits for all students, because the lowest of the first few would pass for the lowest of the class.
+ */
+export function useView(book: Book, all: readonly Row[], isWhole: boolean) {
   const [filter, setFilter] = useState<{ readonly state: Filter; readonly columnId: string | null }>(
     filterInAddress,
   );
-  const [sorting, sortBy] = useState<Sorting>({ figure: null, isDescending: false });
+  const [wanted, sortBy] = useState(byName);
+  const sorting = isWhole ? wanted : byName;
   const members = [
     ...all.map(({ student }) => student.personId),
     ...book.columns.map(({ columnId }) => columnId),
@@ -57,6 +63,7 @@ export function useView(book: Book, all: readonly Row[]) {
     layout,
     sorting,
     sortBy,
+    isSortWaiting: sorting !== wanted,
     state: filter.state,
     show: (state: Filter) => setFilter({ state, columnId: null }),
   };

@@ -220,7 +220,7 @@ export function GradebookGrid(props: GridProps) {
         className="gradebook"
         {...asGrid}
         aria-label={text("gradebook.grades")}
-        aria-rowcount={layout.headRows + rows.length + 2}
+        aria-rowcount={isWhole ? layout.headRows + rows.length + 2 : -1}
       >
         <GridHead
           book={book}
@@ -268,7 +268,7 @@ export function GradebookGrid(props: GridProps) {
           })}
           <Gap height={virtualizer.getTotalSize() - (drawn.at(-1)?.end ?? 0)} />
         </tbody>
-        <GridFoot from={from} to={to} layout={layout} rows={rows} />
+        <GridFoot {...{ layout, rows, isWhole, from, to }} />
       </table>
     </div>
   );

@@ -113,14 +113,16 @@ const Head = memo(
 interface FootProps {
   readonly layout: Layout;
   readonly rows: readonly Row[];
+  /** There are no averages while more students are loading. */
+  readonly isWhole: boolean;
   /** The first and the last of `layout.figures` in view. Averaging all of them would slow typing down. */
   readonly from: number;
   readonly to: number;
 }
 
-export const GridFoot = memo(({ layout, rows, from, to }: FootProps) => {
+export const GridFoot = memo(({ layout, rows, isWhole, from, to }: FootProps) => {
   const averages = layout.figures.map((figure, at) =>
-    at < from || at > to ? null : averagesOf(valuesOf(figure, rows)),
+    !isWhole || at < from || at > to ? null : averagesOf(valuesOf(figure, rows)),
   );
   return (
     <tfoot>
@@ -129,7 +131,7 @@ export const GridFoot = memo(({ layout, rows, from, to }: FootProps) => {
           <th scope="row">{text(`gradeStats.${average}`)}</th>
           {layout.figures.map((figure, at) => (
             <td key={figure.id} className="number">
-              {figureText(figure, averages[at]?.[average])}
+              {isWhole ? figureText(figure, averages[at]?.[average]) : "…"}
             </td>
           ))}
         </tr>
