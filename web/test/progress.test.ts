@@ -482,7 +482,7 @@ test("averages, statistics and sorting wait until all students have loaded", asy
   }
   const [dialog, averages] = [page.getByRole("dialog", { name: "Lab" }), page.locator(".gradebook tfoot")];
   const first = page.locator(".gradebook-cell").first();
-  await page.getByText(say("grid.sortWaits")).waitFor();
+  await page.getByText(say("grid.unfinished")).waitFor();
   assert.doesNotMatch(`${await dialog.textContent()} ${await averages.textContent()}`, /\d/);
   assert.match((await first.getAttribute("aria-label")) ?? "", /^Student 10/);
 

@@ -53,7 +53,7 @@ export function GradebookTable({
   });
   const all = loaded.data ?? noRows;
   const { isWhole } = loaded;
-  const { rows, layout, sorting, sortBy, isSortWaiting, state, show } = useView(book, all, isWhole);
+  const { rows, layout, sorting, sortBy, isUnfinished, state, show } = useView(book, all, isWhole);
   const hasEarlierMaximums = useMemo(
     () => isWhole && all.some(({ cells }) => cells.some((cell) => cell.earlierPointsMax !== undefined)),
     [all, isWhole],
@@ -95,7 +95,7 @@ export function GradebookTable({
           rows={all}
         />
       ))}
-      {isSortWaiting && <Notice>{text("grid.sortWaits")}</Notice>}
+      {isUnfinished && <Notice>{text("grid.unfinished")}</Notice>}
       <Loaded of={loaded}>
         {() => (
           <>

@@ -46,14 +46,13 @@ export function useView(book: Book, all: readonly Row[], isWhole: boolean) {
   if (kept.current === null || kept.current.inputs.some((input, at) => input !== inputs[at]))
     kept.current = { inputs, chosen: choose(book, sorted(all, sorting), filter) };
   const { chosen } = kept.current;
-  const layout = useMemo(
-    () =>
-      layoutOf(
-        book,
-        book.columns.filter(({ columnId }) => chosen.columnIds.includes(columnId)),
-      ),
-    [book, chosen],
-  );
+  // As a text, so that more students or another order don't draw all titles again.
+  const columnIds = chosen.columnIds.join();
+  const layout = useMemo(() => {
+    const ids = new Set(columnIds.split(","));
+    const columns = book.columns.filter(({ columnId }) => ids.has(columnId));
+    return layoutOf(book, columns);
+  }, [book, columnIds]);
   const rows = useMemo(() => {
     const byId = new Map(all.map((row) => [row.student.personId, row]));
     return chosen.studentIds.flatMap((id) => byId.get(id) ?? []);
@@ -63,7 +62,7 @@ export function useView(book: Book, all: readonly Row[], isWhole: boolean) {
     layout,
     sorting,
     sortBy,
-    isSortWaiting: sorting !== wanted,
+    isUnfinished: !isWhole && (wanted !== byName || filter.state !== "all"),
     state: filter.state,
     show: (state: Filter) => setFilter({ state, columnId: null }),
   };

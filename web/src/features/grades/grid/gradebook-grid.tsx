@@ -64,7 +64,7 @@ export function GradebookGrid(props: GridProps) {
     count: rows.length,
     getScrollElement: () => frame.current,
     estimateSize: () => rowHeight,
-    overscan: rows.length <= drawnWhole.rows ? rows.length : 4,
+    overscan: isWhole && rows.length <= drawnWhole.rows ? rows.length : 4,
     // The current row stays when it's scrolled away, so that it keeps the focus and what is typed.
     rangeExtractor: (range) =>
       [...new Set([...defaultRangeExtractor(range), spot.row])].sort((one, other) => one - other),
