@@ -455,9 +455,10 @@ test("a laptop shows twelve columns, under a band for each category", async () =
 });
 
 test("averages, statistics and sorting wait until all students have loaded", async () => {
-  const large = await demo.call<{ courseId: string }>("ines", "courses.createCourse", {
+  const created = await demo.call<{ courseId: string }>("ines", "courses.createCourse", {
     ...{ code: "SKY-900", term: "Autumn", title: "A large class" },
   });
+  const large = { courseId: created.courseId };
   const { columnId } = await demo.call<{ columnId: string }>("ines", "grades.addGradeColumn", {
     ...{ ...large, title: "Lab", pointsMax: 100 },
   });
