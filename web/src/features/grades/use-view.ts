@@ -23,12 +23,18 @@ function filterInAddress() {
   };
 }
 
-/** As in a spreadsheet, rows are sorted and filtered when people ask for it. Entering a grade moves and hides nothing. */
-export function useView(book: Book, all: readonly Row[]) {
+const byName: Sorting = { figure: null, isDescending: false };
+
+/**
+ * As in a spreadsheet, rows are sorted and filtered when people ask for it. Entering a grade moves and hides nothing.
+ * Sorting waits for all students, because the lowest of the first few would pass for the lowest of the class.
+ */
+export function useView(book: Book, all: readonly Row[], isWhole: boolean) {
   const [filter, setFilter] = useState<{ readonly state: Filter; readonly columnId: string | null }>(
     filterInAddress,
   );
-  const [sorting, sortBy] = useState<Sorting>({ figure: null, isDescending: false });
+  const [wanted, sortBy] = useState(byName);
+  const sorting = isWhole ? wanted : byName;
   const members = [
     ...all.map(({ student }) => student.personId),
     ...book.columns.map(({ columnId }) => columnId),
@@ -40,14 +46,13 @@ export function useView(book: Book, all: readonly Row[]) {
   if (kept.current === null || kept.current.inputs.some((input, at) => input !== inputs[at]))
     kept.current = { inputs, chosen: choose(book, sorted(all, sorting), filter) };
   const { chosen } = kept.current;
-  const layout = useMemo(
-    () =>
-      layoutOf(
-        book,
-        book.columns.filter(({ columnId }) => chosen.columnIds.includes(columnId)),
-      ),
-    [book, chosen],
-  );
+  // As a text, so that more students or another order don't draw all titles again.
+  const columnIds = chosen.columnIds.join();
+  const layout = useMemo(() => {
+    const ids = new Set(columnIds.split(","));
+    const columns = book.columns.filter(({ columnId }) => ids.has(columnId));
+    return layoutOf(book, columns);
+  }, [book, columnIds]);
   const rows = useMemo(() => {
     const byId = new Map(all.map((row) => [row.student.personId, row]));
     return chosen.studentIds.flatMap((id) => byId.get(id) ?? []);
@@ -57,6 +62,7 @@ export function useView(book: Book, all: readonly Row[]) {
     layout,
     sorting,
     sortBy,
+    isUnfinished: !isWhole && (wanted !== byName || filter.state !== "all"),
     state: filter.state,
     show: (state: Filter) => setFilter({ state, columnId: null }),
   };

@@ -64,7 +64,7 @@ export function GradebookGrid(props: GridProps) {
     count: rows.length,
     getScrollElement: () => frame.current,
     estimateSize: () => rowHeight,
-    overscan: rows.length <= drawnWhole.rows ? rows.length : 4,
+    overscan: isWhole && rows.length <= drawnWhole.rows ? rows.length : 4,
     // The current row stays when it's scrolled away, so that it keeps the focus and what is typed.
     rangeExtractor: (range) =>
       [...new Set([...defaultRangeExtractor(range), spot.row])].sort((one, other) => one - other),
@@ -220,7 +220,7 @@ export function GradebookGrid(props: GridProps) {
         className="gradebook"
         {...asGrid}
         aria-label={text("gradebook.grades")}
-        aria-rowcount={layout.headRows + rows.length + 2}
+        aria-rowcount={isWhole ? layout.headRows + rows.length + 2 : -1}
       >
         <GridHead
           book={book}
@@ -268,7 +268,7 @@ export function GradebookGrid(props: GridProps) {
           })}
           <Gap height={virtualizer.getTotalSize() - (drawn.at(-1)?.end ?? 0)} />
         </tbody>
-        <GridFoot from={from} to={to} layout={layout} rows={rows} />
+        <GridFoot {...{ layout, rows, isWhole, from, to }} />
       </table>
     </div>
   );
