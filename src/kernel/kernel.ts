@@ -281,11 +281,12 @@ export async function openKernel(given: KernelDependencies): Promise<Kernel> {
       : createReadiness({ store, cluster, leadership, reports: nodeReports, clock });
   await readiness?.arrived(arriveMsMax);
   const callQueue = new CallQueue(dependencies);
-  const localWork = isMain ? nodeWork({ dependencies, services, leadership }) : null;
+  const ofBackground = { ...dependencies, store: callQueue.afterCalls(store) };
+  const localWork = isMain ? nodeWork({ dependencies: ofBackground, services, leadership }) : null;
   const background: readonly Background[] =
     localWork !== null
       ? [
-          await clusterWork({ dependencies, services, leadership, restoredCopy, callQueue }),
+          await clusterWork({ dependencies: ofBackground, services, leadership, restoredCopy, callQueue }),
           localWork,
           ...(reports === null ? [] : [reports]),
         ]

@@ -25,6 +25,15 @@ const classBudget = 18;
 /** These have a few rows, however large the school is. */
 const settingsTables = /\b(consent_defaults|prediction_versions)\b/;
 
+/** Whether a statement that names one student is answered from the rows of their whole class. */
+function readsWholeClass(sql: string, plan: string): boolean {
+  const [, table] = /^SEARCH (\w+) .*\((course|assignment|quiz|activity)_id=\?\)$/.exec(plan) ?? [];
+  const namesStudent = new RegExp(
+    `(where|and) \\(?("${table}"\\.)?"(student|person|owner)_id" (= \\?|in \\(\\?\\))`,
+  );
+  return table !== undefined && namesStudent.test(sql);
+}
+
 let school: BuiltCourse;
 let shown: Record<keyof typeof budgets, Page>;
 let work: Awaited<ReturnType<typeof addCourse>>;
@@ -142,7 +151,7 @@ async function countVisits(t: TestContext, page: Page) {
   return [await visit(), await visit()] as const;
 }
 
-test("no page depends on a whole table that grows, and no statement scans one", async (t) => {
+test("no page depends on a whole table that grows, and no statement scans one or a whole class", async (t) => {
   const faults = new Set<string>();
   const visits = [
     ...Object.values(shown).map((page) => ["student", page] as const),
@@ -156,7 +165,8 @@ test("no page depends on a whole table that grows, and no statement scans one", 
         arguments: [sql, values],
       } of statements)
         for (const { detail } of (connection as Connection).run(`explain query plan ${sql}`, values).rows)
-          if (/^SCAN [a-z]/.test(String(detail))) faults.add(`${read}: ${detail} in ${sql}`);
+          if (/^SCAN [a-z]/.test(String(detail)) || readsWholeClass(sql, String(detail)))
+            faults.add(`${read}: ${detail} in ${sql}`);
     }
   assert.deepEqual(
     [...faults].filter((fault) => !settingsTables.test(fault)),

@@ -1,6 +1,6 @@
 /**
  * Several reads in one request, because a request costs more than a small read. Each is authorized, limited, counted and
- * answered as if it had come alone.
+ * answered as if it had come alone. On a busy node, they wait together, because half of its reads are of no use to a page.
  */
 import { parse } from "node:querystring";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
@@ -70,6 +70,7 @@ export function addReadBatch(app: FastifyInstance, dependencies: BatchDependenci
     const seen: Told[] = [];
     const using: RouteDependencies = {
       ...dependencies,
+      places: new Map(),
       positions: { ...dependencies.positions, tell: (_reply, told) => void seen.push(told) },
     };
     const answers = await Promise.all(addresses.map((address) => answer(using, address, reply)));

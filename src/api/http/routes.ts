@@ -14,6 +14,7 @@ import type { Kernel } from "#kernel/kernel.ts";
 import { canBeWatched, digestOf } from "#kernel/live/protocol.ts";
 import type { Serialized } from "#kernel/reads/read-cache.ts";
 import type { CallAnswer } from "#kernel/run/call.ts";
+import type { SharedPlaces } from "#kernel/run/call-queue.ts";
 import type { InputLimits } from "#kernel/run/input-limits.ts";
 import type { TicketedRead } from "#kernel/run/read-tickets.ts";
 import type { RegisteredOperation } from "#kernel/run/registry.ts";
@@ -46,6 +47,8 @@ export interface RouteDependencies {
   readonly log: Log;
   /** Creates a short-lived signed address for a file from a read. */
   readonly fileUrl: (file: FileReference, read: TicketedRead) => Promise<string>;
+  /** Set for the reads of one batch. */
+  readonly places?: SharedPlaces;
 }
 
 /** Operations that people can use. The others have no route. */
@@ -233,6 +236,7 @@ async function callFrom(
       strong: operation.kind === "read" && wantsStrong(request),
       requestId: request.id,
       origin: originOf(request),
+      places: dependencies.places,
       receivedAt: receivedTimes.get(request) ?? dependencies.clock.now(),
     });
     positions.tell(reply, { position: answer.position, wanted, sessionToken: browserToken });

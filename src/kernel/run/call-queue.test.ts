@@ -9,7 +9,7 @@ import { Unavailable } from "#engines/errors.ts";
 import { operationFor } from "../declare/operation.ts";
 import { signedIn } from "../declare/policy.ts";
 import { openTestKernel, tokenOf } from "../testing.ts";
-import { burstMsMax, CallQueue, recoveryMs, storeBacklogMax, waitMsMax } from "./call-queue.ts";
+import { burstMsMax, CallQueue, giveWayMsMax, recoveryMs, storeBacklogMax, waitMsMax } from "./call-queue.ts";
 
 const callMs = 10;
 type Kind = "answer" | "read" | "report";
@@ -128,4 +128,42 @@ test("commands wait while the store has too many, a submission for as long as it
   assert.equal(hasStarted, false);
   disk.resolve();
   await Promise.all([...writes, command]);
+});
+
+/** A queue in which reads wait until `free` is called. */
+function fullQueue() {
+  const clock = new ManualClock();
+  const queue = new CallQueue({ clock, random: seededRandom(1), store: { engine: "postgres" } });
+  const { promise, resolve: free } = Promise.withResolvers<void>();
+  for (let count = 0; count < storeBacklogMax.postgres; count++) void queue.track("read", () => promise);
+  return { clock, queue, free };
+}
+
+test("the reads of a batch take one place for each priority, so a page gets all of them or none", async () => {
+  const { queue, free } = fullQueue();
+  const places = new Map();
+  const reads = (["normal", "normal", "low", "normal"] as const).map((priority) =>
+    queue.enter({ caller: "ada", priority, access: "read", places }),
+  );
+  assert.equal(queue.figures().calls_waiting, 2);
+  free();
+  await Promise.all(reads);
+});
+
+test("background work lets waiting calls go first, but not for ever", async () => {
+  const { clock, queue, free } = fullQueue();
+  const done: string[] = [];
+  const store = queue.afterCalls({ read: async (name: string) => done.push(name) } as never);
+  await store.read("with no call waiting" as never);
+  const call = queue.enter({ caller: "ada", priority: "normal", access: "read" });
+  const patient = store.read("after its longest wait" as never);
+  await nextTurn();
+  assert.equal(done.length, 1);
+  clock.advance(giveWayMsMax);
+  await patient;
+  const next = store.read("after the call" as never);
+  await nextTurn();
+  assert.equal(done.length, 2);
+  free();
+  await Promise.all([call, next]);
 });

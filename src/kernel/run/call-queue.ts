@@ -13,6 +13,7 @@ import { isMemoryShort } from "#base/workers/memory.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { FairQueue } from "#engines/fair-queue.ts";
 import type { Store } from "#engines/store/port.ts";
+import { withAccess } from "#engines/store/with-access.ts";
 import type { Priority } from "../declare/operation.ts";
 
 /** After this long, the event loop gets to read the sockets again. It accepts only one new connection in each turn. */
@@ -26,6 +27,8 @@ export const waitMsMax = {
 } as const;
 /** Overload ends when no call has waited or been refused for this long. */
 export const recoveryMs = 1_000;
+/** How long background work waits for the calls before each of its reads and commands. So it slows down, but never stops. */
+export const giveWayMsMax = 1_000;
 /** How many reads, and how many writes, the store has before calls wait. More would only queue there, in no order. */
 export const storeBacklogMax = { sqlite: 1_024, postgres: 128 } as const;
 /** How many calls of each priority can wait. */
@@ -38,11 +41,15 @@ const retryAfterMs = { min: 2_000, spread: 4_000 };
 const priorities = ["high", "normal", "low"] as const;
 type Access = "read" | "write";
 
+/** Start with an empty one. The calls that have it wait as one for each priority, so that a page gets all of its reads or none. */
+export type SharedPlaces = Map<Priority, Promise<void>>;
+
 export interface QueuedCall {
   readonly caller: string;
   readonly priority: Priority;
   /** Which of the store's queues it needs. Reads go on while commands wait for a disk or an election. */
   readonly access: Access;
+  readonly places?: SharedPlaces | undefined;
 }
 
 interface Waiter extends PromiseWithResolvers<void> {
@@ -62,6 +69,8 @@ export class CallQueue {
     })),
   );
   readonly #inStore = { read: 0, write: 0 };
+  /** Background work that goes on when no call is waiting. */
+  readonly #givingWay = new Set<() => void>();
   #waiting = 0;
   #refused = 0;
   /** Null until a call starts in this turn of the event loop. */
@@ -81,7 +90,13 @@ export class CallQueue {
   }
 
   /** Resolves when the call may start. Throws `Unavailable` if the process is too busy for it. */
-  async enter(call: QueuedCall): Promise<void> {
+  enter(call: QueuedCall): Promise<void> {
+    const place = call.places?.get(call.priority) ?? this.#wait(call);
+    call.places?.set(call.priority, place);
+    return place;
+  }
+
+  async #wait(call: QueuedCall): Promise<void> {
     const isOverloaded = this.isOverloaded();
     const limitMs = waitMsMax[isOverloaded ? "overload" : "burst"][call.priority];
     if ((isMemoryShort() && call.priority === "low") || limitMs === 0) throw this.#refusal();
@@ -119,6 +134,29 @@ export class CallQueue {
       this.#inStore[access]--;
       if (this.#waiting > 0) this.#scheduleTurn();
     }
+  }
+
+  /**
+   * The store for background work, which lets waiting calls go first. One of its steps can take as long as fifty time slices,
+   * so by merely taking turns, a release of grades would lock out the students who come to see them.
+   */
+  afterCalls(store: Store): Store {
+    return withAccess(store, {
+      read: (work, options) => this.#giveWay(() => store.read(work, options)),
+      write: (work, options) => this.#giveWay(() => store.write(work, options)),
+    });
+  }
+
+  async #giveWay<T>(work: () => Promise<T>): Promise<T> {
+    if (this.#waiting > 0) {
+      const { promise, resolve } = Promise.withResolvers<void>();
+      const cancel = this.#clock.after(giveWayMsMax, resolve);
+      this.#givingWay.add(resolve);
+      await promise;
+      this.#givingWay.delete(resolve);
+      cancel();
+    }
+    return work();
   }
 
   /** Whether calls keep arriving faster than they are answered. Work that can wait should. */
@@ -178,7 +216,7 @@ export class CallQueue {
 
   #leave(waiter: Waiter): Waiter {
     waiter.cancelTimeout?.();
-    this.#waiting--;
+    if (--this.#waiting === 0) for (const goOn of this.#givingWay) goOn();
     if (this.#backlog !== null) this.#backlog.until = this.#clock.monotonic();
     return waiter;
   }

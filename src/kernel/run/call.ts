@@ -30,7 +30,7 @@ import { uploadedBlob } from "../files/upload-facts.ts";
 import type { Kernel, KernelDependencies } from "../kernel.ts";
 import { canBeWatched } from "../live/protocol.ts";
 import type { ReadCache, Serialized } from "../reads/read-cache.ts";
-import type { CallQueue } from "./call-queue.ts";
+import type { CallQueue, SharedPlaces } from "./call-queue.ts";
 import { refuseIfUpdating } from "./during-update.ts";
 import type { FairShare } from "./fair-share.ts";
 import { patientStore } from "./patience.ts";
@@ -69,6 +69,8 @@ export interface CallRequest {
    * no wait in a queue, in another process or for a leader makes anyone late.
    */
   readonly receivedAt?: number;
+  /** For the reads of one batch. */
+  readonly places?: SharedPlaces | undefined;
   /** Aborted when no one is waiting for the answer. This stops long reads. */
   readonly signal?: AbortSignal;
 }

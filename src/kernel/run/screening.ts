@@ -77,6 +77,7 @@ export async function screen(
       caller: sender.caller,
       priority: operation.priority,
       access: operation.kind === "command" ? "write" : "read",
+      places: request.places,
     });
   return asCaller(sender.caller, async () => {
     if (hasMoreValues(request.input, smallValuesMax)) {

@@ -36,9 +36,9 @@ export const rubricEvidence = learningEvidence({
   ],
   async ofStudents(database, { courseIds, studentIds }) {
     const db = tablesOf<AssignmentsTables>(database);
+    // With the courses named too, SQLite would read the scores of their whole classes.
     const leveled = await selectScores(db)
       .where("student_id", "in", studentIds)
-      .where("course_id", "in", courseIds)
       .where("levels", "is not", null)
       .execute();
     if (leveled.length === 0) return [];

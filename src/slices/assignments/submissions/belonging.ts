@@ -143,7 +143,7 @@ export async function partsOf(
       .where("grades.assignment_id", "in", assignmentIds)
       .$if(isSome, (each) => each.where("grades.student_id", "in", ids))
       // One student's grades are found by their course. Otherwise SQLite would read the whole class's.
-      .$if(ids.length === 1, (each) => each.where("grades.course_id", "in", ["", ...courseIds]))
+      .$if(courseIds.length > 0, (each) => each.where("grades.course_id", "in", [...new Set(courseIds)]))
       .execute(),
   ]);
   const work = new Map(
