@@ -234,7 +234,14 @@ test("more courses add no statements to a visit that follows a classmate's", asy
   const withThree = await countAll();
   await addCourse("instructor", ["student", "classmate"]);
   await addCourse("instructor", ["student", "classmate"]);
-  assert.deepEqual(await countAll(), withThree);
+  // The next step can take fewer, because it's another course's turn.
+  const before = withThree.flat();
+  const added = (await countAll())
+    .flat()
+    .flatMap((visit, at) =>
+      Object.entries(visit).filter(([read, count]) => count > (before[at]?.[read] ?? 0)),
+    );
+  assert.deepEqual(added, []);
 });
 
 test("loading what a class shares has a budget too", async (t) => {

@@ -8,7 +8,7 @@ import type { Actor } from "#kernel/declare/actor.ts";
 import { workOfStudent } from "#slices/activities/api.ts";
 import { outlineOf } from "#slices/courses/api.ts";
 import { materialSubject, readingByCourse } from "#slices/materials/api.ts";
-import { shownEvidenceByCourse } from "#slices/skills/api.ts";
+import type { MasteryFacts } from "#slices/skills/api.ts";
 import { sourcesIn } from "../extracts/extracts.ts";
 import { cardMs, type DueDates, loadDeck, sessionLength } from "../flashcards/deck.ts";
 import { cardsPath, problemPath, roundPath } from "../paths.ts";
@@ -35,6 +35,7 @@ function completed(courseId: string, { subjectId, ...step }: Step): NextStep {
 /** What a student has practiced and planned, by course. A locked session has no due cards or exams, which are private. */
 export interface OwnPractice {
   readonly recent: ReadonlyMap<string, Recent>;
+  readonly evidence: ReadonlyMap<string, MasteryFacts["evidence"]>;
   readonly dueDates: ReadonlyMap<string, DueDates> | null;
   readonly exams: ReadonlyMap<string, Exam> | null;
 }
@@ -44,15 +45,14 @@ export interface OwnPractice {
  * own rows are loaded for all of them together, and the rest course by course, so that a class shares it.
  */
 export async function* studySteps(attending: Attending, actor: Actor, own: OwnPractice) {
-  const { db, slices, courseIds, studentId, now } = attending;
+  const { db, courseIds } = attending;
   if (courseIds.length === 0) return;
   const reading = await readingByCourse(db, attending);
-  const evidence = await shownEvidenceByCourse(db, { slices, courseIds, studentIds: [studentId], now });
   for (const courseId of courseIds) {
     const practicing = { ...attending, courseId };
     const studying = await loadStudying(practicing, actor, {
       reading: reading.get(courseId) ?? [],
-      evidence: present(evidence.get(courseId), "each course has a result"),
+      evidence: present(own.evidence.get(courseId), "each course has a result"),
     });
     const { student } = studying;
     const exam = own.exams?.get(courseId);

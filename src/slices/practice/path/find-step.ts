@@ -4,6 +4,7 @@ import { hasCome, startOfToday } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
 import { seesPrivateRows } from "#kernel/access/view.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
+import { shownEvidenceByCourse } from "#slices/skills/api.ts";
 import { dueDatesByCourse } from "../flashcards/deck.ts";
 import type { Attending } from "../questions/catalog.ts";
 import { recentAnswersByCourse } from "../rounds/choose-questions.ts";
@@ -33,6 +34,7 @@ export async function findStep(
   if (due !== null) return { step: due };
 
   const own: OwnPractice = {
+    evidence: await shownEvidenceByCourse(attending.db, { ...attending, studentIds: [attending.studentId] }),
     recent: await recentAnswersByCourse(attending),
     dueDates: isLocked ? null : await dueDatesByCourse(attending),
     exams: isLocked ? null : await examsByCourse(attending),
