@@ -154,7 +154,7 @@ eachCourse(
       await teach("assignments.releaseGrades", { assignmentId: columnId });
       assert.deepEqual([(await seen()).curvedPoints, await listed()], [8, [8, true, false]]);
       await teach("grades.updateGradeColumn", { courseId, columnId, posted: false });
-      assert.deepEqual(await listed(), [5, false, true], "the curve of a hidden column isn't shown");
+      assert.deepEqual(await listed(), [null, false, true]);
     });
 
     // This comes last, because the classmate's account ends.

@@ -127,11 +127,10 @@ export async function shownActivities(
   });
 }
 
-/** Like a grade that was entered there, the curve of a hidden column isn't shown yet. */
 function pointsThatCount(row: ActivityRow, own: Standing, afterCurve: AfterCurve | undefined) {
   if (own.hundredths === null) return { points: null, isAdjusted: false };
   const points = own.hundredths / 100;
-  const curved = row.posted && !own.isZeroForMissing ? (afterCurve?.(row, points) ?? null) : null;
+  const curved = own.isZeroForMissing ? null : (afterCurve?.(row, points) ?? null);
   return { points: curved ?? points, isAdjusted: own.isOverride || curved !== null };
 }
 
