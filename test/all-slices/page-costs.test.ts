@@ -231,17 +231,12 @@ test("more courses add no statements to a visit that follows a classmate's", asy
     for (const page of Object.values(shown)) counts.push(await countVisits(t, page));
     return counts;
   };
+  // Courses take turns at the next step by day. On this one, both counts plan a course like those that we add.
+  school.test.clock.advance(2 * dayMs);
   const withThree = await countAll();
   await addCourse("instructor", ["student", "classmate"]);
   await addCourse("instructor", ["student", "classmate"]);
-  // The next step can take fewer, because it's another course's turn.
-  const before = withThree.flat();
-  const added = (await countAll())
-    .flat()
-    .flatMap((visit, at) =>
-      Object.entries(visit).filter(([read, count]) => count > (before[at]?.[read] ?? 0)),
-    );
-  assert.deepEqual(added, []);
+  assert.deepEqual(await countAll(), withThree);
 });
 
 test("loading what a class shares has a budget too", async (t) => {
