@@ -18,7 +18,7 @@ export const shownWhen = (condition: string) => `new Promise((done) => {
   requestAnimationFrame(look);
 })`;
 
-/** Content is there in the first frame that has a heading and no placeholder. */
+/** Content is there in the first frame that has a heading, a section and no loading skeleton. */
 const contentShown = (isNewPage = "true") =>
   shownWhen(
     `${isNewPage} && document.querySelector("main h1") && document.querySelector("main section") && !document.querySelector(".skeleton")`,

@@ -42,7 +42,8 @@ export class SharedLoads {
 
 /**
  * Makes a change of a shared result fail, instead of reaching other people's reads. Returns an estimate of its bytes. That's
- * infinite for a function or for bytes, which can't be frozen, so that they aren't kept.
+ * infinite for a function or for bytes, which can't be frozen, so that they aren't kept. A Map or Set can still gain or lose
+ * entries, so a loader that returns one must give it a read-only type.
  */
 function freeze(value: unknown): number {
   if (typeof value === "string") return 32 + value.length;

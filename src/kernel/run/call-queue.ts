@@ -137,7 +137,7 @@ export class CallQueue {
   }
 
   /**
-   * The store for background work, which lets waiting calls go first. One of its steps can take as long as fifty time slices,
+   * The store for background work, which lets waiting calls go first. One of its steps can take far longer than a time slice,
    * so by merely taking turns, a release of grades would lock out the students who come to see them.
    */
   afterCalls(store: Store): Store {
