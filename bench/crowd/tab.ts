@@ -84,7 +84,12 @@ export class Tab {
       for (const [at, read] of page.first.entries()) {
         const answer = answers[at];
         if (answer?.status === 200) this.#shown.set(addressOf(read), { ...read, ...answer });
-        if (answer?.status === 503) this.#options.onRefusal();
+      }
+      // The app sends each refused read again on its own, after the pause that the node asks for.
+      const refused = answers.find(({ status }) => status === 503);
+      if (refused !== undefined) {
+        this.#options.onRefusal();
+        await sleep((refused.body as { retryAfterMs?: number }).retryAfterMs);
       }
     }
     await this.follow(page);

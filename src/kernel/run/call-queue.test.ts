@@ -78,10 +78,22 @@ test("a burst waits, and nothing in it is refused", async (t) => {
   );
 });
 
+test("a node that only just keeps up refuses nothing, however long it has a backlog", async (t) => {
+  const { clock, outcomes, send } = await open(t);
+  const calls = Array.from({ length: 100 }, () => send("read"));
+  const endsAt = clock.monotonic() + 2 * burstMsMax;
+  // As many calls as there is time for, so each waits for the hundred before it.
+  for (let dueAt = clock.monotonic(); clock.monotonic() < endsAt; await nextTurn())
+    for (; dueAt <= clock.monotonic(); dueAt += callMs) calls.push(send("read"));
+  await Promise.all(calls);
+  assert(outcomes.some(({ sentAt, tookMs }) => sentAt > burstMsMax && tookMs > waitMsMax.overload.normal));
+  assert.equal(outcomes.filter(({ error }) => error !== null).length, 0);
+});
+
 test("during overload quiz answers are fast, reports are refused, and afterwards everything works again", async (t) => {
   const { clock, outcomes, send, figures } = await open(t);
   const calls: Promise<unknown>[] = [];
-  const endsAt = clock.monotonic() + 5 * burstMsMax;
+  const endsAt = clock.monotonic() + 6 * burstMsMax;
   // Twice as many calls as there is time for.
   for (let dueAt = clock.monotonic(); clock.monotonic() < endsAt; await nextTurn()) {
     for (; dueAt <= clock.monotonic(); dueAt += 3 * callMs)
@@ -92,7 +104,8 @@ test("during overload quiz answers are fast, reports are refused, and afterwards
   assert.equal(figures().overloaded, 1);
   await Promise.all(calls);
 
-  const settled = outcomes.filter(({ sentAt }) => sentAt > burstMsMax + waitMsMax.burst.normal);
+  // Half of the reads are served, so the wait grows by half a second in each second.
+  const settled = outcomes.filter(({ sentAt }) => sentAt > 2 * burstMsMax + waitMsMax.burst.normal);
   const of = (kind: Kind) => settled.filter((outcome) => outcome.kind === kind);
   assert(of("answer").every(({ error, tookMs }) => error === null && tookMs < 100));
   assert(of("report").every(({ error }) => error instanceof Unavailable && error.retryAfterMs >= 2_000));

@@ -3,8 +3,8 @@
  *
  * Left alone, Node serves requests in the order of their sockets, and the backlog grows where no one can see it. So
  * calls only start for a short time slice in each turn of the event loop, and while the store has room. The rest wait
- * here, by priority. A burst may wait for seconds. A backlog that doesn't go away is overload: then the wait is cut
- * short, so that the calls that do run are still fast (CoDel, as in Maurer, "Fail at Scale", ACM Queue 13(8), 2015).
+ * here, by priority. A burst may wait for seconds. A longer wait is overload: then the wait is cut short, so that the
+ * calls that do run are still fast (CoDel, as in Maurer, "Fail at Scale", ACM Queue 13(8), 2015).
  */
 import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
@@ -18,14 +18,17 @@ import type { Priority } from "../declare/operation.ts";
 
 /** After this long, the event loop gets to read the sockets again. It accepts only one new connection in each turn. */
 const sliceMs = 5;
-/** A backlog that has lasted this long is overload. */
+/**
+ * It's overload when a call has waited this long. A refused caller takes about as long to come back, so refusing any sooner
+ * would only add requests. Calls of low priority don't count, because they also wait while the others are served promptly.
+ */
 export const burstMsMax = 4_000;
 /** How long a call can wait. A command of high priority waits for as long as it takes, because sent again it could be late. */
 export const waitMsMax = {
   burst: { high: 15_000, normal: 8_000, low: 8_000 },
   overload: { high: 15_000, normal: 500, low: 0 },
 } as const;
-/** Overload ends when no call has waited or been refused for this long. */
+/** Overload ends when no call has waited for this long. */
 export const recoveryMs = 1_000;
 /** How long background work waits for the calls before each of its reads and commands. So it slows down, but never stops. */
 export const giveWayMsMax = 1_000;
@@ -53,6 +56,7 @@ export interface QueuedCall {
 }
 
 interface Waiter extends PromiseWithResolvers<void> {
+  readonly since: number;
   readonly cancelTimeout: (() => void) | null;
 }
 
@@ -76,8 +80,10 @@ export class CallQueue {
   /** Null until a call starts in this turn of the event loop. */
   #sliceEndsAt: number | null = null;
   #isTurnScheduled = false;
-  /** When calls began to wait, and when one last did. Null without a backlog. */
-  #backlog: { readonly since: number; until: number } | null = null;
+  /** The waiting calls that aren't of low priority, oldest first. */
+  readonly #pressing = new Set<Waiter>();
+  /** When a call last waited during an overload. Null without one. */
+  #overloadedAt: number | null = null;
 
   constructor(options: {
     readonly clock: Clock;
@@ -108,6 +114,7 @@ export class CallQueue {
     const waiters = present(line, "each kind of call has a line").waiters;
     const waiter: Waiter = {
       ...Promise.withResolvers<void>(),
+      since: this.#clock.monotonic(),
       cancelTimeout:
         call.priority === "high" && call.access === "write"
           ? null
@@ -116,8 +123,7 @@ export class CallQueue {
               this.#leave(waiter).reject(this.#refusal());
             }),
     };
-    const now = this.#clock.monotonic();
-    this.#backlog ??= { since: now, until: now };
+    if (call.priority !== "low") this.#pressing.add(waiter);
     this.#waiting++;
     const dropped = waiters.push(call.caller, waiter);
     if (dropped !== null) this.#leave(dropped).reject(this.#refusal());
@@ -161,14 +167,12 @@ export class CallQueue {
 
   /** Whether calls keep arriving faster than they are answered. Work that can wait should. */
   isOverloaded(): boolean {
-    if (this.#backlog === null) return false;
     const now = this.#clock.monotonic();
-    const { since, until } = this.#backlog;
-    if (this.#waiting > 0) return now - since >= burstMsMax;
     // Without this delay, refusing calls would end the overload, and the backlog would be back.
-    if (until - since >= burstMsMax && now - until < recoveryMs) return true;
-    this.#backlog = null;
-    return false;
+    if (this.#waiting === 0 && now - (this.#overloadedAt ?? now) >= recoveryMs) this.#overloadedAt = null;
+    const [oldest] = this.#pressing;
+    if (oldest !== undefined && now - oldest.since >= burstMsMax) this.#overloadedAt = now;
+    return this.#overloadedAt !== null;
   }
 
   /** For the metrics page. */
@@ -217,7 +221,8 @@ export class CallQueue {
   #leave(waiter: Waiter): Waiter {
     waiter.cancelTimeout?.();
     if (--this.#waiting === 0) for (const goOn of this.#givingWay) goOn();
-    if (this.#backlog !== null) this.#backlog.until = this.#clock.monotonic();
+    this.#pressing.delete(waiter);
+    if (this.#overloadedAt !== null) this.#overloadedAt = this.#clock.monotonic();
     return waiter;
   }
 
