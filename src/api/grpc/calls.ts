@@ -53,7 +53,6 @@ const timerMsMax = 2 ** 31 - 1;
 
 const reflectionName = "grpc.reflection.v1.ServerReflection";
 const remoteAddress = createContextKey<string | null>(null);
-const screenedRequest = createContextKey<ScreenedRequest | null>(null);
 
 /** Builds the contract and a method for each operation. */
 export function createGrpcCalls(options: GrpcCallsOptions): GrpcCalls {
@@ -74,7 +73,6 @@ export function createGrpcCalls(options: GrpcCallsOptions): GrpcCalls {
     clock,
     countCall,
     addressOf: (context: HandlerContext) => context.values.get(remoteAddress),
-    receivedAtOf: (context) => context.values.get(screenedRequest)?.receivedAt ?? clock.now(),
     newRequestId: randomUUID,
   });
   const unaryCalls = createUnaryCalls({
@@ -92,9 +90,7 @@ export function createGrpcCalls(options: GrpcCallsOptions): GrpcCalls {
     // For health checks and reflection. Each operation has its own limit.
     readMaxBytes: smallBodyBytesMax,
     contextValues: (request) =>
-      createContextValues()
-        .set(remoteAddress, request.socket.remoteAddress ?? null)
-        .set(screenedRequest, request instanceof ScreenedRequest ? request : null),
+      createContextValues().set(remoteAddress, request.socket.remoteAddress ?? null),
     routes(router: ConnectRouter) {
       for (const { name, methods } of contract.wire.services) {
         const implementation = present(implementations.get(name), name);
@@ -129,7 +125,6 @@ export function createGrpcCalls(options: GrpcCallsOptions): GrpcCalls {
     const caller = { address: stream.session?.socket.remoteAddress ?? null, requestId: randomUUID() };
     const metadata = { get: (name: string) => headers[name]?.toString() ?? null };
     const checks: MessageChecks = {
-      clock,
       type: known.input,
       limits: operation.inputLimits,
       messageBytesMax: messageBytesMaxOf(kernel.registry, known.method),

@@ -23,7 +23,6 @@ export interface MethodDependencies {
   readonly log: Log;
   readonly clock: Clock;
   readonly addressOf: (context: HandlerContext) => string | null;
-  readonly receivedAtOf: (context: HandlerContext) => number;
   readonly countCall: (call: CallFrame) => void;
   readonly newRequestId: () => string;
 }
@@ -92,7 +91,6 @@ function unary(
     const input = codec.decode(method.input, message);
     const answer = await dependencies.kernel.call({
       ...frameOf(dependencies, context),
-      receivedAt: dependencies.receivedAtOf(context),
       operation: method.operation,
       input,
     });

@@ -6,14 +6,12 @@
 import { Http2ServerRequest, type IncomingHttpHeaders, type ServerHttp2Stream } from "node:http2";
 import type { DescMessage } from "@bufbuild/protobuf";
 import { compressionBrotli, compressionGzip } from "@connectrpc/connect-node";
-import type { Clock } from "#base/clock.ts";
 import { type InputLimits, requireModest } from "#kernel/run/input-limits.ts";
 import { smallBodyBytesMax } from "#kernel/run/screening.ts";
 import { compressedFlag, headBytes } from "./message-size.ts";
 import { requireFewValues } from "./message-values.ts";
 
 export interface MessageChecks {
-  readonly clock: Clock;
   readonly type: DescMessage;
   readonly limits: InputLimits;
   readonly messageBytesMax: number;
@@ -26,8 +24,6 @@ export interface MessageChecks {
 export class ScreenedRequest extends Http2ServerRequest {
   readonly #checks: MessageChecks;
   #isScreened = false;
-  /** When its latest message was complete, in milliseconds UTC. A large one can wait for its sender's share after that. */
-  receivedAt: number | null = null;
 
   constructor(
     stream: ServerHttp2Stream,
@@ -64,8 +60,7 @@ export class ScreenedRequest extends Http2ServerRequest {
   }
 
   async #check(envelope: Buffer): Promise<void> {
-    const { type, limits, messageBytesMax, screen, failed, clock } = this.#checks;
-    this.receivedAt = clock.now();
+    const { type, limits, messageBytesMax, screen, failed } = this.#checks;
     const isCompressed = (envelope.readUInt8(0) & compressedFlag) !== 0;
     let message: Uint8Array = envelope.subarray(headBytes);
     try {

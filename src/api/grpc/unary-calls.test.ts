@@ -122,19 +122,30 @@ describe("a message on its way in", () => {
   test("counts from its last byte, however long it then waits for its sender's share", async (t) => {
     t.mock.method(opened.kernel, "screenBody", async () => opened.clock.advance(1_000));
     const call = t.mock.method(opened.kernel, "call");
-    for (const [message, headers] of [
-      [framed(noteBytes("plain")), {}],
-      [framed(gzipSync(noteBytes("packed and slow")), 1), { "grpc-encoding": "gzip" }],
-    ] as const) {
-      const sentAt = opened.clock.now();
-      await sent(message, headers);
-      assert.deepEqual(
-        [call.mock.calls.at(-1)?.arguments[0].receivedAt, opened.clock.now()],
-        [sentAt, sentAt + 1_000],
-      );
-    }
+    const sentAt = opened.clock.now();
+    await sent(framed(noteBytes("plain")));
+    assert.deepEqual(
+      [call.mock.calls[0]?.arguments[0].receivedAt, opened.clock.now()],
+      [sentAt, sentAt + 1_000],
+    );
   });
 
+  test("doesn't count before its sender has ended the stream, because until then they can take it back", async (t) => {
+    const call = t.mock.method(opened.kernel, "call");
+    for (const [message, headers] of [
+      [framed(noteBytes("held back")), {}],
+      [framed(gzipSync(noteBytes("packed and held back")), 1), { "grpc-encoding": "gzip" }],
+    ] as const) {
+      const { stream, told } = begin(headers);
+      stream.write(message);
+      await sent(message, headers);
+      opened.clock.advance(1_000);
+      stream.end();
+      await told;
+      const { receivedAt = opened.clock.now() } = call.mock.calls.at(-1)?.arguments[0] ?? {};
+      assert.equal(receivedAt, opened.clock.now());
+    }
+  });
   test("is refused where there is none, more than one, or less than was announced", async () => {
     const message = framed(noteBytes("twice in one"));
     assert.equal((await sent(Buffer.alloc(0))).status["grpc-status"], "12");
