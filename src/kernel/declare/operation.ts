@@ -111,6 +111,8 @@ export interface PrepareContext<Tables, Input, Found = unknown> extends CommonCo
 export interface CommandContext<Tables, Input, Facts, Found = unknown>
   extends CommonContext<Input, Found>,
     Step<Tables> {
+  /** When the transaction runs, in milliseconds UTC. `now` is when the command arrived, which is earlier if it had to wait. */
+  readonly runsAt: number;
   /** What `prepare` found before the transaction. Check again what may have changed. */
   readonly facts: Facts;
   /** The finished upload, if the operation accepts one. */

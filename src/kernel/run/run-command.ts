@@ -284,6 +284,7 @@ async function runHandler(
     input: ownInput(operation, input),
     actor,
     origin: request.origin,
+    runsAt: Math.max(now, dependencies.clock.now()),
     facts: prepared.facts,
     blob: prepared.blob,
     slices: dependencies.slices,

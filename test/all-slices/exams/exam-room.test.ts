@@ -262,3 +262,18 @@ test("the lock follows extra time, and ends with the time, when staff end it, or
   built.test.clock.advance(8 * hourMs);
   assert.deepEqual([...paused, await isPaused()], [true, false, false, true, false]);
 });
+
+test("an answer that waits past the deadline must still come from the exam's browser", async () => {
+  const { attemptId, options } = await sit({ timeLimitMinutes: 1 });
+  const receivedAt = built.test.clock.now();
+  built.test.clock.advance(2 * minuteMs);
+  await built.test.kernel.settle();
+  const save = (how: CallOptions) =>
+    device("exam", { ...how, receivedAt }).tries("quizzes.saveAnswer", {
+      attemptId,
+      position: 0,
+      sequence: 1,
+      response: { text: "Because." },
+    });
+  assert.deepEqual([await save({}), await save(options)], ["attempt_needs_exam_browser", "done"]);
+});

@@ -10,14 +10,15 @@ import { missingUpload } from "#kernel/files/upload-facts.ts";
 import { deadlineOf, loadRules } from "../accommodations/rules.ts";
 import { admitDevice } from "../exams/device.ts";
 import { isInRoom } from "../exams/requirements.ts";
+import { rescore } from "../results/rescore.ts";
 import { operation } from "../tables.ts";
-import { answerFiles, requireRoomForFiles } from "./answer-files.ts";
+import { answerFiles, nameWaitingFiles, requireRoomForFiles } from "./answer-files.ts";
 import { answerAt, contentOf } from "./attempts.ts";
-import { heldRefusals, requireHeld } from "./holder.ts";
+import { heldRefusals, requireInTime } from "./holder.ts";
 import { ownsAttempt } from "./policy.ts";
 import { AnswerFile, answerFileBytesMax, heldFields, positionField } from "./schema.ts";
 
-/** Keeps a file for a question. It counts once `saveAnswer` names it. */
+/** Keeps a file for a question. It counts once `saveAnswer` names it, or the time is up. */
 export const addAnswerFile = operation({
   name: "quizzes.addAnswerFile",
   summary: "Uploads a file for a question. Then save an answer with its id.",
@@ -39,11 +40,11 @@ export const addAnswerFile = operation({
   },
   async handle(context) {
     const { input, found, tx, now, newId } = context;
-    await requireHeld(tx, await admitDevice(context));
+    const answer = await answerAt(tx, input);
+    const wasOvertaken = await requireInTime(tx, await admitDevice(context), answer);
     // Students can open their answers' files, so an older upload would carry notes into the room.
     if (isInRoom(found.parent) && timeOfId(input.uploadId) < found.row.started_at)
       throw missingUpload("This upload began before your attempt. Upload the file again.");
-    const answer = await answerAt(tx, input);
     const { type, extensions, filesMax } = await contentOf(tx, answer);
     if (type !== "file_upload") throw invalidField("position", "This question doesn't take files.");
     const name = uploadOf(context).fileName.toLowerCase();
@@ -63,6 +64,10 @@ export const addAnswerFile = operation({
     const saved = answer.response?.fileIds ?? [];
     const unsaved = (await answerFiles.list(tx, place)).filter(({ id }) => !saved.includes(id));
     await answerFiles.remove(context, unsaved.slice(0, -filesMax));
+    if (wasOvertaken) {
+      await nameWaitingFiles(tx, answer.attempt_id);
+      await rescore(context, found.parent, answer);
+    }
     return { fileId: row.id, file: fileOf(row) };
   },
 });

@@ -453,4 +453,35 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
     await outcome("submitAttempt");
     assert.partialDeepStrictEqual(await review(), { showsGrade: true, points: null });
   });
+
+  onSqlite().test("a file that arrived in time counts, also if the page had no time left to name it", async () => {
+    const { test: school, people } = built();
+    const { token, id } = people.student;
+    for (const waitMs of [0, 65_000]) {
+      const question = { type: "file_upload", text: "Your log" };
+      const { attemptId, review } = await sit(built(), { timeLimitMinutes: 1 }, question);
+      const uploadId = await school.upload(`person:${id}`, "log.txt", Buffer.from("Day one"));
+      const receivedAt = school.clock.now();
+      school.clock.advance(waitMs);
+      await school.kernel.settle();
+      await school.must(token, "quizzes.addAnswerFile", { attemptId, position: 0, uploadId }, { receivedAt });
+      school.clock.advance(65_000);
+      await school.kernel.settle();
+      const questions = [{ files: [{ file: { fileName: "log.txt" } }] }];
+      assert.partialDeepStrictEqual(await review(), { points: null, questions });
+    }
+  });
+
+  onSqlite().test("the wait to start an attempt doesn't come off its time limit", async () => {
+    const { test: school, people } = built();
+    const { itemId } = await buildItem(built(), planet);
+    const quizId = await buildQuiz(built(), [{ itemId }], { timeLimitMinutes: 1 });
+    const receivedAt = school.clock.now();
+    school.clock.advance(20_000);
+    const { token } = people.student;
+    const held = await school.must<JsonObject>(token, "quizzes.startAttempt", { quizId }, { receivedAt });
+    school.clock.advance(59_999);
+    const answer = { ...held, position: 0, sequence: 1, response: { text: "Mars" } };
+    assert.equal(await outcomeOf(built(), token, "saveAnswer", answer), "done");
+  });
 });

@@ -12,6 +12,7 @@ import { archivedSince } from "#slices/courses/api.ts";
 import { deadlineOf, loadClassRules, loadRules, type QuizRules } from "../accommodations/rules.ts";
 import { attemptSubmitted } from "../events.ts";
 import type { QuizAttemptsTable, QuizzesTables } from "../tables.ts";
+import { nameWaitingFiles } from "./answer-files.ts";
 import { answersOf } from "./attempts.ts";
 import { isRunning } from "./holder.ts";
 import { scoreAttempt } from "./scoring.ts";
@@ -29,6 +30,8 @@ export async function finishAttempt(
 ): Promise<number> {
   const { id, started_at, submitted_at } = attempt;
   if (submitted_at !== null) return submitted_at;
+  const by = isRunning(attempt, rules, step.now) ? "student" : "deadline";
+  if (by === "deadline") await nameWaitingFiles(step.tx, id);
   const answers = await answersOf(step.tx, id);
   if (answers.some(isUnscored)) {
     if (canPrepare) throw new NeedsFacts();
@@ -36,7 +39,6 @@ export async function finishAttempt(
   }
   // An instructor can move the closing date to before the start.
   const at = Math.max(started_at, Math.min(step.now, deadlineOf(rules, started_at) ?? Infinity));
-  const by = isRunning(attempt, rules, step.now) ? "student" : "deadline";
   await step.tx
     .updateTable("quiz_attempts")
     .set({ submitted_at: at, submitted_by: by })

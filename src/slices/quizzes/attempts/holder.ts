@@ -8,7 +8,7 @@ import type { Origin } from "#kernel/declare/operation.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { deadlineOf, loadRules, type QuizRules } from "../accommodations/rules.ts";
 import { isNewDevice } from "../exams/device.ts";
-import type { QuizAttemptsTable, QuizzesTables } from "../tables.ts";
+import type { QuizAnswersTable, QuizAttemptsTable, QuizzesTables } from "../tables.ts";
 import type { FoundAttempt } from "./policy.ts";
 
 interface Asking {
@@ -74,4 +74,23 @@ export function refusalIn(state: Exclude<AttemptState, "open">): Refusal {
 export async function requireHeld(db: Kysely<QuizzesTables>, asking: Asking): Promise<void> {
   const { state } = await loadAttemptState(db, asking);
   if (state !== "open") throw refusalIn(state);
+}
+
+/**
+ * The same for a change of an answer. The schedule can submit an attempt at its deadline while a change that came before it still
+ * waits in a queue. That change counts, unless a person has graded the answer. Returns whether it's such a change.
+ */
+export async function requireInTime(
+  db: Kysely<QuizzesTables>,
+  asking: Asking,
+  answer: Pick<QuizAnswersTable, "manual_hundredths">,
+): Promise<boolean> {
+  const { found, now } = asking;
+  const wasOvertaken =
+    found.row.submitted_by === "deadline" &&
+    now < (found.row.submitted_at ?? 0) &&
+    answer.manual_hundredths === null;
+  const row = wasOvertaken ? { ...found.row, submitted_at: null } : found.row;
+  await requireHeld(db, { ...asking, found: { ...found, row } });
+  return wasOvertaken;
 }

@@ -1,4 +1,5 @@
 /** Who may work on an attempt, and who may look at it. For classmates, it doesn't exist. */
+import { hasCome } from "#base/time.ts";
 import { withFact } from "#kernel/access/explain-policy.ts";
 import {
   allow,
@@ -28,7 +29,8 @@ const attemptRows = quizRows.child({
 function attemptRule({ allowsStaff }: { readonly allowsStaff: boolean }) {
   return async ({ row, parent, access }: FoundAttempt, question: SignedInQuestion): Promise<Decision> => {
     const own = isPerson(question.actor, row.student_id) && studies(access);
-    if (own && row.submitted_at === null)
+    // A request can have waited since before the attempt was submitted.
+    if (own && !hasCome(row.submitted_at ?? Infinity, question.now))
       return withFact(await meetsRequirements(parent, question), "quiz", parent.id, { own });
     const decision =
       own || teaches(access)

@@ -12,7 +12,7 @@ import type { KeyScores } from "../stored-values.ts";
 import { operation, type QuizAnswersTable, type QuizzesTable, type QuizzesTables } from "../tables.ts";
 import { answerFiles } from "./answer-files.ts";
 import { answerAt, contentOf } from "./attempts.ts";
-import { heldRefusals, holderOf, requireHeld } from "./holder.ts";
+import { heldRefusals, holderOf, requireInTime } from "./holder.ts";
 import { scoresAfterSaving } from "./key-scores.ts";
 import { ownsAttempt } from "./policy.ts";
 import { checkedResult } from "./questions.ts";
@@ -94,14 +94,7 @@ export const saveAnswer = operation({
     )
       return { savedAt: answer.saved_at ?? now };
 
-    // The schedule can submit an attempt at its deadline while an answer that came before it still waits in a queue.
-    const wasOvertaken =
-      attempt.submitted_by === "deadline" &&
-      now < (attempt.submitted_at ?? 0) &&
-      answer.manual_hundredths === null;
-    const admitted = await admitDevice(context);
-    const asOpen = { ...admitted.found, row: { ...admitted.found.row, submitted_at: null } };
-    await requireHeld(tx, wasOvertaken ? { ...admitted, found: asOpen } : admitted);
+    const wasOvertaken = await requireInTime(tx, await admitDevice(context), answer);
     if (next.sequence <= answer.sequence)
       throw new Refusal("answer_outdated", "A newer answer to this question is already saved.", {
         kind: "conflict",

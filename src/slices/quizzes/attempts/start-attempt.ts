@@ -94,7 +94,8 @@ export const startAttempt = operation({
         ...shared,
         id: attemptId,
         number: earlier.length + 1,
-        started_at: now,
+        // A wait in the queue must not come off the time limit.
+        started_at: context.runsAt,
         holder: holderOf(actor, input.tab),
         scoring: Scoring.parse(settingsOf(quiz)),
         points_max_hundredths: drawn.reduce((sum, item) => sum + item.points_max_hundredths, 0),

@@ -34,7 +34,7 @@ function openPage(device = new Map<number, Answer | undefined>(), onServer = sto
 
 test("the tick waits for the newest change, through a lost connection and an old read", async () => {
   const { queue, requests, device, shown } = openPage();
-  for (const text of ["a", "ab", "abc"]) queue.change(0, typed(text), { at: 10 });
+  for (const text of ["a", "abc"]) queue.change(0, typed(text), { at: 10 });
   requests[0]?.resolve();
   assert.equal(await shown(), "abc saving");
   requests[1]?.reject("offline");
@@ -49,6 +49,16 @@ test("the tick waits for the newest change, through a lost connection and an old
     ["a", "abc", "abc"],
   );
   assert.equal(device.get(0), undefined);
+});
+
+test("a correction leaves while the first answer still waits, and only its own outcome is shown", async () => {
+  const { queue, requests, shown } = openPage();
+  for (const text of ["Venus", "Mars"]) queue.change(0, typed(text), { at: 10 });
+  assert.equal(requests[1]?.text, "Mars");
+  requests[1]?.resolve();
+  assert.equal(await shown(), "Mars saved");
+  requests[0]?.reject("outdated");
+  assert.equal(await shown(), "Mars saved");
 });
 
 test("an unsent answer survives a reload, unless another device has a later one", async () => {

@@ -31,7 +31,8 @@ export class AnswerQueue {
   readonly #dependencies: QueueDependencies;
   readonly #listeners = new Listeners();
   readonly #timers = new Map<number, ReturnType<typeof setTimeout>>();
-  readonly #sending = new Map<number, Promise<void>>();
+  /** By position: the newest request that is on its way. */
+  readonly #sending = new Map<number, { readonly sequence: number; readonly done: Promise<void> }>();
   #entries: readonly Entry[] = [];
   #isRetryPlanned = false;
   #retries = 0;
@@ -87,20 +88,18 @@ export class AnswerQueue {
     return this.#entries;
   }
 
-  /** One request for each question at a time. */
+  /** A change never waits for the request before it, because on a busy server the time could be up by then. */
   #send(position: number): Promise<void> {
     clearTimeout(this.#timers.get(position));
     this.#timers.delete(position);
-    const running = this.#sending.get(position);
-    if (running !== undefined)
-      return running.then(() =>
-        this.#entries[position]?.state === "saving" ? this.#send(position) : undefined,
-      );
     const entry = this.#entries[position];
     if (entry === undefined || entry.state === "saved" || entry.state === "refused") return Promise.resolve();
-    const sending = this.#deliver(entry.answer).finally(() => this.#sending.delete(position));
-    this.#sending.set(position, sending);
-    return sending;
+    const { sequence } = entry.answer;
+    const running = this.#sending.get(position);
+    if (running?.sequence === sequence) return running.done;
+    const done = this.#deliver(entry.answer);
+    this.#sending.set(position, { sequence, done });
+    return done;
   }
 
   async #deliver(sent: Answer): Promise<void> {
@@ -113,6 +112,10 @@ export class AnswerQueue {
     const entry = this.#entries[position];
     if (outcome.state === "saved" && this.#dependencies.kept(position)?.sequence === sequence)
       this.#dependencies.keep(position, undefined);
+    // What counts is the outcome of the newer request.
+    const newest = this.#sending.get(position);
+    if (newest?.sequence !== sequence) return newest?.done;
+    this.#sending.delete(position);
     if (entry === undefined || entry.state === "saved") return;
     // The tick is only for the answer that is on the screen.
     const applies = entry.answer.sequence === sequence || outcome.state === "waiting";
