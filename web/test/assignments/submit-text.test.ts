@@ -13,8 +13,8 @@ before(async () => {
 afterEach(() => demo.closeTabs());
 after(() => demo?.close());
 
-async function openDesk() {
-  const fields = { title: "Week 10", pointsMax: 20, dueAt: null, acceptsText: true, published: true };
+async function openDesk(dueAt: number | null = null) {
+  const fields = { title: "Week 10", pointsMax: 20, dueAt, acceptsText: true, published: true };
   const { courseId } = demo;
   const { assignmentId } = await demo.call<{ assignmentId: string }>("ines", "assignments.createAssignment", {
     courseId,
@@ -63,6 +63,28 @@ for (const order of ["before", "after"] as const)
     assert.equal(await answer.count(), 0);
     assert.partialDeepStrictEqual(await mine(), { draft: { text: "" } });
   });
+
+test("right before the deadline, a slow submission isn't sent again", async () => {
+  const { page, submit, answer } = await openDesk(Date.now() + 19_000);
+  // The page's ten seconds pass a hundred times faster.
+  await page.evaluate(() => {
+    const { timeout } = AbortSignal;
+    AbortSignal.timeout = (ms) => timeout.call(AbortSignal, ms === 10_000 ? 100 : ms);
+  });
+  let sent = 0;
+  await page.route("**/submit-draft", async (route) => {
+    sent += 1;
+    await sleep(1_000);
+    await route.continue();
+  });
+  await answer.fill("All of it.");
+  await submit.click();
+  await page
+    .getByRole("status")
+    .filter({ hasText: say("submit.attempt", { attempt: 1 }) })
+    .waitFor();
+  assert.equal(sent, 1);
+});
 
 test("saving a text and submitting it reads nothing again", async () => {
   const { page, submit, answer } = await openDesk();

@@ -61,12 +61,13 @@ export const submitDraft = operation({
     const { personId } = personOf(actor);
     const submitter = await loadSubmissionContext(tx, found.row, personId);
     const [row, files] = await Promise.all([draftRow(tx, submitter), filesInDraft(tx, submitter)]);
-    // This call may have waited, and a later one may have changed the draft.
-    const now = Math.max(sentAt, row?.updated_at ?? 0);
-    requireOpen(submitter, now);
     // Submitting empties the draft too, so an empty text doesn't tell what has changed it.
     const wasSaved =
       row?.text === input.savingText && Boolean(row?.text) && row?.version === input.version + 1;
+    // This call may have waited, and a later one may have changed the draft. Saving the text that it has brought changes nothing.
+    const changedAt = wasSaved ? files.map((file) => file.added_at) : [row?.updated_at ?? 0];
+    const now = Math.max(sentAt, ...changedAt);
+    requireOpen(submitter, now);
     if (!wasSaved) requireDraftVersion(row, input.version);
     const written = input.text ?? row?.text ?? "";
     const text = written.trim() === "" ? null : written;

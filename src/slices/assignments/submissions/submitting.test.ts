@@ -131,6 +131,20 @@ eachCourse("submitting", [materialsSlice, assignmentsSlice], (built) => {
     });
   });
 
+  test("a save of its own text that overtakes a submission doesn't make it late", async () => {
+    const { test: school, people } = built();
+    const receivedAt = school.clock.now();
+    const assignment = await setting(built(), { acceptsText: true, dueAt: receivedAt + 1_000 });
+    const [desk, { assignmentId }] = [deskOf(built(), assignment), assignment];
+    school.clock.advance(5_000);
+    await desk.must("saveDraft", { text: "Half", version: 0 });
+    const input = { assignmentId, version: 0, text: "All of it.", savingText: "Half" };
+    assert.partialDeepStrictEqual(
+      await school.must(people.student.token, "assignments.submitDraft", input, { receivedAt }),
+      { receivedAt, late: false },
+    );
+  });
+
   test("only what the assignment takes comes into the draft, and each refusal says what that is", async () => {
     const assignment = await setting(built(), {
       acceptedKinds: ["pdf"],

@@ -53,6 +53,8 @@ export const outbox = new DeviceList<Entry>("lyceum-outbox");
 
 /** How long people watch a busy button before their work moves to the outbox. */
 const waitMsMax = 10_000;
+/** The same right before a deadline. A request that waits on a busy server is on time, but sent again it would be late. */
+const lastWaitMsMax = 120_000;
 
 export function isUnsent({ sentAt }: Entry): boolean {
   return sentAt === null;
@@ -94,15 +96,19 @@ export async function enqueue(
 /**
  * Runs `send`. If the school can't be reached, it calls `queue` instead and returns null. `send` may have taken effect
  * all the same, so what is queued must be safe to repeat. On a device without an outbox, `send` waits as usual.
+ * `deadlines` are in milliseconds UTC.
  */
 export async function sendOrQueue<Output>(
   send: (signal?: AbortSignal) => Promise<Output>,
   queue: (wasTried: boolean) => Promise<void>,
+  deadlines: readonly (number | null)[] = [],
 ): Promise<Output | null> {
   if (deviceOwner() === null) return send();
   const wasTried = !isOffline();
   if (wasTried) {
-    const signal = AbortSignal.timeout(waitMsMax);
+    // In both directions, because the device's clock can be off.
+    const isLastChance = deadlines.some((at) => at !== null && Math.abs(at - Date.now()) < 2 * waitMsMax);
+    const signal = AbortSignal.timeout(isLastChance ? lastWaitMsMax : waitMsMax);
     const late = new Promise<never>((_, reject) => signal.addEventListener("abort", reject));
     try {
       return await Promise.race([send(signal), late]);

@@ -75,7 +75,9 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
     const submitLater = () => queueSubmission(assignment, { mine, text: written.text, queuedFiles });
     try {
       // It must not overtake its own files.
-      await (queuedFiles.length > 0 ? submitLater() : sendOrQueue(submitNow, submitLater));
+      await (queuedFiles.length > 0
+        ? submitLater()
+        : sendOrQueue(submitNow, submitLater, [terms.dueAt, terms.untilAt]));
     } catch (failure) {
       setError(failure);
     } finally {
