@@ -281,7 +281,8 @@ export async function openKernel(given: KernelDependencies): Promise<Kernel> {
       : createReadiness({ store, cluster, leadership, reports: nodeReports, clock });
   await readiness?.arrived(arriveMsMax);
   const callQueue = new CallQueue(dependencies);
-  const ofBackground = { ...dependencies, store: callQueue.afterCalls(store) };
+  const turns = new Turns(clock);
+  const ofBackground = { ...dependencies, store: callQueue.afterCalls(turns.linedUp(store)) };
   const localWork = isMain ? nodeWork({ dependencies: ofBackground, services, leadership }) : null;
   const background: readonly Background[] =
     localWork !== null
@@ -388,7 +389,7 @@ export async function openKernel(given: KernelDependencies): Promise<Kernel> {
     fairShare,
     callQueue,
     readCache,
-    turns: new Turns(clock),
+    turns,
     knownCallers: createKnownCallers(),
     restoredCopy,
     authenticator: notingUse(dependencies.authenticator, lastUse),

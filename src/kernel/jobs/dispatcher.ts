@@ -33,6 +33,9 @@ const retryMsMax = hourMs;
 /** Keeps a claim a small transaction. */
 const rowsPerClaimMax = 128;
 
+/** A claim reads all running jobs, so on PostgreSQL it would conflict with each one that finishes meanwhile. */
+const queue = "jobs";
+
 /** The delay before the next attempt: 2 s, 8 s, 32 s, and so on, up to an hour. */
 export function retryDelayMs(attempt: number): number {
   return Math.min(retryMsMax, retryMsMin * 4 ** (attempt - 1));
@@ -144,16 +147,19 @@ export function createDispatcher({ store, clock, random, jobs, nodeId, log }: Di
 
   return async (request) => {
     if (request.kind === "claim") {
-      const { value, position } = await store.write((tx) => claim(tx, request), { queue: "job claims" });
+      const { value, position } = await store.write((tx) => claim(tx, request), { queue });
       for (const { id: jobId, name: job, worker: from } of value.taken)
         log("info", "took over a job", { event: "job-taken-over", jobId, job, from });
       return { claims: value.claims, isLost: false, position };
     }
-    const { value, position } = await store.write(async (tx) => {
-      const row = await heldJob(tx.database, request.lease);
-      if (row !== null) await report(tx, row, request);
-      return { claims: [], isLost: row === null };
-    });
+    const { value, position } = await store.write(
+      async (tx) => {
+        const row = await heldJob(tx.database, request.lease);
+        if (row !== null) await report(tx, row, request);
+        return { claims: [], isLost: row === null };
+      },
+      { queue: request.kind === "finish" ? queue : null },
+    );
     return { ...value, position };
   };
 }

@@ -59,7 +59,7 @@ export async function recordFacts(
   // 0.4 stored points after their late deduction, so replacing its facts changes no score.
   const hasHistory = activity.update_cursor === null || activity.facts_cursor === null;
   const stale = new Map(rows.map((row) => [row.owner_id, { ...row }]));
-  for (const row of derived) {
+  async function record(row: FactsRow): Promise<void> {
     const { activity_id, owner_id, course_id: _, ...columns } = row;
     const before = stale.get(owner_id);
     stale.delete(owner_id);
@@ -73,6 +73,7 @@ export async function recordFacts(
         .where("owner_id", "=", owner_id)
         .execute();
   }
+  await Promise.all(derived.map(record));
   if (hasHistory) for (const row of stale.values()) await recordScoreChanges(tx, row, null);
   if (stale.size > 0)
     await db
