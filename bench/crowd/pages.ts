@@ -81,7 +81,7 @@ export const pages = {
       first: courseHeader(courseId),
       later: [
         ...reads({ courseId }, "grades.getGradebook", "courses.listGroupSets", "grades.listCorrections"),
-        ...reads({ courseId, search: "" }, "grades.listGradebookRows"),
+        ...reads({ courseId, search: "", firstLimit: 25 }, "grades.listGradebookRows"),
       ],
     }),
   /** Before an attempt. */

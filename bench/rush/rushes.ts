@@ -138,8 +138,8 @@ const exam: Rush = {
 };
 
 const points = 17;
-/** A release is a job, so a student who looks early waits for their page to change. */
-const gradeWaitMsMax = 60_000;
+/** A release is a job, so a student who looks early waits for their page to change. The job of a killed node rests for half a minute. */
+const gradeWaitMsMax = 180_000;
 
 const release: Rush = {
   title: "released grades",
@@ -157,7 +157,7 @@ const release: Rush = {
       await group.inEachCourse((call, courseId) =>
         call("assignments.releaseGrades", { assignmentId: workOf({ courseId }).assignmentId }),
       );
-      let shown = 0;
+      const waitsMs: number[] = [];
       await group.within(durationMs, async (student) => {
         const { tab, courseId } = student;
         const { assignmentId } = workOf(student);
@@ -165,12 +165,16 @@ const release: Rush = {
         const hasGrade = () =>
           tab.shows<{ submission?: { grade?: { points: number } } }>("assignments.getMySubmission")
             ?.submission?.grade?.points === points;
-        for (const giveUpAt = Date.now() + gradeWaitMsMax; !hasGrade() && Date.now() < giveUpAt; )
-          await sleep(200);
-        if (hasGrade()) shown++;
+        const openedAt = Date.now();
+        while (!hasGrade() && Date.now() < openedAt + gradeWaitMsMax) await sleep(200);
+        if (hasGrade()) waitsMs.push(Date.now() - openedAt);
         await markNotificationsRead(tab, [courseId, assignmentId]);
       });
-      return async () => ({ "never saw their grade": group.students.length - shown });
+      return async () => ({
+        "never saw their grade": group.students.length - waitsMs.length,
+        [`opened their page before their grade was released, and waited up to ${Math.ceil(Math.max(...waitsMs) / 1_000)} s`]:
+          waitsMs.filter((ms) => ms >= 200).length,
+      });
     };
   },
 };

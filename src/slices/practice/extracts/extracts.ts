@@ -85,14 +85,16 @@ export function bestOfEachTerm<One extends Pick<Extract, "termId" | "status">>(
 }
 
 /** The materials that have been read, by id. */
-export const sourcesIn = oncePerSnapshot(async (database, courseId: string) => {
-  const rows = await tablesOf<PracticeTables>(database)
-    .selectFrom("practice_sources")
-    .selectAll()
-    .where("course_id", "=", courseId)
-    .execute();
-  return new Map(rows.map((row) => [row.material_id, row]));
-});
+export const sourcesIn = oncePerSnapshot(
+  async (database, courseId: string): Promise<ReadonlyMap<string, PracticeTables["practice_sources"]>> => {
+    const rows = await tablesOf<PracticeTables>(database)
+      .selectFrom("practice_sources")
+      .selectAll()
+      .where("course_id", "=", courseId)
+      .execute();
+    return new Map(rows.map((row) => [row.material_id, row]));
+  },
+);
 
 export interface OpenExtract extends Extract {
   readonly content: string;
