@@ -231,8 +231,11 @@ async function sendCommand<Name extends CommandName>(
 export function commandOnce<Name extends CommandName>(
   name: Name,
   input: CommandInput<Name>,
+  signal: AbortSignal | null = null,
 ): Promise<CommandOutput<Name>> {
-  return send(pathOf(name), post(input, null, "application/json")) as Promise<CommandOutput<Name>>;
+  return send(pathOf(name), { ...post(input, null, "application/json"), signal }) as Promise<
+    CommandOutput<Name>
+  >;
 }
 
 /** The request for an operation with a body. `key` is its idempotency key. */

@@ -84,7 +84,13 @@ export async function writeDraft(
   row: SubmissionDraftsTable | undefined,
   text: string,
 ): Promise<void> {
-  const changes = { text, version: (row?.version ?? 0) + 1, updated_by: personId, updated_at: now };
+  // A command that has waited has an earlier time than those that overtook it, and must not make their changes look on time.
+  const changes = {
+    text,
+    version: (row?.version ?? 0) + 1,
+    updated_by: personId,
+    updated_at: Math.max(now, row?.updated_at ?? 0),
+  };
   await tx
     .insertInto("submission_drafts")
     .values({

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
+import type { JsonObject } from "#base/json.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { pdfOf } from "../../materials/fixtures.ts";
@@ -129,6 +130,23 @@ eachCourse("submitting", [materialsSlice, assignmentsSlice], (built) => {
       draft: { text: "", version: 2 },
       submission: { attempts: [{ attempt: 1, text: "All of it." }] },
     });
+  });
+
+  test("a save that has waited doesn't make a later change of the draft look on time", async () => {
+    const { test: school, people } = built();
+    const receivedAt = school.clock.now();
+    const assignment = await setting(built(), { acceptsText: true, dueAt: receivedAt + 1_000 });
+    const send = (name: string, input: JsonObject) =>
+      school.must(
+        people.student.token,
+        `assignments.${name}`,
+        { assignmentId: assignment.assignmentId, ...input },
+        { receivedAt },
+      );
+    school.clock.advance(5_000);
+    await deskOf(built(), assignment).must("saveDraft", { text: "Late", version: 0 });
+    await send("saveDraft", { text: "Early", version: 1 });
+    assert.partialDeepStrictEqual(await send("submitDraft", { version: 2 }), { late: true });
   });
 
   test("a save of its own text that overtakes a submission doesn't make it late", async () => {

@@ -46,7 +46,8 @@ export async function nameWaitingFiles(tx: Kysely<QuizzesTables>, attemptId: str
     const waiting = files.filter(({ id, answer_id }) => answer_id === answer.id && !named.includes(id));
     if (waiting.length === 0) continue;
     const content = await contentOf(tx, answer);
-    const fileIds = [...named, ...waiting.map(({ id }) => id)].slice(0, content.filesMax);
+    // The newest first, because it may replace one that was removed.
+    const fileIds = [...named, ...waiting.map(({ id }) => id).reverse()].slice(0, content.filesMax);
     const response = ItemResponse.parse({ ...answer.response, fileIds });
     await tx
       .updateTable("quiz_answers")

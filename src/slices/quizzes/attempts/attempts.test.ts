@@ -467,7 +467,9 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
       await school.must(token, "quizzes.addAnswerFile", { attemptId, position: 0, uploadId }, { receivedAt });
       school.clock.advance(65_000);
       await school.kernel.settle();
-      const questions = [{ files: [{ file: { fileName: "log.txt" } }] }];
+      const flagged = { attemptId, position: 0, sequence: 1, response: null, isFlagged: true };
+      await school.must(token, "quizzes.saveAnswer", flagged, { receivedAt });
+      const questions = [{ files: [{ file: { fileName: "log.txt" } }], response: { text: "" } }];
       assert.partialDeepStrictEqual(await review(), { points: null, questions });
     }
   });

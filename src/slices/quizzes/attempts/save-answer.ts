@@ -10,7 +10,7 @@ import { admitDevice } from "../exams/device.ts";
 import { rescore } from "../results/rescore.ts";
 import type { KeyScores } from "../stored-values.ts";
 import { operation, type QuizAnswersTable, type QuizzesTable, type QuizzesTables } from "../tables.ts";
-import { answerFiles } from "./answer-files.ts";
+import { answerFiles, nameWaitingFiles } from "./answer-files.ts";
 import { answerAt, contentOf } from "./attempts.ts";
 import { heldRefusals, holderOf, requireInTime } from "./holder.ts";
 import { scoresAfterSaving } from "./key-scores.ts";
@@ -107,7 +107,8 @@ export const saveAnswer = operation({
       throw new Refusal("answer_checked", "You can't change how sure you are after checking an answer.");
     const problem = response && responseProblem(content, response);
     if (problem !== null) throw invalidField("response", problem);
-    if (content.type === "file_upload") await keepFiles(context, answer, response?.fileIds ?? []);
+    if (content.type === "file_upload")
+      await keepFiles(context, answer, response?.fileIds ?? [], wasOvertaken);
     const kept = isUnchanged ? answer.key_scores : null;
     await save(tx, { ...next, key_scores: kept ?? scoresAfterSaving({ ...answer, ...next }, content) });
     if (wasOvertaken) await scoreAgain(context, context.found.parent, answer);
@@ -121,8 +122,9 @@ async function scoreAgain(
   quiz: QuizzesTable,
   answer: QuizAnswersTable,
 ): Promise<void> {
-  await rescore(step, quiz, answer);
   const { attempt_id: attemptId, position } = answer;
+  await nameWaitingFiles(step.tx, attemptId);
+  await rescore(step, quiz, answer);
   if (isUnscored(await answerAt(step.tx, { attemptId, position })))
     await step.enqueue(scoreAttemptJob, { attemptId }, { courseId: quiz.course_id });
 }
@@ -132,10 +134,13 @@ async function keepFiles(
   step: Step<QuizzesTables>,
   answer: QuizAnswersTable,
   fileIds: readonly string[],
+  wasOvertaken: boolean,
 ): Promise<void> {
   const files = await answerFiles.list(step.tx, { attempt_id: answer.attempt_id, answer_id: answer.id });
   if (files.filter(({ id }) => fileIds.includes(id)).length !== fileIds.length)
     throw invalidField("response", "One of these files doesn't belong to this question. Upload it again.");
+  // The deadline may have named a file that the page didn't know yet, and that must not be lost.
+  if (wasOvertaken) return;
   const before = answer.response?.fileIds ?? [];
   await answerFiles.remove(
     step,

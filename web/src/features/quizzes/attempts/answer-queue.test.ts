@@ -10,10 +10,10 @@ const stored = (sequence: number, text: string) => [
 
 /** A page whose requests the test answers. */
 function openPage(device = new Map<number, Answer | undefined>(), onServer = stored(0, "")) {
-  const requests: (PromiseWithResolvers<void> & { text: string | undefined })[] = [];
+  const requests: (PromiseWithResolvers<void> & { text: string | undefined; signal: AbortSignal })[] = [];
   const queue = new AnswerQueue({
-    send({ response }) {
-      const request = { ...Promise.withResolvers<void>(), text: response?.text };
+    send({ response }, signal) {
+      const request = { ...Promise.withResolvers<void>(), text: response?.text, signal };
       requests.push(request);
       return request.promise;
     },
@@ -54,7 +54,7 @@ test("the tick waits for the newest change, through a lost connection and an old
 test("a correction leaves while the first answer still waits, and only its own outcome is shown", async () => {
   const { queue, requests, shown } = openPage();
   for (const text of ["Venus", "Mars"]) queue.change(0, typed(text), { at: 10 });
-  assert.equal(requests[1]?.text, "Mars");
+  assert.deepEqual([requests[0]?.signal.aborted, requests[1]?.text], [true, "Mars"]);
   requests[1]?.resolve();
   assert.equal(await shown(), "Mars saved");
   requests[0]?.reject("outdated");

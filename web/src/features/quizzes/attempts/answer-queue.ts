@@ -16,12 +16,19 @@ export interface Entry {
 }
 
 export interface QueueDependencies {
-  send(answer: Answer): Promise<unknown>;
+  /** `signal` is aborted when a newer answer is sent. */
+  send(answer: Answer, signal: AbortSignal): Promise<unknown>;
   /** Whether sending again can help. */
   isPassing(error: unknown): boolean;
   /** The unsent change on this device, which all its tabs share. */
   kept(position: number): Answer | undefined;
   keep(position: number, answer: Answer | undefined): void;
+}
+
+interface Sending {
+  readonly sequence: number;
+  readonly done: Promise<void>;
+  readonly request: AbortController;
 }
 
 /** Short, because the clock is running. */
@@ -32,7 +39,7 @@ export class AnswerQueue {
   readonly #listeners = new Listeners();
   readonly #timers = new Map<number, ReturnType<typeof setTimeout>>();
   /** By position: the newest request that is on its way. */
-  readonly #sending = new Map<number, { readonly sequence: number; readonly done: Promise<void> }>();
+  readonly #sending = new Map<number, Sending>();
   #entries: readonly Entry[] = [];
   #isRetryPlanned = false;
   #retries = 0;
@@ -97,14 +104,17 @@ export class AnswerQueue {
     const { sequence } = entry.answer;
     const running = this.#sending.get(position);
     if (running?.sequence === sequence) return running.done;
-    const done = this.#deliver(entry.answer);
-    this.#sending.set(position, { sequence, done });
+    // A browser has only six connections, and the other questions need them.
+    running?.request.abort();
+    const request = new AbortController();
+    const done = this.#deliver(entry.answer, request.signal);
+    this.#sending.set(position, { sequence, done, request });
     return done;
   }
 
-  async #deliver(sent: Answer): Promise<void> {
+  async #deliver(sent: Answer, signal: AbortSignal): Promise<void> {
     const { position, sequence } = sent;
-    const outcome = await this.#dependencies.send(sent).then(
+    const outcome = await this.#dependencies.send(sent, signal).then(
       () => ({ state: "saved" }) as const,
       (error: unknown) =>
         ({ state: this.#dependencies.isPassing(error) ? "waiting" : "refused", error }) as const,

@@ -25,9 +25,9 @@ export function queueOf(attemptId: string): AnswerQueue {
 
 function createQueue(attemptId: string): AnswerQueue {
   const draft = draftNameOf(attemptId);
-  async function send(answer: Answer) {
+  async function send(answer: Answer, signal: AbortSignal) {
     try {
-      await commandOnce("quizzes.saveAnswer", { ...answer, attemptId, tab });
+      await commandOnce("quizzes.saveAnswer", { ...answer, attemptId, tab }, signal);
     } catch (error) {
       askIfSignedOut(error);
       if (error instanceof CallError && error.code.startsWith("attempt_"))
