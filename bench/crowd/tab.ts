@@ -41,6 +41,8 @@ interface Answer {
   readonly digest: string;
 }
 
+type BatchAnswer = Answer & { readonly status: number };
+
 /** A bucket's signed link takes no token, and its time isn't the school's. */
 async function fromBucket(address: string): Promise<Answer> {
   const response = await fetch(address);
@@ -78,18 +80,10 @@ export class Tab {
       const query = new URLSearchParams(
         page.first.map((read): [string, string] => ["read", addressOf(read)]),
       );
-      const { answers } = (await this.#request(`${batchPath}?${query}`)).body as {
-        answers: (Answer & { status: number })[];
-      };
+      const answers = await this.#batch(`${batchPath}?${query}`);
       for (const [at, read] of page.first.entries()) {
         const answer = answers[at];
         if (answer?.status === 200) this.#shown.set(addressOf(read), { ...read, ...answer });
-      }
-      // The app sends each refused read again on its own, after the pause that the node asks for.
-      const refused = answers.find(({ status }) => status === 503);
-      if (refused !== undefined) {
-        this.#options.onRefusal();
-        await sleep((refused.body as { retryAfterMs?: number }).retryAfterMs);
       }
     }
     await this.follow(page);
@@ -144,6 +138,16 @@ export class Tab {
     this.#socket = null;
     this.#isConnected = false;
     this.#shown.clear();
+  }
+
+  /** After the pause that the node asks for, the app sends a refused batch again, and then each read on its own. */
+  async #batch(address: string, tries = 1): Promise<readonly BatchAnswer[]> {
+    const { answers } = (await this.#request(address)).body as { answers: BatchAnswer[] };
+    const refused = answers.filter(({ status }) => status === 503);
+    if (refused[0] === undefined) return answers;
+    this.#options.onRefusal();
+    await sleep((refused[0].body as { retryAfterMs?: number }).retryAfterMs);
+    return refused.length === answers.length && tries < triesMax ? this.#batch(address, tries + 1) : answers;
   }
 
   #connect(): Promise<void> {

@@ -95,6 +95,22 @@ for (const [name, { secondRound, kilobytesMax }] of Object.entries(mainPages))
     );
   });
 
+test("a batch that a busy node refuses is sent again as a batch", async () => {
+  const { who, path } = allPages.find(({ name }) => name === "contents-student") ?? assert.fail();
+  await using context = await demo.profileOf(who);
+  const page = await context.newPage();
+  const asked: string[] = [];
+  await page.route(/\/api\/v1\//, (route) => {
+    const url = new URL(route.request().url());
+    const refusal = { status: 503, digest: null, body: { retryAfterMs: 100 } };
+    const answers = url.searchParams.getAll("read").map(() => refusal);
+    if (answers.length > 0 || url.pathname.endsWith("who-am-i")) asked.push(url.href);
+    return asked.length === 1 && answers.length > 0 ? route.fulfill({ json: { answers } }) : route.continue();
+  });
+  await openSettled(page, path);
+  assert.deepEqual(asked.slice(0, 2), [asked[0], asked[0]]);
+});
+
 async function logNextStep(input: object): Promise<void> {
   const { step } = await demo.call<{ step: Record<string, string> }>("mira", "practice.getNextStep", input);
   const { courseId, stepId, reason } = step;

@@ -5,6 +5,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { z } from "zod";
 import { ManualClock } from "#base/clock.ts";
 import { seededRandom } from "#base/random.ts";
+import { exactTime, type Time } from "#base/time.ts";
 import { Unavailable } from "#engines/errors.ts";
 import { operationFor } from "../declare/operation.ts";
 import { signedIn } from "../declare/policy.ts";
@@ -17,6 +18,8 @@ type Kind = "answer" | "read" | "report";
 /** A kernel on which each call takes `callMs` of the clock. */
 async function open(t: TestContext) {
   const clock = new ManualClock();
+  /** How far each read's time was behind the clock. */
+  const lagsMs: number[] = [];
   const operation = operationFor<object>();
   const common = {
     summary: "Works.",
@@ -24,7 +27,8 @@ async function open(t: TestContext) {
     input: z.strictObject({}),
     output: z.object({}),
     policy: signedIn,
-    async handle() {
+    async handle({ now }: { readonly now: Time }) {
+      lagsMs.push(clock.now() - exactTime(now));
       clock.advance(callMs);
       return {};
     },
@@ -66,7 +70,7 @@ async function open(t: TestContext) {
     return error;
   }
 
-  return { clock, outcomes, send, figures: () => school.kernel.callQueue.figures() };
+  return { clock, outcomes, lagsMs, send, figures: () => school.kernel.callQueue.figures() };
 }
 
 test("a burst waits, and nothing in it is refused", async (t) => {
@@ -81,7 +85,7 @@ test("a burst waits, and nothing in it is refused", async (t) => {
 test("a node that only just keeps up refuses nothing, however long it has a backlog", async (t) => {
   const { clock, outcomes, send } = await open(t);
   const calls = Array.from({ length: 100 }, () => send("read"));
-  const endsAt = clock.monotonic() + 2 * burstMsMax;
+  const endsAt = clock.monotonic() + burstMsMax + 2_000;
   // As many calls as there is time for, so each waits for the hundred before it.
   for (let dueAt = clock.monotonic(); clock.monotonic() < endsAt; await nextTurn())
     for (; dueAt <= clock.monotonic(); dueAt += callMs) calls.push(send("read"));
@@ -91,9 +95,9 @@ test("a node that only just keeps up refuses nothing, however long it has a back
 });
 
 test("during overload quiz answers are fast, reports are refused, and afterwards everything works again", async (t) => {
-  const { clock, outcomes, send, figures } = await open(t);
+  const { clock, outcomes, lagsMs, send, figures } = await open(t);
   const calls: Promise<unknown>[] = [];
-  const endsAt = clock.monotonic() + 6 * burstMsMax;
+  const endsAt = clock.monotonic() + 2 * burstMsMax + waitMsMax.burst.normal + 4_000;
   // Twice as many calls as there is time for.
   for (let dueAt = clock.monotonic(); clock.monotonic() < endsAt; await nextTurn()) {
     for (; dueAt <= clock.monotonic(); dueAt += 3 * callMs)
@@ -115,6 +119,8 @@ test("during overload quiz answers are fast, reports are refused, and afterwards
     `${served.length} of ${of("read").length} reads were answered`,
   );
   assert(of("read").every(({ tookMs }) => tookMs <= waitMsMax.overload.normal + 100));
+  // A read goes by the time at which it leaves the queue. Otherwise a quiz's timer would be behind by the wait.
+  assert(Math.max(...lagsMs) < 1_000);
 
   clock.advance(recoveryMs);
   assert.equal(await send("report"), null);

@@ -19,13 +19,13 @@ import type { Priority } from "../declare/operation.ts";
 /** After this long, the event loop gets to read the sockets again. It accepts only one new connection in each turn. */
 const sliceMs = 5;
 /**
- * It's overload when a call has waited this long. A refused caller takes about as long to come back, so refusing any sooner
- * would only add requests. Calls of low priority don't count, because they also wait while the others are served promptly.
+ * It's overload when a call has waited this long. Refusing only adds requests unless the backlog would go on growing, and this
+ * is enough for the pages of a lost node to arrive. Calls of low priority don't count, because they wait even while others don't.
  */
-export const burstMsMax = 4_000;
+export const burstMsMax = 8_000;
 /** How long a call can wait. A command of high priority waits for as long as it takes, because sent again it could be late. */
 export const waitMsMax = {
-  burst: { high: 15_000, normal: 8_000, low: 8_000 },
+  burst: { high: 15_000, normal: 15_000, low: 8_000 },
   overload: { high: 15_000, normal: 500, low: 0 },
 } as const;
 /** Overload ends when no call has waited for this long. */

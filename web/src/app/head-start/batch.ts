@@ -37,8 +37,13 @@ function send(reads: readonly Waiting[]): void {
 }
 
 /** Empty if the reads should be sent on their own. */
-async function fetchAll(addresses: readonly string[]): Promise<Batch["answers"]> {
+async function fetchAll(addresses: readonly string[], triesLeft = 3): Promise<Batch["answers"]> {
   if (addresses.length === 1) return [];
   const query = new URLSearchParams(addresses.map((address) => ["read", address]));
-  return ((await fetchRead(`${batchPath}?${query}`)).output as Batch).answers;
+  const { answers } = (await fetchRead(`${batchPath}?${query}`)).output as Batch;
+  // Each refused read would try again on its own, and so a busy node would get a dozen times the requests.
+  if (triesLeft === 0 || answers.some(({ status }) => status !== 503)) return answers;
+  const { retryAfterMs } = (answers[0]?.body ?? {}) as { retryAfterMs?: number };
+  await new Promise((resolve) => setTimeout(resolve, retryAfterMs));
+  return fetchAll(addresses, triesLeft - 1);
 }
