@@ -158,7 +158,7 @@ export interface Kernel {
     operation: RegisteredOperation,
     sender: Pick<CallRequest, "token" | "origin" | "signal">,
     bytes: number,
-  ): Promise<void>;
+  ): Promise<number>;
   /** Runs a transport's own work, outside any operation, within this person's share of the thread. */
   inShareOf<T>(actor: Actor, work: () => Promise<T>): Promise<T>;
   /** Who a token belongs to. */

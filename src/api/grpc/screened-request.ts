@@ -16,7 +16,7 @@ export interface MessageChecks {
   readonly limits: InputLimits;
   readonly messageBytesMax: number;
   /** Refuses if the client may not send a message of this size. Only asked once. */
-  screen(bytes: number): Promise<void>;
+  screen(bytes: number): Promise<unknown>;
   /** Converts a refusal to the library's error. */
   failed(error: unknown): unknown;
 }

@@ -119,8 +119,11 @@ describe("a message on its way in", () => {
     assert.equal(titleIn(body.subarray(5)), "in chunks");
   });
 
-  test("counts from its last byte, however long it then waits for its sender's share", async (t) => {
-    t.mock.method(opened.kernel, "screenBody", async () => opened.clock.advance(1_000));
+  test("counts from its last byte, however long it then takes to find its sender", async (t) => {
+    t.mock.method(opened.kernel, "screenBody", async () => {
+      opened.clock.advance(1_000);
+      return sentAt;
+    });
     const call = t.mock.method(opened.kernel, "call");
     const sentAt = opened.clock.now();
     await sent(framed(noteBytes("plain")));

@@ -196,14 +196,13 @@ class UnaryCall {
   }
 
   async #answer(message: Uint8Array): Promise<void> {
-    const { kernel, codec, clock, countCall } = this.#dependencies;
+    const { kernel, codec, countCall } = this.#dependencies;
     const { operation, wire, input, output } = this.#method;
     try {
       const caller = { address: this.#address(), requestId: this.#requestId };
       const frame = callFrame(this.#metadata, caller, kernel.store);
-      const receivedAt = clock.now();
       countCall(frame);
-      await kernel.screenBody(operation, frame, message.length);
+      const receivedAt = await kernel.screenBody(operation, frame, message.length);
       requireFewValues(input, message, operation.inputLimits);
       const answer = await kernel.call({
         ...frame,

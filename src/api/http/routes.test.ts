@@ -58,12 +58,15 @@ describe("operations with files over HTTP", () => {
     assert.match(file.headers.get("content-disposition") ?? "", /essay\.txt/);
   });
 
-  test("a large body counts from its last byte, however long it then waits for its sender's share", async (t) => {
+  test("a large body counts from its last byte, however long it then takes to find its sender", async (t) => {
     const clock = new ManualClock();
     const own = await openTestTransport({ clock });
     t.after(() => own.close());
     const { kernel } = own.kernel;
-    t.mock.method(kernel, "screenBody", async () => clock.advance(1_000));
+    t.mock.method(kernel, "screenBody", async () => {
+      clock.advance(1_000);
+      return sentAt;
+    });
     const call = t.mock.method(kernel, "call");
     const sentAt = clock.now();
     await own.post("/api/v1/notes/make-note", { title: "x".repeat(5_000) }, await own.as("ada"));

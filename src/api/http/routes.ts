@@ -56,7 +56,7 @@ export function publicOperations(kernel: Kernel): readonly RegisteredOperation[]
   return kernel.registry.operations.filter((operation) => operation.policy !== systemOnly);
 }
 
-/** When a large body was complete. It can wait for its sender's share before it's parsed. */
+/** When a large body was complete. It can wait for the store before it's parsed. */
 const receivedTimes = new WeakMap<FastifyRequest, number>();
 
 /** Adds a route for each operation. */
@@ -72,10 +72,10 @@ export function addOperationRoutes(app: FastifyInstance, dependencies: RouteDepe
       bodyLimit: operation.inputLimits.bytesMax,
       config: {
         inputLimits: operation.inputLimits,
-        screenBody(request, bytes) {
-          receivedTimes.set(request, dependencies.clock.now());
+        async screenBody(request, bytes) {
           const token = tokenFor(dependencies, operation, dependencies.cookies.credentialsOf(request));
-          return dependencies.kernel.screenBody(operation, { token, origin: originOf(request) }, bytes);
+          const sender = { token, origin: originOf(request) };
+          receivedTimes.set(request, await dependencies.kernel.screenBody(operation, sender, bytes));
         },
       },
       handler: answer,

@@ -79,6 +79,16 @@ const ledger: Slice = {
       },
     }),
     operation({
+      name: "ledger.submit",
+      summary: "Can't wait.",
+      kind: "command",
+      priority: "high",
+      input: z.strictObject({}),
+      output: z.object({}),
+      policy: signedIn,
+      handle: async () => ({}),
+    }),
+    operation({
       name: "ledger.sweep",
       summary: "Lyceum's own.",
       kind: "command",
@@ -245,6 +255,15 @@ test("a command counts from when it reached a node, however long it waits for a 
     (await trail()).map(({ at }) => at),
     [receivedAt, receivedAt],
   );
+});
+
+test("a submission that has arrived counts, even if its sender hangs up while it waits", async (t) => {
+  const { group, ask } = await setUp(t);
+  group.lead(null);
+  const asking = ask("b", "submit", {}, { signal: AbortSignal.abort() });
+  await passed();
+  group.lead("a");
+  assert.deepEqual((await asking).output, {});
 });
 
 test("a node with a wrong clock can't make a command late, nor much earlier than it was", () => {

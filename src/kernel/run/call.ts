@@ -355,7 +355,11 @@ export async function command(
   sent: ForwardedCall,
 ): Promise<CallAnswer> {
   const { membership, mainProcess } = dependencies;
-  const asked = { ...sent, request: { receivedAt: dependencies.clock.now(), ...sent.request } };
+  const operation = operationOf(kernel, sent.request);
+  const request = { receivedAt: dependencies.clock.now(), ...sent.request };
+  // A submission or answer that has arrived counts, so hanging up neither loses it nor takes it back.
+  if (operation.priority === "high") delete request.signal;
+  const asked = { ...sent, request };
   if (mainProcess !== undefined) return mainProcess.command(asked);
   if (membership === null) return callHere(kernel, dependencies, asked);
   const { router, leadership } = membership;
@@ -370,7 +374,6 @@ export async function command(
       }
     });
   }
-  const operation = operationOf(kernel, asked.request);
   try {
     if (!leadership.isLeader && asked.system === null)
       await authenticate(dependencies, operation, asked.request);
@@ -407,7 +410,7 @@ async function withUploadFound(
     );
     const { blob, lastByteAt } = await uploadedBlob(partsOfUpload(kernel, dependencies), actor, one.input);
     // A command can be sent before its file is complete.
-    const receivedAt = Math.max(one.now, lastByteAt);
+    const receivedAt = dependencies.fairShare.countsFrom(one.caller, Math.max(one.now, lastByteAt));
     return { request: { ...request, receivedAt }, system, upload: { owner: actorKey(actor), blob } };
   } catch (error) {
     const refusal = asRefusal(error);

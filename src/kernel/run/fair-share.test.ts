@@ -5,6 +5,7 @@ import { type TestContext, test } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { sql } from "kysely";
 import { z } from "zod";
+import { present } from "#base/assert.ts";
 import { ManualClock } from "#base/clock.ts";
 import { asCaller, currentCaller } from "#engines/caller.ts";
 import { tablesOf } from "#engines/store/port.ts";
@@ -37,6 +38,14 @@ async function open(t: TestContext) {
   const operations = [
     operation({ ...common, name: "work.read", kind: "read", output: z.object({}), handle }),
     operation({ ...common, name: "work.write", kind: "command", output: z.object({}), handle }),
+    operation({
+      ...common,
+      name: "work.submit",
+      kind: "command",
+      priority: "high",
+      output: z.object({ at: z.int() }),
+      handle: async ({ now }) => ({ at: now }),
+    }),
     operation({
       ...common,
       name: "work.stream",
@@ -85,6 +94,26 @@ for (const name of ["work.read", "work.write"])
     }
     assert.equal(served.length, 31, "each request is answered, and runs once");
   });
+
+test("a wait for the sender's own share counts against them, and any other wait doesn't", async (t) => {
+  const { clock, kernel, request } = await open(t);
+  const receivedAt = clock.now();
+  const submit = async (personId: string) =>
+    (await kernel.call({ ...request(personId, "work.submit", 0), receivedAt })).output;
+  const sendLargeBody = (personId: string) =>
+    kernel.screenBody(
+      present(kernel.registry.byName("work.submit"), "it's there"),
+      request(personId, "", 0),
+      5_000,
+    );
+  await kernel.call(request("ada", "work.read", 5_000));
+  let isDone = false;
+  const held = Promise.all([submit("ada"), sendLargeBody("ada")]).finally(() => (isDone = true));
+  for (; !isDone; await nextTurn()) clock.advance(1_000);
+  const [answer, bodyAt] = await held;
+  for (const at of [(answer as { at: number }).at, bodyAt]) assert(at > receivedAt + 4_000);
+  assert.deepEqual(await submit("ben"), { at: receivedAt });
+});
 
 test("someone who sends many commands doesn't fill the queue", async (t) => {
   const { served, kernel, request } = await open(t);

@@ -5,6 +5,8 @@
  * - Slow work is charged to its caller. Callers who use more than half of the thread's time are paused.
  * - A caller has only a few reads and commands in the store's queues, and in `prepare`. The rest wait in their own line.
  */
+import { LRUCache } from "lru-cache";
+import { upToEntries } from "#base/cache-size.ts";
 import type { Clock } from "#base/clock.ts";
 import { background, currentCaller } from "#engines/caller.ts";
 import type { Store } from "#engines/store/port.ts";
@@ -27,10 +29,17 @@ export const writingMax = 2;
 export const preparingMax = { person: 2, address: 512 } as const;
 /** How many more can wait. */
 const waitingMax = 1_024;
+/** No page sends so many calls that more than these wait in its own line. */
+const floodMin = 16;
 
 export interface FairShare {
   /** The same store, but each read and command waits for its caller's share and is charged to it. */
   readonly store: Store;
+  /**
+   * The time that counts for a command that arrived at `receivedAt`, in milliseconds UTC. A wait for the caller's own share is
+   * their own doing. If it didn't count, they could hold commands back, and cancel some after the deadline.
+   */
+  countsFrom(caller: string, receivedAt: number): number;
   /** Resolves when the caller is within their share. */
   wait(): Promise<void>;
   /** Waits for the caller's share, runs `work`, and charges them for all of its time on the thread. */
@@ -52,6 +61,8 @@ export function createFairShare(store: Store, clock: Clock, queue: Pick<CallQueu
   /** By caller: when their slow work will be paid off. */
   const paidOffAt = new Map<string, number>();
   const lines = new Map<string, { running: number; readonly waiting: (() => void)[] }>();
+  /** By caller: when they last waited because of their own calls, in milliseconds UTC. */
+  const heldAt = new LRUCache<string, number>(upToEntries(50_000));
   const meter = createThreadMeter(cpuMs, charge);
   let sweepAt = 0;
 
@@ -70,7 +81,10 @@ export function createFairShare(store: Store, clock: Clock, queue: Pick<CallQueu
   }
 
   async function wait(caller: string): Promise<void> {
-    while (pauseMs(caller) > 0) await new Promise<void>((resolve) => clock.after(pauseMs(caller), resolve));
+    while (pauseMs(caller) > 0) {
+      await new Promise<void>((resolve) => clock.after(pauseMs(caller), resolve));
+      heldAt.set(caller, clock.now());
+    }
   }
 
   async function run<T>(work: () => T): Promise<Awaited<T>> {
@@ -88,8 +102,11 @@ export function createFairShare(store: Store, clock: Clock, queue: Pick<CallQueu
     const line = lines.get(name) ?? { running: 0, waiting: [] };
     lines.set(name, line);
     if (line.running < runningMax) line.running++;
-    else if (line.waiting.length < waitingMax) await new Promise<void>((start) => line.waiting.push(start));
-    else
+    else if (line.waiting.length < waitingMax) {
+      const isFlood = line.waiting.length >= floodMin;
+      await new Promise<void>((start) => line.waiting.push(start));
+      if (isFlood) heldAt.set(currentCaller(), clock.now());
+    } else
       throw new Refusal("rate_limited", "You have too many requests in progress. Send fewer at a time.", {
         retryAfterMs: 1_000,
       });
@@ -145,6 +162,7 @@ export function createFairShare(store: Store, clock: Clock, queue: Pick<CallQueu
   };
   return {
     store: withAccess(store, own),
+    countsFrom: (caller, receivedAt) => Math.max(receivedAt, heldAt.get(caller) ?? 0),
     wait: () => wait(currentCaller()),
     run,
     prepare(operation, work) {

@@ -80,19 +80,20 @@ async function runOnce(
     );
   const countPost = postCounter(kernel.services.limiter, sent.now);
   const prepared = { ...(await prepare(dependencies, kernel, sent, preparing)), countPost };
-  // A call can wait for its caller's share while its file is still being sent. It then counts from the file's last byte.
-  const now = Math.max(sent.now, Math.min(prepared.lastByteAt ?? 0, dependencies.clock.now()));
-  const one = { ...sent, now };
+  // A call can wait while its file is still being sent. It then counts from the file's last byte.
+  const receivedAt = Math.max(sent.now, Math.min(prepared.lastByteAt ?? 0, dependencies.clock.now()));
   // Nor can one without its file. The key stays as it is, for when the file has been sent again.
   const key = prepared.refusal?.code === uploadMissing ? null : given;
   const inputHash =
     key === null
       ? ""
       : kernel.services.tokens.fingerprint(
-          inputText(hashable(operation, one.input), prepared.blob?.sha256 ?? null),
+          inputText(hashable(operation, sent.input), prepared.blob?.sha256 ?? null),
         );
 
   const transact = async (tx: WriteTransaction, mayBeRetry: boolean) => {
+    const now = dependencies.fairShare.countsFrom(sent.caller, receivedAt);
+    const one = { ...sent, now };
     const actor = await identify(dependencies.authenticator, tx.database, one);
     dependencies.restoredCopy.demandOpen(operation, actor);
     const name = { actor: idempotencyHolder(actor), operation: operation.name, key: key ?? "" };
@@ -141,12 +142,12 @@ async function runOnce(
   };
   const { value, position } = await commit(
     dependencies,
-    operation.queue(one.input as never),
+    operation.queue(sent.input as never),
     key !== null,
     transact,
   );
   if ("refusal" in value.outcome) throw refusalOf(value.outcome.refusal);
-  const output = await withSecrets(kernel, one, value.outcome.output);
+  const output = await withSecrets(kernel, sent, value.outcome.output);
   return { output, position, replayed: value.replayed };
 }
 

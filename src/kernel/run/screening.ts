@@ -91,23 +91,30 @@ export async function screen(
     const input = dependencies.fairShare.charged(() =>
       parseInput(operation.input, request.input, { stopsEarly }),
     );
-    return { ...sender, input: input as JsonObject };
+    // A read's answer can have the time, and a quiz's timer goes by it.
+    const now = operation.kind === "command" ? sender.now : dependencies.clock.now();
+    return { ...sender, now, input: input as JsonObject };
   });
 }
 
-/** What a transport does before it parses a body. Refuses a large one unless its sender is known and within their share. */
+/**
+ * What a transport does before it parses a body. Refuses a large one unless its sender is known and within their share.
+ * Returns the call's `receivedAt`.
+ */
 export async function screenBody(
   dependencies: CallDependencies,
   operation: RegisteredOperation,
   request: Sender,
   bytes: number,
-): Promise<void> {
-  if (bytes <= smallBodyBytesMax) return;
+): Promise<number> {
+  const receivedAt = dependencies.clock.now();
+  if (bytes <= smallBodyBytesMax) return receivedAt;
   const { caller } = await authenticate(dependencies, operation, request, { checksSession: true });
   await asCaller(caller, async () => {
     await dependencies.fairShare.wait();
     dependencies.fairShare.charge(Math.min(parsing.msMax, bytes / parsing.bytesPerMs));
   });
+  return dependencies.fairShare.countsFrom(caller, receivedAt);
 }
 
 /** Finds out who is calling. Refuses an invalid token, and a missing one if the operation needs it. */

@@ -1,6 +1,6 @@
 /** What a whole class sends together, on two nodes with PostgreSQL: no conflicts, and few round trips. */
 import assert from "node:assert/strict";
-import { after, before, type TestContext, test } from "node:test";
+import { after, before, describe, type TestContext, test } from "node:test";
 import pg from "pg";
 import { slices } from "#app/slices.ts";
 import { ManualClock } from "#base/clock.ts";
@@ -45,17 +45,6 @@ async function openNode(seed: number) {
   return { kernel, store, hooks };
 }
 
-before(async () => {
-  database = await createTestDatabase();
-  nodes = { student: await openNode(1), classmate: await openNode(2) };
-  school = await buildCourse(nodes.student.kernel);
-});
-
-after(async () => {
-  for (const { kernel, store } of Object.values(nodes)) await kernel.close().then(store.close);
-  await database.drop();
-});
-
 /** Adds an assignment and a quiz. Returns a function that sends a command about them, to each student's own node. */
 async function addWork() {
   const { assignmentId } = await school.test.must<{ assignmentId: string }>(
@@ -96,56 +85,70 @@ function intercept(t: TestContext, around: (client: pg.Client, sql: string, send
   });
 }
 
-test("two students who send the same command to different nodes don't conflict", async (t) => {
-  const send = await addWork();
-  const conflicts = () => Object.values(nodes).map(({ store }) => store.status().figures.conflicts_total);
-  // The worst order: both have read before either writes.
-  let mayWrite = gate();
-  const writers = new Set<pg.Client>();
-  intercept(t, (client, sql, send) => {
-    if (/^(insert into|update) "/.test(sql)) writers.add(client);
-    return writers.has(client) ? mayWrite.opened.then(send) : send();
+// The hooks of a suite run before the one that stops the database server.
+describe("two nodes on PostgreSQL", () => {
+  before(async () => {
+    database = await createTestDatabase();
+    nodes = { student: await openNode(1), classmate: await openNode(2) };
+    school = await buildCourse(nodes.student.kernel);
   });
-  for (const [operation, , input] of commands) {
-    const earlier = conflicts();
-    mayWrite = gate();
-    writers.clear();
-    const first = send("student", operation, input);
-    await until(() => writers.size === 1);
-    const second = send("classmate", operation, input);
-    await until(async () => writers.size === 2 || (await isWaitingForTurn(database)));
-    mayWrite.open();
-    await Promise.all([first, second]);
-    assert.deepEqual(conflicts(), earlier, operation);
-  }
-});
 
-test("a submission waits while the database is busy, and other commands are refused", async (t) => {
-  const send = await addWork();
-  const { hooks, kernel } = nodes.student;
-  const beforeCommit = t.mock.method(hooks, "beforeCommit", () => Promise.reject(new Busy("Too many.")));
-  await assert.rejects(send("student", "notifications.markNotificationsRead", {}), Busy);
-  const submitted = send("student", "assignments.submitDraft", { version: 0, text: "Twice a day." });
-  const goOn = () => kernel.clock.advance(pauseMs);
-  await until(() => beforeCommit.mock.callCount() > 3, goOn);
-  beforeCommit.mock.restore();
-  let isDone = false;
-  await Promise.all([submitted.finally(() => (isDone = true)), until(() => isDone, goOn)]);
-});
-
-test("each command takes few round trips", async (t) => {
-  const send = await addWork();
-  const unanswered = new Map<pg.Client, number>();
-  let roundTrips = 0;
-  intercept(t, (client, _sql, send) => {
-    const add = (count: number) => unanswered.set(client, (unanswered.get(client) ?? 0) + count);
-    if (!unanswered.get(client)) roundTrips += 1;
-    add(1);
-    return send().finally(() => add(-1));
+  after(async () => {
+    for (const { kernel, store } of Object.values(nodes)) await kernel.close().then(store.close);
+    await database.drop();
   });
-  for (const [operation, roundTripsMax, input] of commands) {
-    roundTrips = 0;
-    await send("student", operation, input);
-    assert.ok(roundTrips <= roundTripsMax, `${operation} took ${roundTrips} round trips`);
-  }
+
+  test("two students who send the same command to different nodes don't conflict", async (t) => {
+    const send = await addWork();
+    const conflicts = () => Object.values(nodes).map(({ store }) => store.status().figures.conflicts_total);
+    // The worst order: both have read before either writes.
+    let mayWrite = gate();
+    const writers = new Set<pg.Client>();
+    intercept(t, (client, sql, send) => {
+      if (/^(insert into|update) "/.test(sql)) writers.add(client);
+      return writers.has(client) ? mayWrite.opened.then(send) : send();
+    });
+    for (const [operation, , input] of commands) {
+      const earlier = conflicts();
+      mayWrite = gate();
+      writers.clear();
+      const first = send("student", operation, input);
+      await until(() => writers.size === 1);
+      const second = send("classmate", operation, input);
+      await until(async () => writers.size === 2 || (await isWaitingForTurn(database)));
+      mayWrite.open();
+      await Promise.all([first, second]);
+      assert.deepEqual(conflicts(), earlier, operation);
+    }
+  });
+
+  test("a submission waits while the database is busy, and other commands are refused", async (t) => {
+    const send = await addWork();
+    const { hooks, kernel } = nodes.student;
+    const beforeCommit = t.mock.method(hooks, "beforeCommit", () => Promise.reject(new Busy("Too many.")));
+    await assert.rejects(send("student", "notifications.markNotificationsRead", {}), Busy);
+    const submitted = send("student", "assignments.submitDraft", { version: 0, text: "Twice a day." });
+    const goOn = () => kernel.clock.advance(pauseMs);
+    await until(() => beforeCommit.mock.callCount() > 3, goOn);
+    beforeCommit.mock.restore();
+    let isDone = false;
+    await Promise.all([submitted.finally(() => (isDone = true)), until(() => isDone, goOn)]);
+  });
+
+  test("each command takes few round trips", async (t) => {
+    const send = await addWork();
+    const unanswered = new Map<pg.Client, number>();
+    let roundTrips = 0;
+    intercept(t, (client, _sql, send) => {
+      const add = (count: number) => unanswered.set(client, (unanswered.get(client) ?? 0) + count);
+      if (!unanswered.get(client)) roundTrips += 1;
+      add(1);
+      return send().finally(() => add(-1));
+    });
+    for (const [operation, roundTripsMax, input] of commands) {
+      roundTrips = 0;
+      await send("student", operation, input);
+      assert.ok(roundTrips <= roundTripsMax, `${operation} took ${roundTrips} round trips`);
+    }
+  });
 });
