@@ -4,14 +4,11 @@ import { useState } from "react";
 import { releaseDevice } from "../../client/offline/device.ts";
 import { beginSignOut, finishSignOut } from "../../client/sign-out.ts";
 import { Gate } from "../../shared/gate/gate.tsx";
-import { lazyPart } from "../../shared/lazy-part.ts";
 import { Button } from "../../ui/button.tsx";
 import { DateTime } from "../../ui/elements.tsx";
 import { ErrorNotice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
-import { useMe } from "./me.ts";
-
-const OpenSchool = lazyPart(async () => (await import("./open-school.tsx")).OpenSchool);
+import { OpenSchool } from "./open-school.tsx";
 
 /** The only page for everyone except admins. */
 export function ClosedSchool() {
@@ -39,10 +36,8 @@ export function ClosedSchool() {
   );
 }
 
-export function ClosedBanner() {
-  const { closedSince } = useMe().school;
+export function ClosedBanner({ closedSince }: { readonly closedSince: number }) {
   const [isOpening, setOpening] = useState(false);
-  if (closedSince === null) return null;
   return (
     <section className="connection" aria-label={text("closed.title")}>
       <div className="row" style={{ justifyContent: "center" }}>

@@ -23,7 +23,6 @@ import { Icon, type IconName } from "../../ui/icon.tsx";
 import { SchoolMark } from "../../ui/mark.tsx";
 import { type MessageKey, text } from "../../ui/text.ts";
 import { Toasts } from "../../ui/toast.tsx";
-import { ClosedBanner, ClosedSchool } from "./closed-school.tsx";
 import { DemoBanner } from "./demo-banner.tsx";
 import { GradeQuestion } from "./grade-question.tsx";
 import { useKeptFocus } from "./kept-focus.ts";
@@ -38,6 +37,8 @@ import { SignInAgain } from "./sign-in-again.tsx";
 import { useLanguage } from "./use-language.ts";
 import { ViewBanner } from "./view-banner.tsx";
 
+const ClosedSchool = lazyPart(async () => (await import("./closed-school.tsx")).ClosedSchool);
+const ClosedBanner = lazyPart(async () => (await import("./closed-school.tsx")).ClosedBanner);
 const ExamBanner = lazyPart(
   async () => (await import("../../features/quizzes/exams/exam-banner.tsx")).ExamBanner,
 );
@@ -112,7 +113,7 @@ function FrameOf({ me }: { readonly me: Me }) {
       <div>
         <DemoBanner />
         <ViewBanner />
-        <ClosedBanner />
+        {me.school.closedSince !== null && <ClosedBanner closedSince={me.school.closedSince} />}
         <SecondStepBanner />
         <LockedBanner />
         <PausedBanner />
