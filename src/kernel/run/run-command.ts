@@ -43,13 +43,14 @@ import type { Call, CallAnswer, CallDependencies } from "./call.ts";
 import { authorize, identify } from "./read.ts";
 import type { RegisteredOperation } from "./registry.ts";
 import { RowRecorder } from "./row-recorder.ts";
+import type { Screened } from "./screening.ts";
 import { ownInput, watchGrades } from "./watch-grades.ts";
 
 /** Runs a command. `upload` is what another node found out about its file. */
 export async function runCommand(
   dependencies: CallDependencies,
   kernel: Kernel,
-  one: Call,
+  one: Call & Screened,
   upload: UploadFacts | null,
 ): Promise<CallAnswer> {
   const run = (skipsPrepare: boolean) => runOnce(dependencies, kernel, one, { upload, skipsPrepare });
@@ -67,7 +68,7 @@ interface Preparing {
 async function runOnce(
   dependencies: CallDependencies,
   kernel: Kernel,
-  sent: Call,
+  sent: Call & Screened,
   preparing: Preparing,
 ): Promise<CallAnswer> {
   const { operation, request } = sent;
