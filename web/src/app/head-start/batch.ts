@@ -2,6 +2,7 @@
 import { batchesOf } from "../../../../src/base/batches.ts";
 import { batchPath, readsPerBatchMax } from "../../../../src/shared/batched-reads.ts";
 import { type Fetched, fetchRead, problemIn } from "../../client/client.ts";
+import { pause } from "../../client/patience.ts";
 
 interface Waiting {
   readonly address: string;
@@ -43,7 +44,7 @@ async function fetchAll(addresses: readonly string[], triesLeft = 3): Promise<Ba
   const { answers } = (await fetchRead(`${batchPath}?${query}`)).output as Batch;
   // Each refused read would try again on its own, and so a busy node would get a dozen times the requests.
   if (triesLeft === 0 || answers.some(({ status }) => status !== 503)) return answers;
-  const { retryAfterMs } = (answers[0]?.body ?? {}) as { retryAfterMs?: number };
-  await new Promise((resolve) => setTimeout(resolve, retryAfterMs));
+  const { retryAfterMs = 0 } = (answers[0]?.body ?? {}) as { retryAfterMs?: number };
+  await pause(retryAfterMs);
   return fetchAll(addresses, triesLeft - 1);
 }
