@@ -1,6 +1,6 @@
 /**
  * What a whole class does at the same time: it submits before a deadline, sits an exam, and looks at released grades.
- * Each rush runs on one node, on three, and on two with PostgreSQL. With several nodes, it runs once more while one is killed.
+ * Each rush runs on one node, on three, and on two with PostgreSQL. With several nodes, this checkout runs it once more while one is killed.
  * `--players N` is the size of the class, and `--layout` picks one of the three. The students run on the same cores (Linux).
  */
 import { setTimeout as sleep } from "node:timers/promises";
@@ -37,7 +37,8 @@ export async function bench(options: BenchOptions): Promise<void> {
       for (let round = 0; round < options.rounds; round++)
         for (const side of round % 2 === 0 ? sides : sides.toReversed())
           await measure(side, { ...options, databasePids, kills: false });
-      if (nodes > 1) for (const side of sides) await measure(side, { ...options, databasePids, kills: true });
+      const now = present(sides.at(-1), "this checkout");
+      if (nodes > 1) await measure(now, { ...options, databasePids, kills: true });
     });
   }
 }
