@@ -13,7 +13,7 @@ import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { operationFor } from "../declare/operation.ts";
 import { signedIn } from "../declare/policy.ts";
 import { openTestKernel, tokenOf } from "../testing.ts";
-import { burstMs, createFairShare, inStoreMax, writingMax } from "./fair-share.ts";
+import { burstMs, createFairShare, floodMin, inStoreMax, preparingMax, writingMax } from "./fair-share.ts";
 
 /** A clock whose thread is only busy when an operation says so. */
 class WorkClock extends ManualClock {
@@ -109,7 +109,7 @@ test("a wait for the sender's own share counts against them, and any other wait 
   await kernel.call(request("ada", "work.read", 5_000));
   let isDone = false;
   const held = Promise.all([submit("ada"), sendLargeBody("ada")]).finally(() => (isDone = true));
-  for (; !isDone; await nextTurn()) clock.advance(1_000);
+  for (; !isDone; await nextTurn()) clock.advance(100);
   const [answer, bodyAt] = await held;
   for (const at of [(answer as { at: number }).at, bodyAt]) assert(at > receivedAt + 4_000);
   assert.deepEqual(await submit("ben"), { at: receivedAt });
@@ -132,6 +132,25 @@ test("pools know whom a stream works for, also after its first chunk", async (t)
 });
 
 eachEngine("one person's commands", (engine) => {
+  test("count later by the time that they waited behind a flood of their own, and by no more", async (t) => {
+    const clock = new ManualClock();
+    const share = createFairShare(await engine.open(t), clock, { track: (_access, work) => work() });
+    const receivedAt = clock.now();
+    async function lateByAfter(files: number) {
+      const slowFile = Promise.withResolvers<void>();
+      const prepare = () => share.prepare("addFile", () => slowFile.promise);
+      const all = asCaller("person:ada", () => Promise.all(Array.from({ length: files }, prepare)));
+      clock.advance(1_000);
+      slowFile.resolve();
+      await all;
+      clock.advance(5_000);
+      return share.countsFrom("person:ada", receivedAt) - receivedAt;
+    }
+    assert.equal(await lateByAfter(preparingMax.person + floodMin.prepare), 0);
+    for (let flood = 1; flood <= 3; flood++) assert.equal(await lateByAfter(10), flood * 1_000);
+    assert.equal(share.countsFrom("person:ada", clock.now()), clock.now());
+  });
+
   test("leave most connections to others", async (t) => {
     const store = await engine.open(t);
     const shared = createFairShare(store, new ManualClock(), { track: (_access, work) => work() }).store;

@@ -5,14 +5,13 @@
  * - Slow work is charged to its caller. Callers who use more than half of the thread's time are paused.
  * - A caller has only a few reads and commands in the store's queues, and in `prepare`. The rest wait in their own line.
  */
-import { LRUCache } from "lru-cache";
-import { upToEntries } from "#base/cache-size.ts";
 import type { Clock } from "#base/clock.ts";
 import { background, currentCaller } from "#engines/caller.ts";
 import type { Store } from "#engines/store/port.ts";
 import { withAccess } from "#engines/store/with-access.ts";
 import { Refusal } from "../declare/errors.ts";
 import type { CallQueue } from "./call-queue.ts";
+import { OwnWaits } from "./own-waits.ts";
 import { createThreadMeter } from "./thread-meter.ts";
 
 /** Work up to this long is free, so that ordinary requests never wait. Their number is limited by the transports. */
@@ -29,15 +28,15 @@ export const writingMax = 2;
 export const preparingMax = { person: 2, address: 512 } as const;
 /** How many more can wait. */
 const waitingMax = 1_024;
-/** No page sends so many calls that more than these wait in its own line. */
-const floodMin = 16;
+/** No page sends so many calls that more than these wait for the store, or to be prepared. It uploads one file at a time. */
+export const floodMin = { store: 64, prepare: 2 } as const;
 
 export interface FairShare {
   /** The same store, but each read and command waits for its caller's share and is charged to it. */
   readonly store: Store;
   /**
-   * The time that counts for a command that arrived at `receivedAt`, in milliseconds UTC. A wait for the caller's own share is
-   * their own doing. If it didn't count, they could hold commands back, and cancel some after the deadline.
+   * The time that counts for a command that arrived at `receivedAt`, in milliseconds UTC. The caller's waits for their own share
+   * since then are added. Otherwise they could hold commands back, and cancel some after the deadline.
    */
   countsFrom(caller: string, receivedAt: number): number;
   /** Resolves when the caller is within their share. */
@@ -61,8 +60,7 @@ export function createFairShare(store: Store, clock: Clock, queue: Pick<CallQueu
   /** By caller: when their slow work will be paid off. */
   const paidOffAt = new Map<string, number>();
   const lines = new Map<string, { running: number; readonly waiting: (() => void)[] }>();
-  /** By caller: when they last waited because of their own calls, in milliseconds UTC. */
-  const heldAt = new LRUCache<string, number>(upToEntries(50_000));
+  const ownWaits = new OwnWaits(clock);
   const meter = createThreadMeter(cpuMs, charge);
   let sweepAt = 0;
 
@@ -81,10 +79,8 @@ export function createFairShare(store: Store, clock: Clock, queue: Pick<CallQueu
   }
 
   async function wait(caller: string): Promise<void> {
-    while (pauseMs(caller) > 0) {
-      await new Promise<void>((resolve) => clock.after(pauseMs(caller), resolve));
-      heldAt.set(caller, clock.now());
-    }
+    while (pauseMs(caller) > 0)
+      await ownWaits.record(caller, new Promise<void>((resolve) => clock.after(pauseMs(caller), resolve)));
   }
 
   async function run<T>(work: () => T): Promise<Awaited<T>> {
@@ -98,14 +94,19 @@ export function createFairShare(store: Store, clock: Clock, queue: Pick<CallQueu
   }
 
   /** Runs `use` when fewer than `runningMax` of this line are running. */
-  async function inLine<T>(name: string, runningMax: number, use: () => Promise<T>): Promise<T> {
+  async function inLine<T>(
+    name: string,
+    runningMax: number,
+    use: () => Promise<T>,
+    waitsFor: keyof typeof floodMin = "store",
+  ): Promise<T> {
     const line = lines.get(name) ?? { running: 0, waiting: [] };
     lines.set(name, line);
     if (line.running < runningMax) line.running++;
     else if (line.waiting.length < waitingMax) {
-      const isFlood = line.waiting.length >= floodMin;
-      await new Promise<void>((start) => line.waiting.push(start));
-      if (isFlood) heldAt.set(currentCaller(), clock.now());
+      const isFlood = line.waiting.length >= floodMin[waitsFor];
+      const turn = new Promise<void>((start) => line.waiting.push(start));
+      await (isFlood ? ownWaits.record(currentCaller(), turn) : turn);
     } else
       throw new Refusal("rate_limited", "You have too many requests in progress. Send fewer at a time.", {
         retryAfterMs: 1_000,
@@ -162,14 +163,14 @@ export function createFairShare(store: Store, clock: Clock, queue: Pick<CallQueu
   };
   return {
     store: withAccess(store, own),
-    countsFrom: (caller, receivedAt) => Math.max(receivedAt, heldAt.get(caller) ?? 0),
+    countsFrom: (caller, receivedAt) => receivedAt + ownWaits.msSince(caller, receivedAt),
     wait: () => wait(currentCaller()),
     run,
     prepare(operation, work) {
       const caller = currentCaller();
       if (caller === background) return run(work);
       const runningMax = preparingMax[caller.startsWith("address:") ? "address" : "person"];
-      return inLine(`${caller} ${operation}`, runningMax, () => run(work));
+      return inLine(`${caller} ${operation}`, runningMax, () => run(work), "prepare");
     },
     charge: (usedMs) => charge(currentCaller(), usedMs),
     charged(work) {

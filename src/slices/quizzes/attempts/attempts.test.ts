@@ -474,6 +474,32 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
     }
   });
 
+  onSqlite().test("a file that was removed in time stays removed, and its replacement counts", async () => {
+    const { test: school, people } = built();
+    const { token, id } = people.student;
+    for (const waitMs of [0, 65_000]) {
+      const question = { type: "file_upload", text: "Your log" };
+      const { attemptId, review } = await sit(built(), { timeLimitMinutes: 1 }, question);
+      const receivedAt = school.clock.now();
+      const send = (name: string, input: JsonObject) =>
+        school.must<{ fileId: string }>(token, name, { attemptId, position: 0, ...input }, { receivedAt });
+      const upload = async (name: string) => ({
+        uploadId: await school.upload(`person:${id}`, name, Buffer.from(name)),
+      });
+      const [wrong, right] = [await upload("wrong.txt"), await upload("right.txt")];
+      const { fileId } = await send("quizzes.addAnswerFile", wrong);
+      school.clock.advance(waitMs);
+      await school.kernel.settle();
+      await send("quizzes.saveAnswer", { sequence: 2, response: null, removedFileIds: [fileId] });
+      school.clock.advance(65_000);
+      await school.kernel.settle();
+      assert.partialDeepStrictEqual(await review(), { points: 0 });
+      await send("quizzes.addAnswerFile", right);
+      const questions = [{ files: [{ file: { fileName: "right.txt" } }] }];
+      assert.partialDeepStrictEqual(await review(), { points: null, questions });
+    }
+  });
+
   onSqlite().test("the wait to start an attempt doesn't come off its time limit", async () => {
     const { test: school, people } = built();
     const { itemId } = await buildItem(built(), planet);

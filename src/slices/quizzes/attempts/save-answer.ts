@@ -59,6 +59,9 @@ export const saveAnswer = operation({
     }),
     certainty: certaintyField.default(null),
     isFlagged: z.boolean().default(false).meta({ description: "A reminder to come back to it." }),
+    removedFileIds: z.array(z.string().max(40)).max(100).default([]).meta({
+      description: "Uploads that you don't want after all. Any other may still count when the time is up.",
+    }),
   }),
   output: z.object({ savedAt: z.int().meta({ description: "Milliseconds UTC." }) }),
   policy: ownsAttempt,
@@ -107,8 +110,9 @@ export const saveAnswer = operation({
       throw new Refusal("answer_checked", "You can't change how sure you are after checking an answer.");
     const problem = response && responseProblem(content, response);
     if (problem !== null) throw invalidField("response", problem);
-    if (content.type === "file_upload")
-      await keepFiles(context, answer, response?.fileIds ?? [], wasOvertaken);
+    // The deadline may have named a file that the page didn't know yet, and that must not be lost.
+    const unwanted = [...input.removedFileIds, ...(wasOvertaken ? [] : (answer.response?.fileIds ?? []))];
+    if (content.type === "file_upload") await keepFiles(context, answer, response?.fileIds ?? [], unwanted);
     const kept = isUnchanged ? answer.key_scores : null;
     await save(tx, { ...next, key_scores: kept ?? scoresAfterSaving({ ...answer, ...next }, content) });
     if (wasOvertaken) await scoreAgain(context, context.found.parent, answer);
@@ -129,21 +133,18 @@ async function scoreAgain(
     await step.enqueue(scoreAttemptJob, { attemptId }, { courseId: quiz.course_id });
 }
 
-/** Checks that these files were uploaded for the answer, and deletes those that it no longer names. */
+/** Checks that these files were uploaded for the answer, and deletes the unwanted ones that aren't among them. */
 async function keepFiles(
   step: Step<QuizzesTables>,
   answer: QuizAnswersTable,
   fileIds: readonly string[],
-  wasOvertaken: boolean,
+  unwantedIds: readonly string[],
 ): Promise<void> {
   const files = await answerFiles.list(step.tx, { attempt_id: answer.attempt_id, answer_id: answer.id });
   if (files.filter(({ id }) => fileIds.includes(id)).length !== fileIds.length)
     throw invalidField("response", "One of these files doesn't belong to this question. Upload it again.");
-  // The deadline may have named a file that the page didn't know yet, and that must not be lost.
-  if (wasOvertaken) return;
-  const before = answer.response?.fileIds ?? [];
   await answerFiles.remove(
     step,
-    files.filter(({ id }) => before.includes(id) && !fileIds.includes(id)),
+    files.filter(({ id }) => unwantedIds.includes(id) && !fileIds.includes(id)),
   );
 }

@@ -36,10 +36,11 @@ export function FilesField({
   const [files, setFiles] = useState(question.files);
   // Several files can arrive before the next render.
   const current = () => queue.entries()[position]?.answer.response?.fileIds ?? [];
-  const save = (fileIds: string[]) =>
+  const removed = () => queue.entries()[position]?.answer.removedFileIds ?? [];
+  const save = (fileIds: string[], removedFileIds = removed()) =>
     queue.change(
       position,
-      { response: fileIds.length === 0 ? null : { ...blankResponse, fileIds } },
+      { response: fileIds.length === 0 ? null : { ...blankResponse, fileIds }, removedFileIds },
       { at: clock.now() },
     );
   const uploads = useUploads(async (uploadId, _file, key) => {
@@ -63,7 +64,12 @@ export function FilesField({
       <AnswerFileList
         files={files}
         response={entry.answer.response}
-        onRemove={async ({ fileId }) => save(current().filter((id) => id !== fileId))}
+        onRemove={async ({ fileId }) =>
+          save(
+            current().filter((id) => id !== fileId),
+            [...removed(), fileId].slice(-item.filesMax),
+          )
+        }
       />
     </>
   );

@@ -53,9 +53,12 @@ test("the tick waits for the newest change, through a lost connection and an old
 
 test("a correction leaves while the first answer still waits, and only its own outcome is shown", async () => {
   const { queue, requests, shown } = openPage();
-  for (const text of ["Venus", "Mars"]) queue.change(0, typed(text), { at: 10 });
-  assert.deepEqual([requests[0]?.signal.aborted, requests[1]?.text], [true, "Mars"]);
-  requests[1]?.resolve();
+  for (const text of ["Venus", "Earth", "Mars"]) queue.change(0, typed(text), { at: 10 });
+  assert.deepEqual(
+    requests.map(({ text, signal }) => `${text} ${signal.aborted ? "aborted" : "on its way"}`),
+    ["Venus on its way", "Earth aborted", "Mars on its way"],
+  );
+  requests[2]?.resolve();
   assert.equal(await shown(), "Mars saved");
   requests[0]?.reject("outdated");
   assert.equal(await shown(), "Mars saved");

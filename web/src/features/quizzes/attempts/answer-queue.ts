@@ -6,7 +6,12 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { Listeners } from "../../../client/listeners.ts";
 
 export type AnsweredQuestion = ReadOutput<"quizzes.getAttempt">["questions"][number];
-export type Answer = Pick<AnsweredQuestion, "position" | "sequence" | "response" | "certainty" | "isFlagged">;
+export type Answer = Pick<
+  AnsweredQuestion,
+  "position" | "sequence" | "response" | "certainty" | "isFlagged"
+> & {
+  readonly removedFileIds?: string[];
+};
 
 export interface Entry {
   readonly answer: Answer;
@@ -16,7 +21,7 @@ export interface Entry {
 }
 
 export interface QueueDependencies {
-  /** `signal` is aborted when a newer answer is sent. */
+  /** `signal` may be aborted when a newer answer is sent. */
   send(answer: Answer, signal: AbortSignal): Promise<unknown>;
   /** Whether sending again can help. */
   isPassing(error: unknown): boolean;
@@ -40,6 +45,8 @@ export class AnswerQueue {
   readonly #timers = new Map<number, ReturnType<typeof setTimeout>>();
   /** By position: the newest request that is on its way. */
   readonly #sending = new Map<number, Sending>();
+  /** The one request that is never aborted. On a slow network, someone who keeps typing would otherwise save nothing. */
+  #spared: AbortSignal | null = null;
   #entries: readonly Entry[] = [];
   #isRetryPlanned = false;
   #retries = 0;
@@ -105,8 +112,9 @@ export class AnswerQueue {
     const running = this.#sending.get(position);
     if (running?.sequence === sequence) return running.done;
     // A browser has only six connections, and the other questions need them.
-    running?.request.abort();
+    if (running?.request.signal !== this.#spared) running?.request.abort();
     const request = new AbortController();
+    this.#spared ??= request.signal;
     const done = this.#deliver(entry.answer, request.signal);
     this.#sending.set(position, { sequence, done, request });
     return done;
@@ -119,6 +127,7 @@ export class AnswerQueue {
       (error: unknown) =>
         ({ state: this.#dependencies.isPassing(error) ? "waiting" : "refused", error }) as const,
     );
+    if (this.#spared === signal) this.#spared = null;
     const entry = this.#entries[position];
     if (outcome.state === "saved" && this.#dependencies.kept(position)?.sequence === sequence)
       this.#dependencies.keep(position, undefined);
