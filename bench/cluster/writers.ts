@@ -5,7 +5,7 @@
 import http from "node:http";
 import { join } from "node:path";
 import { Client, credentials, Metadata } from "@grpc/grpc-js";
-import { loadSync, type ServiceDefinition } from "@grpc/proto-loader";
+import { loadSync, type PackageDefinition, type ServiceDefinition } from "@grpc/proto-loader";
 import { present } from "#base/assert.ts";
 
 export type WriteKind = "http" | "grpc" | "etcd" | "etcd-http";
@@ -105,12 +105,16 @@ const channelOptions = {
   "grpc.max_reconnect_backoff_ms": 200,
 };
 
+/** By file. Loading ours for each of 512 clients would take gigabytes. */
+const definitions = new Map<string, PackageDefinition>();
+
 function grpcWriter(
   { folder, file, service, method }: Method,
   { token, address, channel, deadlineMs }: WriterOptions,
   messageOf: (key: string, value: string) => object,
 ): Write {
-  const definition = loadSync(file, { includeDirs: [folder] });
+  const definition = definitions.get(file) ?? loadSync(file, { includeDirs: [folder] });
+  definitions.set(file, definition);
   const { path, requestSerialize, responseDeserialize } = present(
     (definition[service] as ServiceDefinition | undefined)?.[method],
     `${service}/${method}`,

@@ -126,6 +126,13 @@ function inLane(runningMax: number, started: number[]): Job {
 }
 
 eachEngine("lanes and leases", (engine) => {
+  test("jobs that end while others are claimed cause no conflicts", async (t) => {
+    const { store, runner, enqueue, results } = await setUp(t, engine);
+    for (let number = 0; number < 20; number++) await enqueue(number);
+    await Promise.all([1, 2].map(() => runner({ ...doubling(), where: "anyNode" }).settle()));
+    assert.deepEqual([(await results()).length, store.status().figures.conflicts_total ?? 0], [20, 0]);
+  });
+
   test("a node without disk space leaves a job to the others, and uses up no attempts", async (t) => {
     const { runner, enqueue, job, results, clock } = await setUp(t, engine);
     const error = new NoDiskSpace();
