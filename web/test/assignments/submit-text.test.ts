@@ -13,8 +13,8 @@ before(async () => {
 afterEach(() => demo.closeTabs());
 after(() => demo?.close());
 
-async function openDesk(dueAt: number | null = null) {
-  const fields = { title: "Week 10", pointsMax: 20, dueAt, acceptsText: true, published: true };
+async function openDesk(settings: { readonly dueAt?: number; readonly attemptsMax?: number } = {}) {
+  const fields = { title: "Week 10", pointsMax: 20, acceptsText: true, published: true, ...settings };
   const { courseId } = demo;
   const { assignmentId } = await demo.call<{ assignmentId: string }>("ines", "assignments.createAssignment", {
     courseId,
@@ -65,7 +65,7 @@ for (const order of ["before", "after"] as const)
   });
 
 test("right before the deadline, a slow submission isn't sent again", async () => {
-  const { page, submit, answer } = await openDesk(Date.now() + 19_000);
+  const { page, submit, answer } = await openDesk({ dueAt: Date.now() + 19_000 });
   // The page's ten seconds pass a hundred times faster.
   await page.evaluate(() => {
     const { timeout } = AbortSignal;
@@ -79,6 +79,8 @@ test("right before the deadline, a slow submission isn't sent again", async () =
   });
   await answer.fill("All of it.");
   await submit.click();
+  await page.getByText(say("submit.countsFromArrival")).waitFor();
+  await answer.and(page.locator("[contenteditable=false]")).waitFor();
   await page
     .getByRole("status")
     .filter({ hasText: say("submit.attempt", { attempt: 1 }) })
@@ -142,4 +144,16 @@ for (const button of ["Submit", "no button"])
     await page.getByText(say("submit.otherWindow")).waitFor();
     await answer.getByText("From the library.").waitFor();
     assert.partialDeepStrictEqual(await mine(), { draft: { text: "From the bus." }, submission: null });
+  });
+
+for (const attemptsMax of [1, 2])
+  test(`an unsaved text stays on the screen when another window submits attempt 1 of ${attemptsMax}`, async () => {
+    const { page, assignmentId, answer } = await openDesk({ attemptsMax });
+    await page.route("**/save-draft", () => {});
+    await answer.fill("From the library.");
+    // The other window of this browser forgets the text that they share, once it has submitted its own.
+    await page.evaluate(() => localStorage.clear());
+    await demo.call("mira", "assignments.submitDraft", { assignmentId, text: "From the bus.", version: 0 });
+    await page.getByText(say(attemptsMax === 1 ? "submit.unsubmitted" : "submit.emptiedHint")).waitFor();
+    assert.match(String(await answer.textContent()), /From the library/);
   });

@@ -83,10 +83,7 @@ export function requireOpen({ owner, dates, hasSeenOthers }: SubmissionContext, 
   if (window === "upcoming")
     throw new Refusal("not_open", "This assignment isn't open yet. Nothing was submitted.");
   if (window === "closed")
-    throw new Refusal(
-      "closed",
-      "This assignment is closed. Your draft is saved. If you need more time, ask your instructor.",
-    );
+    throw new Refusal("closed", "This assignment is closed. If you need more time, ask your instructor.");
   if (owner.lacksGroup)
     throw new Refusal(
       "no_group",

@@ -35,10 +35,10 @@ import { PaletteButton } from "./palette/palette-button.tsx";
 import { SecondStepBanner } from "./second-step-banner.tsx";
 import { SignInAgain } from "./sign-in-again.tsx";
 import { useLanguage } from "./use-language.ts";
-import { ViewBanner } from "./view-banner.tsx";
 
 const ClosedSchool = lazyPart(async () => (await import("./closed-school.tsx")).ClosedSchool);
 const ClosedBanner = lazyPart(async () => (await import("./closed-school.tsx")).ClosedBanner);
+const ViewBanner = lazyPart(async () => (await import("./view-banner.tsx")).ViewBanner);
 const ExamBanner = lazyPart(
   async () => (await import("../../features/quizzes/exams/exam-banner.tsx")).ExamBanner,
 );
@@ -112,7 +112,7 @@ function FrameOf({ me }: { readonly me: Me }) {
       </header>
       <div>
         <DemoBanner />
-        <ViewBanner />
+        {me.view !== null && <ViewBanner />}
         {me.school.closedSince !== null && <ClosedBanner closedSince={me.school.closedSince} />}
         <SecondStepBanner />
         <LockedBanner />

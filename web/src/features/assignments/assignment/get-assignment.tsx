@@ -47,7 +47,7 @@ export function AssignmentPage() {
       {tests?.isBroken && <Notice tone="danger">{text("assignments.testsBroken")}</Notice>}
       {inOrder(
         <Instructions key="instructions" assignment={found} mayAsk={isStudent && isOpenCourse} />,
-        isStudent ? <MyWork key="work" assignment={found} /> : null,
+        isStudent ? <MyWork key={found.assignmentId} assignment={found} /> : null,
         isDone(found),
       )}
       <WorkMode courseId={courseId} workId={assignmentId} />

@@ -1,6 +1,6 @@
 /** Where students write and upload their work before they submit it. */
 
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { command, read } from "../../../client/client.ts";
 import type { Assignment, MySubmission, SubmissionReceipt } from "../../../client/contract.ts";
 import { refresh, useCommand } from "../../../client/data.ts";
@@ -29,12 +29,16 @@ export interface DraftDeskProps {
   /** True while someone views the page as this student. */
   readonly isReadOnly: boolean;
   readonly onReceipt: (receipt: SubmissionReceipt | null) => void;
+  /** Gets the text while only this window has it, and an empty one once it's saved. */
+  readonly onUnsaved: (text: string) => void;
 }
 
-export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDeskProps) {
+export function DraftDesk({ assignment, mine, isReadOnly, onReceipt, onUnsaved }: DraftDeskProps) {
   const { assignmentId, filesMax, acceptsText } = assignment;
   const { draft, terms, submission } = mine;
-  const written = useDraftText(assignment, draft);
+  const written = useDraftText(assignment, mine);
+  const unsaved = written.state === "saved" ? "" : written.text;
+  useEffect(() => onUnsaved(unsaved), [unsaved, onUnsaved]);
   // Where tests or file types say what is wanted, an editor would only be in the way. Otherwise, it comes first.
   const isTested = useTestTerms(assignment) !== null;
   const expectsFiles =
@@ -86,10 +90,16 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
     }
   }
 
+  // What is typed after Submit wouldn't be in the submission.
+  const answer = (
+    <fieldset className="bare" disabled={isSubmitting}>
+      <Answer written={written} isReadOnly={isReadOnly} />
+    </fieldset>
+  );
   return (
     <div className="stack">
       <Leftovers assignment={assignment} draft={draft} written={written} isReadOnly={isReadOnly} />
-      {acceptsText && !expectsFiles && <Answer written={written} isReadOnly={isReadOnly} />}
+      {acceptsText && !expectsFiles && answer}
       <DraftFiles assignmentId={assignmentId} draft={draft} isReadOnly={isReadOnly} />
       {program.shown && <DraftProgram {...program.shown} />}
       <UnsentEntries path={assignmentPath(assignment)} />
@@ -115,7 +125,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
       {acceptsText &&
         expectsFiles &&
         (isWriting || written.text !== "" || written.theirs !== null ? (
-          <Answer written={written} isReadOnly={isReadOnly} />
+          answer
         ) : (
           <div>
             <Button look="quiet" icon="edit" onPress={() => setWriting(true)}>
@@ -152,6 +162,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt }: DraftDesk
                 })}
         </span>
       </div>
+      {isSubmitting && terms.dueAt !== null && <p className="soft">{text("submit.countsFromArrival")}</p>}
     </div>
   );
 }
@@ -171,7 +182,7 @@ function Answer({ written, isReadOnly }: AnswerProps) {
     <div className="stack-tight">
       {theirs !== null && (
         <Notice tone="warm" title={text("submit.otherWindow")}>
-          <p>{text("submit.otherWindowHint")}</p>
+          <p>{text(theirs === "" ? "submit.emptiedHint" : "submit.otherWindowHint")}</p>
           <blockquote className="draft-theirs">
             {theirs === "" ? text("submit.emptyText") : theirs}
           </blockquote>

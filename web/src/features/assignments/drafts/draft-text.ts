@@ -3,7 +3,7 @@
  * connection or a closed window loses nothing. If another window has changed the text, the student sees both versions.
  */
 import { useQueryClient } from "@tanstack/react-query";
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useMemo, useRef, useState } from "react";
 import { CallError, command, read } from "../../../client/client.ts";
 import type { Assignment, CommandInput, MySubmission } from "../../../client/contract.ts";
 import { isOffline } from "../../../client/offline/device.ts";
@@ -16,7 +16,13 @@ import {
 import { useIsOffline } from "../../../client/offline/use-device.ts";
 import { queueText, unqueueText } from "./queued-work.ts";
 
-type Draft = MySubmission["draft"];
+/** Submitting empties the draft, so only the latest attempt's number tells an empty one from the next. */
+type Draft = MySubmission["draft"] & { readonly attempt: number };
+const draftIn = ({ draft, submission }: MySubmission): Draft => ({
+  ...draft,
+  attempt: submission?.attempts[0]?.attempt ?? 0,
+});
+
 export type SaveState = "saved" | "waiting" | "saving" | "offline" | "refused";
 
 const pauseMs = 1_200;
@@ -38,7 +44,8 @@ export interface DraftText {
 
 type Shown = Pick<CommandInput<"assignments.submitDraft">, "version" | "text" | "savingText">;
 
-export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
+export function useDraftText(assignment: Assignment, mine: MySubmission): DraftText {
+  const draft = useMemo(() => draftIn(mine), [mine]);
   const { assignmentId } = assignment;
   const queries = useQueryClient();
   const isWithoutNetwork = useIsOffline();
@@ -57,7 +64,9 @@ export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
   useEffect(() => {
     if (isSubmitting.current || draft.version <= server.current.version) return;
     const isUntouched = latest.current === server.current.text;
-    const isChanged = ![server.current.text, latest.current, saving.current?.text].includes(draft.text);
+    const isChanged =
+      draft.attempt !== server.current.attempt ||
+      ![server.current.text, latest.current, saving.current?.text].includes(draft.text);
     server.current = draft;
     if (isUntouched) {
       latest.current = draft.text;
@@ -105,9 +114,9 @@ export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
       return null;
     }
     setState("saving");
-    const { version, text: base } = server.current;
+    const base = server.current;
     const settled = Promise.allSettled([
-      command("assignments.saveDraft", { assignmentId, text: sent, version }),
+      command("assignments.saveDraft", { assignmentId, text: sent, version: base.version }),
     ]);
     const own = { text: sent, settled };
     saving.current = own;
@@ -116,7 +125,7 @@ export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
     if (saving.current !== own) return null;
     saving.current = null;
     if (outcome.status === "fulfilled" && outcome.value.version > server.current.version)
-      server.current = outcome.value;
+      server.current = { ...server.current, ...outcome.value };
     if (isSubmitting.current) return null;
     if (outcome.status === "rejected") return recover(outcome.reason, base);
     setError(null);
@@ -128,7 +137,7 @@ export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
     return server.current;
   }
 
-  async function recover(failure: unknown, base: string): Promise<Draft | null> {
+  async function recover(failure: unknown, base: Draft): Promise<Draft | null> {
     if (failure instanceof CallError && failure.status === 409) return meet(base);
     setError(failure);
     if (failure instanceof CallError && failure.isPassing) markOffline();
@@ -137,13 +146,13 @@ export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
   }
 
   /**
-   * The draft has changed on the server: saves again if only its files differ, or else shows both texts. `base` is the text
+   * The draft has changed on the server: saves again if only its files differ, or else shows both texts. `base` is the draft
    * that the refused request would have replaced. A live update may have brought a newer one since.
    */
-  async function meet(base: string): Promise<Draft | null> {
-    const { draft: newest } = await read("assignments.getMySubmission", { assignmentId });
+  async function meet(base: Draft): Promise<Draft | null> {
+    const newest = draftIn(await read("assignments.getMySubmission", { assignmentId }));
     server.current = newest;
-    if (newest.text === base || newest.text === latest.current) return save();
+    if (newest.attempt === base.attempt && [base.text, latest.current].includes(newest.text)) return save();
     setTheirs(newest.text);
     setState("waiting");
     return null;
@@ -172,7 +181,7 @@ export function useDraftText(assignment: Assignment, draft: Draft): DraftText {
   }
 
   async function submit<Receipt>(send: (shown: Shown) => Promise<Receipt>): Promise<Receipt | null> {
-    const base = server.current.text;
+    const base = server.current;
     try {
       return await submitOnce(send);
     } catch (failure) {

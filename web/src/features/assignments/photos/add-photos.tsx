@@ -6,11 +6,12 @@ import { Dialog } from "../../../ui/dialog.tsx";
 import { bytesText } from "../../../ui/elements.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
-import { type Photo, pdfOfPhotos, preparePhoto } from "./photo-pdf.ts";
+import type { Photo } from "./photo-pdf.ts";
 import "../messages.ts";
 import "./photos.css";
 
 const photosMax = 50;
+const loadTools = () => import("./photo-pdf.ts");
 
 interface AddPhotosProps {
   readonly bytesMax: number;
@@ -32,6 +33,7 @@ export function AddPhotos({ bytesMax, onPdf }: AddPhotosProps) {
   }
 
   async function add(images: readonly File[]) {
+    const { preparePhoto } = await loadTools();
     if (images.length > photosMax - photos.length) setProblem(text("photos.tooMany", { count: photosMax }));
     for (const image of images.slice(0, photosMax - photos.length))
       await preparePhoto(image).then(
@@ -41,11 +43,13 @@ export function AddPhotos({ bytesMax, onPdf }: AddPhotosProps) {
   }
 
   async function turn({ id, jpeg }: Photo) {
+    const { preparePhoto } = await loadTools();
     const turned = await preparePhoto(jpeg, { isTurned: true });
     setPhotos((before) => before.map((photo) => (photo.id === id ? { ...turned, id } : photo)));
   }
 
   async function finish() {
+    const { pdfOfPhotos } = await loadTools();
     // Not the student's name, which anonymous grading would have to hide.
     const file = await pdfOfPhotos(photos, `${text("photos.fileName")}.pdf`);
     if (file.size > bytesMax)

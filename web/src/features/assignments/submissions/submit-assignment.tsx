@@ -10,6 +10,7 @@ import { useCommand, useRead } from "../../../client/data.ts";
 import { startDownload } from "../../../client/nodes.ts";
 import { UnsentEntries } from "../../../client/offline/outbox/entry-list.tsx";
 import { submissionDraftName } from "../../../client/offline/outbox/unsaved-text.ts";
+import { CopyField } from "../../../shared/copy-field.tsx";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { lateAmountText } from "../../../shared/grading/late-rule.ts";
@@ -44,6 +45,8 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
   const isOpenCourse = useIsOpen();
   const [receipt, setReceipt] = useState<SubmissionReceipt | null>(null);
   const [isAgain, setAgain] = useState(false);
+  const [unsaved, setUnsaved] = useState("");
+  const unsubmitted = mine.data === undefined || isKept(mine.data, unsaved) ? null : unsaved;
   const section = useRef<HTMLElement>(null);
   // The receipt appears far above the button.
   useEffect(() => {
@@ -90,11 +93,15 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
                 {unsent}
               </>
             ) : found.terms.maySubmit && isOpenCourse ? (
-              isAgain || queued.files.length > 0 || !isAllSubmitted(found, assignmentId) ? (
+              isAgain ||
+              unsubmitted !== null ||
+              queued.files.length > 0 ||
+              !isAllSubmitted(found, assignmentId) ? (
                 <DraftDesk
                   assignment={assignment}
                   mine={found}
                   isReadOnly={isLooking}
+                  onUnsaved={setUnsaved}
                   onReceipt={(next) => {
                     setReceipt(next);
                     if (next !== null) setAgain(false);
@@ -108,6 +115,16 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
             ) : (
               <>
                 <Closed mine={found} />
+                {unsubmitted !== null && (
+                  <Notice tone="warm" title={text("submit.unsubmitted")}>
+                    <CopyField
+                      label={text("submit.answer")}
+                      value={unsubmitted}
+                      action={text("submit.copyText")}
+                      rows={5}
+                    />
+                  </Notice>
+                )}
                 {unsent}
               </>
             )}
@@ -144,6 +161,12 @@ function isAllSubmitted({ submission, draft }: MySubmission, assignmentId: strin
   const isEmpty =
     draft.text === "" && draft.files.length === 0 && !hasDraft(submissionDraftName(assignmentId));
   return submission?.isSubmitted === true && isEmpty;
+}
+
+/** Whether the server has this text. If not, it must stay on the screen, also when another window submits or the assignment closes. */
+function isKept({ submission, draft }: MySubmission, written: string): boolean {
+  const kept = ["", draft.text, ...(submission?.attempts ?? []).map((attempt) => attempt.text)];
+  return kept.some((each) => each?.trim() === written.trim());
 }
 
 /** Confirms that the work arrived, until there's a grade. */
@@ -194,7 +217,8 @@ function Terms(props: { readonly terms: MySubmission["terms"]; readonly assignme
 function Closed({ mine }: { readonly mine: MySubmission }) {
   const { draft, submission, terms } = mine;
   const hasDraft = draft.files.length > 0 || draft.text !== "";
-  if (submission?.grade && !hasDraft) return null;
+  const isDone = submission?.grade || (submission?.isSubmitted && terms.window === "closed");
+  if (isDone && !hasDraft) return null;
   // No reason means that the course is archived, and the banner already says so.
   if (terms.whyNot === null && !hasDraft)
     return submission === null ? <p className="soft">{text("submit.none")}</p> : null;

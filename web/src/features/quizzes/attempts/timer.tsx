@@ -45,20 +45,28 @@ export function Timer({ clock, endsAt }: { readonly clock: AttemptClock; readonl
   if (seconds >= 86_400) return <p className="soft">{text("take.due", { date: dateTimeText(endsAt) })}</p>;
   const threshold = thresholds.find((each) => seconds <= each);
   return (
-    <div className="take-timer" data-urgent={seconds <= 60}>
-      <Icon name="clock" />
-      {!isHidden && seconds > 0 && (
-        <span role="timer" aria-label={text("take.timeLeft")} className="number">
-          {new Date(seconds * 1_000).toISOString().slice(seconds < 3_600 ? 14 : 11, 19)}
+    <>
+      <div className="take-timer" data-urgent={seconds <= 60}>
+        <Icon name="clock" />
+        {!isHidden && seconds > 0 && (
+          <span role="timer" aria-label={text("take.timeLeft")} className="number">
+            {new Date(seconds * 1_000).toISOString().slice(seconds < 3_600 ? 14 : 11, 19)}
+          </span>
+        )}
+        <span role="status" className={isHidden || seconds === 0 ? undefined : "visually-hidden"}>
+          {threshold !== undefined && warningAt(threshold)}
         </span>
+        <Button look="link" onPress={toggle}>
+          {text(isHidden ? "take.showTimer" : "take.hideTimer")}
+        </Button>
+      </div>
+      {/* The fields stay open, because the student may have more time than this page has heard of. */}
+      {seconds === 0 && (
+        <p role="alert" className="take-waiting">
+          {text("take.afterTime")}
+        </p>
       )}
-      <span role="status" className={isHidden || seconds === 0 ? undefined : "visually-hidden"}>
-        {threshold !== undefined && warningAt(threshold)}
-      </span>
-      <Button look="link" onPress={toggle}>
-        {text(isHidden ? "take.showTimer" : "take.hideTimer")}
-      </Button>
-    </div>
+    </>
   );
 }
 
