@@ -235,7 +235,7 @@ eachCourse("submitting", [materialsSlice, assignmentsSlice], (built) => {
     assert.equal((await seen()).instructions, "At noon, with a stick.");
     await desk.add("shadow.md");
     kernel.clock.advance(2_001);
-    assert.match(await desk.code("submitDraft", { version: 1 }), /^closed: .*Your draft is saved/);
+    assert.match(await desk.code("submitDraft", { version: 1 }), /^closed: .*ask your instructor/);
     const { draft, terms, submission } = await desk.mine();
     assert.deepEqual([draft.files.length, terms.maySubmit, submission], [1, false, null]);
     assert.match(terms.whyNot ?? "", /is closed/);
