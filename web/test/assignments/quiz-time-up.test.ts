@@ -23,8 +23,7 @@ test("when the time is up, the page says what still counts, without waiting for 
   });
   const { attemptId } = await demo.call<{ attemptId: string }>("mira", "quizzes.startAttempt", { quizId });
   const path = `/courses/${courseId}/quizzes/${quizId}/take/${attemptId}`;
-  const page = await demo.tabOf("mira");
-  await page.setViewportSize({ width: 390, height: 800 });
+  const page = await (await demo.profileOf("mira", { width: 390 })).newPage();
   await page.routeWebSocket(/./, () => {});
   await page.goto(path);
   await page.getByRole("button", { name: say("take.moveHere") }).click();
