@@ -110,9 +110,11 @@ export const saveAnswer = operation({
       throw new Refusal("answer_checked", "You can't change how sure you are after checking an answer.");
     const problem = response && responseProblem(content, response);
     if (problem !== null) throw invalidField("response", problem);
-    // The deadline may have named a file that the page didn't know yet, and that must not be lost.
-    const unwanted = [...input.removedFileIds, ...(wasOvertaken ? [] : (answer.response?.fileIds ?? []))];
-    if (content.type === "file_upload") await keepFiles(context, answer, response?.fileIds ?? [], unwanted);
+    if (content.type === "file_upload") {
+      // The deadline may have named a file that the page didn't know yet, and that must not be lost.
+      const replaced = wasOvertaken ? [] : (answer.response?.fileIds ?? []);
+      await keepFiles(context, answer, response?.fileIds ?? [], [...input.removedFileIds, ...replaced]);
+    }
     const kept = isUnchanged ? answer.key_scores : null;
     await save(tx, { ...next, key_scores: kept ?? scoresAfterSaving({ ...answer, ...next }, content) });
     if (wasOvertaken) await scoreAgain(context, context.found.parent, answer);

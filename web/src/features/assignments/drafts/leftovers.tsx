@@ -27,12 +27,7 @@ export function Leftovers({ assignment, draft, written, isReadOnly }: LeftoversP
     <>
       {hasUnwantedText(assignment, written) && (
         <Notice tone="warm" title={text("submit.noText")}>
-          <CopyField
-            label={text("submit.answer")}
-            value={written.text}
-            action={text("submit.copyText")}
-            rows={5}
-          />
+          <TextToCopy value={written.text} />
           <div>
             <Button isDisabled={isReadOnly} onPress={() => written.write("")}>
               {text("submit.removeText")}
@@ -49,4 +44,9 @@ export function Leftovers({ assignment, draft, written, isReadOnly }: LeftoversP
       )}
     </>
   );
+}
+
+/** A text that can't be submitted, so that the student can keep it. */
+export function TextToCopy({ value }: { readonly value: string }) {
+  return <CopyField label={text("submit.answer")} value={value} action={text("submit.copyText")} rows={5} />;
 }

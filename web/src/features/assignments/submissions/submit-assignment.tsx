@@ -10,7 +10,6 @@ import { useCommand, useRead } from "../../../client/data.ts";
 import { startDownload } from "../../../client/nodes.ts";
 import { UnsentEntries } from "../../../client/offline/outbox/entry-list.tsx";
 import { submissionDraftName } from "../../../client/offline/outbox/unsaved-text.ts";
-import { CopyField } from "../../../shared/copy-field.tsx";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { lateAmountText } from "../../../shared/grading/late-rule.ts";
@@ -25,6 +24,7 @@ import { locale, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { AttemptResults, MyResults, useTestTerms } from "../../autograders/tests-on-page.ts";
 import { DraftDesk } from "../drafts/draft-desk.tsx";
+import { TextToCopy } from "../drafts/leftovers.tsx";
 import { assignmentPath, useQueuedWork } from "../drafts/queued-work.ts";
 import { GradebookGrade, MyGrade } from "../grading/my-grade.tsx";
 import { NotArrived } from "./not-arrived.tsx";
@@ -117,12 +117,7 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
                 <Closed mine={found} />
                 {unsubmitted !== null && (
                   <Notice tone="warm" title={text("submit.unsubmitted")}>
-                    <CopyField
-                      label={text("submit.answer")}
-                      value={unsubmitted}
-                      action={text("submit.copyText")}
-                      rows={5}
-                    />
+                    <TextToCopy value={unsubmitted} />
                   </Notice>
                 )}
                 {unsent}
