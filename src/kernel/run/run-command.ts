@@ -162,14 +162,14 @@ async function commit<T>(
   if (store.engine === "sqlite") return store.write((tx) => transact(tx, hasKey));
   // Before taking a turn, so that no classmate waits along.
   if (currentCaller().startsWith("person:")) await store.giveWay?.();
-  const run = (leaveLine = () => {}) => {
+  const run = (leaveLine: (() => void) | null) => {
     const write = (mayBeRetry: boolean) =>
       store.write(
         (tx) => {
-          leaveLine();
+          leaveLine?.();
           return transact(tx, mayBeRetry);
         },
-        { queue },
+        { queue: leaveLine === null ? null : queue },
       );
     // On PostgreSQL, looking for a key locks a page of the index, where other people's commands add theirs. Few commands are
     // retries, so we only look if the command fails, as it does when its key is taken.
@@ -179,7 +179,7 @@ async function commit<T>(
         : Promise.reject(error),
     );
   };
-  return queue === null ? run() : turns.take(queue, currentCaller(), run);
+  return queue === null ? run(null) : turns.take(queue, currentCaller(), run);
 }
 
 interface Prepared {
