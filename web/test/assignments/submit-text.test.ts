@@ -37,6 +37,13 @@ async function openDesk(settings: { readonly dueAt?: number; readonly attemptsMa
   };
 }
 
+async function close(assignmentId: string): Promise<void> {
+  const { version } = await demo.call<{ version: number }>("ines", "assignments.getAssignment", {
+    assignmentId,
+  });
+  await demo.call("ines", "assignments.updateAssignment", { assignmentId, version, untilAt: Date.now() });
+}
+
 for (const order of ["before", "after"] as const)
   test(`Submit doesn't wait for a slow save that the school gets ${order} it`, async () => {
     const { page, mine, submit, answer } = await openDesk();
@@ -146,14 +153,60 @@ for (const button of ["Submit", "no button"])
     assert.partialDeepStrictEqual(await mine(), { draft: { text: "From the bus." }, submission: null });
   });
 
+test("saving in one window keeps the stored text of another", async () => {
+  const { page, answer } = await openDesk();
+  const other = await page.context().newPage();
+  await other.route("**/save-draft", () => {});
+  await other.goto(page.url());
+  const otherAnswer = other.getByRole("textbox", { name: say("submit.answer") });
+  const typed = Promise.withResolvers<void>();
+  await page.route("**/save-draft", (route) => typed.promise.then(() => route.continue()));
+  await answer.fill("From the bus.");
+  await otherAnswer.fill("From the library.");
+  const saved = page.waitForResponse("**/save-draft");
+  typed.resolve();
+  await saved;
+  await other.getByText(say("submit.otherWindow")).waitFor();
+  await other.reload();
+  await otherAnswer.getByText("From the library.").waitFor();
+});
+
 for (const attemptsMax of [1, 2])
   test(`an unsaved text stays on the screen when another window submits attempt 1 of ${attemptsMax}`, async () => {
     const { page, assignmentId, answer } = await openDesk({ attemptsMax });
     await page.route("**/save-draft", () => {});
     await answer.fill("From the library.");
-    // The other window of this browser forgets the text that they share, once it has submitted its own.
+    // The other window of this browser replaces the text that they share, and forgets it once it's submitted.
     await page.evaluate(() => localStorage.clear());
     await demo.call("mira", "assignments.submitDraft", { assignmentId, text: "From the bus.", version: 0 });
     await page.getByText(say(attemptsMax === 1 ? "submit.unsubmitted" : "submit.emptiedHint")).waitFor();
     assert.match(String(await answer.textContent()), /From the library/);
+    const asked = page.waitForEvent("dialog");
+    await page.close({ runBeforeUnload: true });
+    assert.equal((await asked).type(), "beforeunload");
+    await (await asked).dismiss();
   });
+
+test("a text that wasn't saved before the assignment closed can still be copied after a reload", async () => {
+  const { page, assignmentId, answer } = await openDesk();
+  await page.route("**/save-draft", () => {});
+  await answer.fill("From the library.");
+  await close(assignmentId);
+  await page.reload();
+  await page.getByText(say("submit.unsubmitted")).waitFor();
+  assert.match(await answer.inputValue(), /From the library/);
+});
+
+test("only students who haven't submitted are told that the assignment is closed", async () => {
+  for (const hasSubmitted of [false, true]) {
+    const { page, assignmentId, submit } = await openDesk();
+    await submit.waitFor();
+    if (hasSubmitted)
+      await demo.call("mira", "assignments.submitDraft", { assignmentId, text: "Done.", version: 0 });
+    await close(assignmentId);
+    await page.reload();
+    const isClosed = page.getByText("This assignment is closed");
+    await (hasSubmitted ? page.getByText(say("submit.attempt", { attempt: 1 })).first() : isClosed).waitFor();
+    assert.equal(await isClosed.count(), hasSubmitted ? 0 : 1);
+  }
+});

@@ -17,7 +17,7 @@ export async function sendDraftText(assignmentId: string, signal: AbortSignal): 
   const { draft } = await loadOwnWork(assignmentId, signal);
   if (conflictsWith(unsaved, draft)) throw conflict();
   await saveText(assignmentId, unsaved.text, draft, signal);
-  forgetIfUnchanged(assignmentId, unsaved.text);
+  forgetUnsavedText(assignmentId, unsaved.text);
 }
 
 /** An upload that was cut off continues where it stopped. The key belongs to the file's content, not to the upload. */
@@ -48,7 +48,7 @@ export async function sendSubmission(
       },
     );
   }
-  forgetIfUnchanged(assignmentId, text);
+  forgetUnsavedText(assignmentId, text);
 }
 
 function nextStep({ submission, draft }: MySubmission, text: string, seen: SeenDraft) {
@@ -76,9 +76,4 @@ async function saveText(
   const { version } = draft;
   if (draft.text === text) return version;
   return (await command("assignments.saveDraft", { assignmentId, text, version }, undefined, signal)).version;
-}
-
-/** People may have gone on typing. */
-function forgetIfUnchanged(assignmentId: string, sent: string): void {
-  if (findUnsavedText(assignmentId)?.text === sent) forgetUnsavedText(assignmentId);
 }

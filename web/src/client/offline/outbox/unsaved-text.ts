@@ -34,8 +34,9 @@ export function keepUnsavedText(assignmentId: string, text: string, base?: Draft
   keepField(name, "baseVersion", base.version);
 }
 
-export function forgetUnsavedText(assignmentId: string): void {
-  forgetDraft(submissionDraftName(assignmentId));
+/** Call this when the server has `saved`. A different text stays: people may have gone on typing, also in another window. */
+export function forgetUnsavedText(assignmentId: string, saved: string): void {
+  if (findUnsavedText(assignmentId)?.text === saved) forgetDraft(submissionDraftName(assignmentId));
 }
 
 /** Whether saving it would overwrite what was written on another device in the meantime. */

@@ -9,12 +9,13 @@ import type { Assignment, MySubmission, SubmissionReceipt } from "../../../clien
 import { useCommand, useRead } from "../../../client/data.ts";
 import { startDownload } from "../../../client/nodes.ts";
 import { UnsentEntries } from "../../../client/offline/outbox/entry-list.tsx";
-import { submissionDraftName } from "../../../client/offline/outbox/unsaved-text.ts";
+import { findUnsavedText, submissionDraftName } from "../../../client/offline/outbox/unsaved-text.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { lateAmountText } from "../../../shared/grading/late-rule.ts";
 import { adjustedPoints } from "../../../shared/grading/overrides.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
+import { useAskBeforeLeaving } from "../../../ui/before-leaving.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Badge, bytesText } from "../../../ui/elements.tsx";
@@ -45,8 +46,10 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
   const isOpenCourse = useIsOpen();
   const [receipt, setReceipt] = useState<SubmissionReceipt | null>(null);
   const [isAgain, setAgain] = useState(false);
-  const [unsaved, setUnsaved] = useState("");
+  const [unsaved, setUnsaved] = useState(() => findUnsavedText(assignmentId)?.text ?? "");
   const unsubmitted = mine.data === undefined || isKept(mine.data, unsaved) ? null : unsaved;
+  // A browser's windows share one stored copy of the text, and another window can replace it.
+  useAskBeforeLeaving(() => unsubmitted !== null && findUnsavedText(assignmentId)?.text !== unsubmitted);
   const section = useRef<HTMLElement>(null);
   // The receipt appears far above the button.
   useEffect(() => {

@@ -10,6 +10,9 @@ import type { AnsweredQuestion } from "./answer-queue.ts";
 import type { OpenQuestionProps } from "./sitting.ts";
 import { tab } from "./this-tab.ts";
 
+/** As many as `quizzes.saveAnswer` takes. Every save repeats them, because an earlier one may never arrive. */
+const removedFilesMax = 100;
+
 interface FileListProps extends Pick<AnsweredQuestion, "files" | "response"> {
   readonly onRemove?: (file: { readonly fileId: string }) => Promise<void>;
 }
@@ -67,7 +70,7 @@ export function FilesField({
         onRemove={async ({ fileId }) =>
           save(
             current().filter((id) => id !== fileId),
-            [...removed(), fileId].slice(-item.filesMax),
+            [...removed(), fileId].slice(-removedFilesMax),
           )
         }
       />
