@@ -15,7 +15,8 @@ const shown: Readonly<Record<string, readonly [by: "users" | "teachers", page: (
   home: ["users", pages.home],
   course: ["users", ({ courseId }) => pages.course(courseId)],
   assignment: ["users", ({ courseId, assignmentId }) => pages.assignment(courseId, assignmentId)],
-  gradebook: ["teachers", ({ courseId }) => pages.gradebook(courseId)],
+  // Without the short first page of rows, which 0.4 doesn't have.
+  gradebook: ["teachers", ({ courseId }) => pages.gradebook(courseId, {})],
 };
 const settleMs = 300;
 /** The system counts CPU time in steps of 10 ms, so returns are repeated. */

@@ -76,12 +76,12 @@ export const pages = {
       dropped: reads({ courseId }, "grades.getStudentGrades"),
     }),
   /** As an instructor sees it. */
-  gradebook: (courseId: string) =>
+  gradebook: (courseId: string, firstRows: Read["input"] = { firstLimit: 25 }) =>
     page({
       first: courseHeader(courseId),
       later: [
         ...reads({ courseId }, "grades.getGradebook", "courses.listGroupSets", "grades.listCorrections"),
-        ...reads({ courseId, search: "", firstLimit: 25 }, "grades.listGradebookRows"),
+        ...reads({ courseId, search: "", ...firstRows }, "grades.listGradebookRows"),
       ],
     }),
   /** Before an attempt. */
