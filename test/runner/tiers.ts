@@ -38,7 +38,7 @@ export const systemTests = [
   "src/app/move/move.test.ts",
   "src/app/open-embedder.test.ts",
   "src/app/processes/processes.test.ts",
-  "src/app/releases/{interrupted,term/term}.test.ts",
+  "src/app/releases/interrupted.test.ts",
   "src/app/releases/upgrade.test.ts",
   "src/app/telemetry/tracing.test.ts",
   "src/engines/blobs/local/crash.test.ts",

@@ -3,8 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { gradedTermZip, gradeReadings, gradesFile } from "./graded-term/readings.ts";
 import type { OpenSchool } from "./kept-school.ts";
-import { differencesIn, intended, isOnlyNewCategory } from "./term/compare.ts";
-import { type KeptTerm, termZip } from "./term/kept-term.ts";
+import type { KeptTerm } from "./term/kept-term.ts";
 import { readTerm } from "./term/read-term.ts";
 import { differences } from "./term/tables.ts";
 
@@ -27,22 +26,28 @@ const intendedSince04 = [
   ]),
 ];
 
+/** Whether a difference is only that work which 0.3 gave no weight is now in a category of weight 0. */
+function isOnlyNewCategory(difference: string): boolean {
+  const [was = "", is = ""] = difference.slice(difference.indexOf(" was ") + " was ".length).split(", is ");
+  const sorted = (values: string) =>
+    values
+      .split(/(?<=\)) /)
+      .sort()
+      .join(" ");
+  // The migration gives it a UUID of version 8.
+  const withoutIt = is
+    .replace(/ ?\(No weight, 0, 0\) ?/, " ")
+    .replace(/\w{8}-\w{4}-8\w{3}-\w{4}-\w{12}/, "-");
+  return withoutIt !== is && sorted(withoutIt.trim()) === sorted(was);
+}
+
 export const keptTerms: readonly TermOfRelease[] = [
-  {
-    release: "0.3",
-    commit: "8e5043cb9885039ab15a1e349ff5f19023c004ca",
-    zip: termZip,
-    async compare(school, kept) {
-      const expected = { facts: [], states: intended("states"), lists: intended("lists") };
-      assert.deepEqual(differencesIn(await readTerm(school, kept)), expected);
-    },
-  },
   {
     release: "0.4",
     commit: "8d7df5f05a180cf2998fe73a2ac712149d42a10b",
     zip: gradedTermZip,
     async compare(school, kept) {
-      const { facts } = await readTerm(school, kept, gradeReadings);
+      const facts = await readTerm(school, kept, gradeReadings);
       const found = differences(readFileSync(gradesFile, "utf8"), facts);
       assert.deepEqual(
         found.filter((line) => !isOnlyNewCategory(line)),

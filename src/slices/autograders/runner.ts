@@ -5,7 +5,6 @@ import { RunnerStatus, SandboxLimit } from "#engines/sandbox/port.ts";
 import { type Store, tablesOf } from "#engines/store/port.ts";
 import { hasRole, notByToken } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
-import { hasMigration } from "#kernel/schema/has-migration.ts";
 import { isReady, runnerState, setRunnerState } from "./rows.ts";
 import { planCheck } from "./runs/queue.ts";
 import type { AutogradersTables } from "./tables.ts";
@@ -21,10 +20,9 @@ export function readinessOf(state: AutogradersTables["runner_state"]): z.output<
   return state.status.engine === null ? "missing" : "needs_admin";
 }
 
-/** For a node's `/metrics`, which must also work while the node waits for the others to be updated. */
+/** The runner's figures for a node's `/metrics`. */
 export async function runnerMetrics(store: Store): Promise<Record<string, number>> {
   const { value } = await store.read(async (database): Promise<Record<string, number>> => {
-    if (!(await hasMigration(database, "autograders/0001-first-tables"))) return {};
     const db = tablesOf<AutogradersTables>(database);
     const { count } = await db
       .selectFrom("test_runs")

@@ -2,7 +2,7 @@
 import { addEveryKind, adding } from "../term/add-work.ts";
 import { addCourse } from "../term/course.ts";
 import { doEveryKind, doing } from "../term/do-work.ts";
-import type { Story } from "../term/stories.ts";
+import type { Story } from "../term/keeping.ts";
 import { day, type Term } from "../term/term.ts";
 import { firstDay, grading, lastDay } from "./grading.ts";
 

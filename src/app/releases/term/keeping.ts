@@ -6,9 +6,11 @@ import { afterUpdate, openSchool, pack, unpack } from "../kept-school.ts";
 import type { Course } from "./course.ts";
 import type { KeptTerm } from "./kept-term.ts";
 import { readTerm } from "./read-term.ts";
-import type { Part, Reading } from "./readings.ts";
-import type { Story } from "./stories.ts";
+import type { Reading } from "./readings.ts";
 import { day, type Term } from "./term.ts";
+
+/** What happens in one course. It yields the day on which it goes on. */
+export type Story = AsyncGenerator<number, Course, void>;
 
 /** Runs the stories side by side, day by day. */
 export async function play(term: Term, stories: readonly ((term: Term) => Story)[]): Promise<Course[]> {
@@ -54,7 +56,7 @@ interface Keeping {
 }
 
 /** Closes the school and packs it. Returns what a copy from the ZIP file answers. */
-export async function keepTerm(term: Term, keeping: Keeping): Promise<Record<Part, string>> {
+export async function keepTerm(term: Term, keeping: Keeping): Promise<string> {
   const { folder, zip } = keeping;
   const courses = [
     ...keeping.earlierCourses,

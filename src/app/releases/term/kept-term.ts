@@ -1,8 +1,4 @@
-/** A school of 0.3 with a term's work, and what is needed to read it. `keep.ts` made it. */
-import { join } from "node:path";
-
-export const termFile = (name: string) => join(import.meta.dirname, "testdata", name);
-export const termZip = termFile("0.3.0.zip");
+/** What is needed to read a school with a term's work that an earlier release has left. */
 
 export type WorkKind =
   | "assignment"

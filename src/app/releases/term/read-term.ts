@@ -6,7 +6,7 @@ import { dayMs } from "#base/time-units.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { OpenSchool } from "../kept-school.ts";
 import type { KeptTerm, Work } from "./kept-term.ts";
-import { type Part, parts, type Reading, readings } from "./readings.ts";
+import type { Reading } from "./readings.ts";
 import { type Row, tableText } from "./tables.ts";
 
 type Course = KeptTerm["courses"][number];
@@ -15,8 +15,8 @@ type Value = JsonValue | undefined;
 export async function readTerm(
   school: Pick<OpenSchool, "call">,
   kept: KeptTerm,
-  wanted = readings,
-): Promise<Record<Part, string>> {
+  wanted: readonly Reading[],
+): Promise<string> {
   const answers = new Map<string, JsonValue>();
   /** Null if it is refused. */
   async function read(who: string, operation: string, input: JsonObject): Promise<JsonValue> {
@@ -33,7 +33,7 @@ export async function readTerm(
     return answers.get(asked) ?? null;
   }
 
-  const tables: Record<Part, string[]> = { facts: [], states: [], lists: [] };
+  const tables: string[] = [];
   const show = (item: Value, field: string) => shown(item, field, kept.names);
   for (const course of kept.courses)
     for (const reading of wanted) {
@@ -53,19 +53,16 @@ export async function readTerm(
             });
           }
         }
-      for (const part of parts) {
-        const fields = reading[part]?.split(" ");
-        if (fields === undefined) continue;
-        const lines = found.map(
-          ({ item, ...row }): Row => ({
-            ...row,
-            values: item === null ? ["refused"] : fields.map((field) => show(item, field)),
-          }),
-        );
-        tables[part].push(tableText(`${course.code} ${operation} ${rows}`.trim(), fields, lines));
-      }
+      const fields = reading.facts.split(" ");
+      const lines = found.map(
+        ({ item, ...row }): Row => ({
+          ...row,
+          values: item === null ? ["refused"] : fields.map((field) => show(item, field)),
+        }),
+      );
+      tables.push(tableText(`${course.code} ${operation} ${rows}`.trim(), fields, lines));
     }
-  return { facts: tables.facts.join("\n"), states: tables.states.join("\n"), lists: tables.lists.join("\n") };
+  return tables.join("\n");
 }
 
 function readersOf({ by }: Reading, { students }: Course): string[] {

@@ -14,7 +14,7 @@ export const day = (number: number, hour = 22) => Date.UTC(2027, 0, 11) + number
 
 const students = ["ada", "ben", "cleo", "dev", "eli", "fay", "gus", "hana", "ivo", "jo", "kim"] as const;
 export type Student = (typeof students)[number];
-type Person = Student | "grace";
+type Person = Student | "grace" | "noor";
 
 export type Term = ReturnType<typeof termIn>;
 

@@ -60,8 +60,7 @@ export const getSchool = operation({
       isSetUp: true,
       isDemo: school.demo,
       instructorsCreateCourses: school.instructors_create_courses,
-      // The column is missing until the update from 0.3 is finished, and no one could sign in.
-      allowsAssistants: school.allows_assistants ?? false,
+      allowsAssistants: school.allows_assistants,
       assistantHosts: school.assistant_hosts ?? [],
       twoStepRequiredFor: school.two_step_required_for,
       demoAccounts: demoPeople.map(({ name, email, roles }) => ({ name, email, roles })),
