@@ -12,6 +12,7 @@ import { assert } from "#base/assert.ts";
 import { ManualClock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { type Random, seededRandom } from "#base/random.ts";
+import { isThorough } from "#base/thorough.ts";
 import { openLocalBlobStore } from "#engines/blobs/local/open.ts";
 import type { Bus } from "#engines/bus/port.ts";
 import { createDocumentReader } from "#engines/documents/document-reader.ts";
@@ -114,7 +115,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
   const clock = options.clock ?? new ManualClock();
   const random = options.random ?? seededRandom(1);
   const log = () => {};
-  requireCitusRules(distributionOf(options.slices));
+  if (isThorough) requireCitusRules(distributionOf(options.slices));
   const store = withinBudget(
     options.store ?? (await openMigratedStore(join(folder, "store"), clock, migrationsOf(options.slices))),
   );

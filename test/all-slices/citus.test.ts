@@ -1,11 +1,12 @@
 /**
- * The tables that are distributed on Citus only have keys that it allows. Their queries are checked wherever a test runs
- * one (`requireCitusRules`), so this only shows that those rules find what they should.
+ * Citus is experimental, so only `npm run prove -- thorough` holds our tables to its rules. Their keys are checked here, and their
+ * queries wherever a test runs one (`requireCitusRules`). The other tests here show that those rules find what they should.
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { type Compilable, sql } from "kysely";
 import { slices } from "#app/slices.ts";
+import { isThorough } from "#base/thorough.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { distributeTables } from "#engines/store/postgres/distribute.ts";
 import { keyProblem, queryProblems } from "#engines/store/testing/citus-rules.ts";
@@ -15,34 +16,35 @@ import { openTestKernel } from "#kernel/testing.ts";
 
 type AnyTables = Record<string, Record<string, string>>;
 
-test("every key of a distributed table has its distribution column, and no foreign key refers to one", async (t) => {
-  const { kernel, close } = await openTestKernel({ slices });
-  t.after(close);
-  const distribution = distributionOf(slices);
-  await kernel.store.read(async (database) => {
-    const rowsOf = async <Row>(query: ReturnType<typeof sql<Row>>) =>
-      (await query.execute(tablesOf(database))).rows;
-    for (const [table, column] of distribution) {
-      const required = await rowsOf(
-        sql`select 1 from pragma_table_info(${table}) where name = ${column} and "notnull"`,
-      );
-      assert.equal(required.length, 1, `${table} needs the column ${column}, without nulls`);
-      const keys = await rowsOf(sql<{ origin: string; columns: string }>`
+if (isThorough)
+  test("every key of a distributed table has its distribution column, and no foreign key refers to one", async (t) => {
+    const { kernel, close } = await openTestKernel({ slices });
+    t.after(close);
+    const distribution = distributionOf(slices);
+    await kernel.store.read(async (database) => {
+      const rowsOf = async <Row>(query: ReturnType<typeof sql<Row>>) =>
+        (await query.execute(tablesOf(database))).rows;
+      for (const [table, column] of distribution) {
+        const required = await rowsOf(
+          sql`select 1 from pragma_table_info(${table}) where name = ${column} and "notnull"`,
+        );
+        assert.equal(required.length, 1, `${table} needs the column ${column}, without nulls`);
+        const keys = await rowsOf(sql<{ origin: string; columns: string }>`
         select origin, (select group_concat(name) from pragma_index_info(list.name)) as columns
         from pragma_index_list(${table}) list where "unique"`);
-      // `lyceum database distribute` adds the column to a primary key that is only a generated id.
-      for (const { columns } of keys.filter((key) => key.origin !== "pk" || key.columns !== "id"))
-        assert.equal(keyProblem(table, columns.split(","), distribution), null);
-    }
-    const references = await rowsOf(sql<{ child: string; parent: string }>`
+        // `lyceum database distribute` adds the column to a primary key that is only a generated id.
+        for (const { columns } of keys.filter((key) => key.origin !== "pk" || key.columns !== "id"))
+          assert.equal(keyProblem(table, columns.split(","), distribution), null);
+      }
+      const references = await rowsOf(sql<{ child: string; parent: string }>`
       select child.name as child, reference."table" as parent
       from sqlite_schema child, pragma_foreign_key_list(child.name) reference where child.type = 'table'`);
-    assert.deepEqual(
-      references.filter(({ child, parent }) => distribution.has(child) || distribution.has(parent)),
-      [],
-    );
+      assert.deepEqual(
+        references.filter(({ child, parent }) => distribution.has(child) || distribution.has(parent)),
+        [],
+      );
+    });
   });
-});
 
 test("the rules for queries refuse what Citus refuses, and allow the rest", async (t) => {
   const { kernel, close } = await openTestKernel({ slices: [] });
