@@ -351,7 +351,7 @@ export async function openNode(dependencies: NodeDependencies): Promise<Node> {
               ...(await fleet?.figures()),
               ...predictions?.value,
               ...(await unlessUnavailable(runnerMetrics(store))),
-              ...(await unlessUnavailable(backupFigures(store, paths))),
+              ...(await unlessUnavailable(backupFigures(store, paths, clock.now()))),
               ...(await unlessUnavailable(
                 pendingMigrations(store, slices).then((count) => ({ migrations_pending: count })),
               )),

@@ -6,9 +6,9 @@ import { type BackupDependencies, openNightlyBackups } from "./backup/nightly-ba
 import { dataPathsOf } from "./settings/data-paths.ts";
 
 export function openUpkeep(dependencies: BackupDependencies): Upkeep {
-  const { config, store } = dependencies;
+  const { config, store, clock } = dependencies;
   return {
-    lastBackupAt: () => notedAt(store, dataPathsOf(config), "lastBackup"),
+    lastBackupAt: () => notedAt(store, dataPathsOf(config), "lastBackup", clock.now()),
     nightlyBackups: config.databaseUrl === null ? openNightlyBackups(dependencies) : null,
     renewalFailure: () => renewalFailureOf(config),
   };

@@ -3,6 +3,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { dayMs } from "#base/time-units.ts";
 import { eachEngine } from "#engines/store/testing/each-engine.ts";
 import { migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel } from "#kernel/testing.ts";
@@ -11,7 +12,7 @@ import { buildSchool } from "#slices/identity/fixtures.ts";
 import { identitySlice } from "#slices/identity/slice.ts";
 import { readConfig } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
-import { backupFigures, noteInDatabase, noteInFolder } from "./last-backup.ts";
+import { type BackupNote, backupFigures, noteInDatabase, noteInFolder } from "./last-backup.ts";
 
 const slices = [identitySlice({ coursesTaughtBy: async () => [] })];
 
@@ -24,14 +25,17 @@ eachEngine("the metrics of backups", (engine) => {
     const kernel = await openTestKernel({ slices, store });
     t.after(() => kernel.close());
     const isExpected = async () =>
-      "backup_expected_since_timestamp_seconds" in (await backupFigures(store, paths));
+      "backup_expected_since_timestamp_seconds" in (await backupFigures(store, paths, kernel.clock.now()));
 
     assert.equal(await isExpected(), false);
     await buildSchool(kernel);
     assert.equal(await isExpected(), store.engine === "sqlite");
-    if (store.engine === "sqlite") await noteInFolder(paths, "lastBackupFailure", 5_000);
-    else await noteInDatabase(store, "lastBackupFailure", 5_000);
-    assert.deepEqual(await backupFigures(store, paths), {
+    const save = (note: BackupNote, at: number) =>
+      store.engine === "sqlite" ? noteInFolder(paths, note, at) : noteInDatabase(store, note, at);
+    await save("lastBackupFailure", 5_000);
+    // A success from a machine with a wrong clock doesn't hide the failure.
+    await save("lastBackup", kernel.clock.now() + dayMs);
+    assert.deepEqual(await backupFigures(store, paths, kernel.clock.now()), {
       backup_success_timestamp_seconds: 0,
       backup_failure_timestamp_seconds: 5,
       backup_expected_since_timestamp_seconds: kernel.clock.now() / 1_000,

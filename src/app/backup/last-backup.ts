@@ -4,6 +4,7 @@
  */
 import { readFile, writeFile } from "node:fs/promises";
 import type { Figures } from "#api/http/metrics.ts";
+import { hourMs } from "#base/time-units.ts";
 import type { Store } from "#engines/store/port.ts";
 import { setSubscriberPosition, subscriberPosition } from "#kernel/events/event-log-ends.ts";
 import { schoolSettings } from "#slices/identity/api.ts";
@@ -22,22 +23,27 @@ export async function noteInDatabase(store: Store, note: BackupNote, at: number)
   await store.write(({ database }) => setSubscriberPosition(database, marks[note], at));
 }
 
-/** Milliseconds UTC, or null if it never happened. */
+/** The clock of the machine that made a backup can be this far ahead of a node's. */
+const clockSkewMsMax = hourMs;
+
+/** Milliseconds UTC, or null if it never happened. A note from the future doesn't count: a success would hide all failures until then. */
 export async function notedAt(
   store: Pick<Store, "read" | "engine">,
   paths: DataPaths,
   note: BackupNote,
+  now: number,
 ): Promise<number | null> {
-  if (store.engine === "postgres")
-    return (await store.read((database) => subscriberPosition(database, marks[note]))).value;
-  const at = Date.parse(await readFile(paths[note], "utf8").catch(() => ""));
-  return Number.isNaN(at) ? null : at;
+  const at =
+    store.engine === "postgres"
+      ? (await store.read((database) => subscriberPosition(database, marks[note]))).value
+      : Date.parse(await readFile(paths[note], "utf8").catch(() => ""));
+  return at !== null && at <= now + clockSkewMsMax ? at : null;
 }
 
 /** For the metrics page. */
-export async function backupFigures(store: Store, paths: DataPaths): Promise<Figures> {
-  const succeededAt = await notedAt(store, paths, "lastBackup");
-  const failedAt = await notedAt(store, paths, "lastBackupFailure");
+export async function backupFigures(store: Store, paths: DataPaths, now: number): Promise<Figures> {
+  const succeededAt = await notedAt(store, paths, "lastBackup", now);
+  const failedAt = await notedAt(store, paths, "lastBackupFailure", now);
   const { value: school } = await store.read(schoolSettings);
   // We can't see the backups that PostgreSQL's own tools make.
   const mayUseOtherTools = store.engine === "postgres" && succeededAt === null && failedAt === null;

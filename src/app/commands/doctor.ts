@@ -157,8 +157,8 @@ async function upkeepFindings(config: Config): Promise<readonly Finding[]> {
         `${parked === 1 ? "1 job has" : `${parked} jobs have`} failed. See why under School > Jobs, or with: lyceum system list-jobs --state parked`,
       );
     const paths = dataPathsOf(config);
-    const failedAt = (await notedAt(store, paths, "lastBackupFailure")) ?? 0;
-    if (failedAt > ((await notedAt(store, paths, "lastBackup")) ?? 0))
+    const failedAt = (await notedAt(store, paths, "lastBackupFailure", Date.now())) ?? 0;
+    if (failedAt > ((await notedAt(store, paths, "lastBackup", Date.now())) ?? 0))
       messages.push(
         `The last backup failed on ${new Date(failedAt).toISOString()}. To see why, run lyceum backup again.`,
       );

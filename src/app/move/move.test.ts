@@ -137,7 +137,8 @@ test("a running school moves to PostgreSQL and back, and its backups restore any
     async () => {
       const file = join(folder, "school.backup");
       // The node doesn't see the command's folder, as with a job in Kubernetes.
-      const figures = () => backupFigures(second.kernel.store, dataPathsOf(configOf("elsewhere")));
+      const figures = () =>
+        backupFigures(second.kernel.store, dataPathsOf(configOf("elsewhere")), Date.now());
       await assert.rejects(
         backup({ ...large, masterKey: join(folder, "no.key") }, file, quiet),
         /is missing/,
