@@ -20,7 +20,7 @@ import type { BenchOptions } from "./run.ts";
 
 /** A process can have 20,000 open files on many machines. */
 const socketsPerProcessMax = 15_000;
-/** Of the most users to try. */
+/** The steps, as shares of the most users to try. */
 const stepShares = [1 / 16, 1 / 8, 1 / 4, 3 / 8, 1 / 2, 3 / 4, 1];
 /** New users wait for their first page, so they hardly get into a node that is full. */
 const arrivalMsMax = 300_000;

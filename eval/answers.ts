@@ -1,7 +1,7 @@
 /** Checks an answer as the student gets it. */
 import { isSlide } from "#shared/place-address.ts";
 import { plainText } from "#shared/text/plain-text.ts";
-import type { WholeAnswer } from "#shared/whole-answer.ts";
+import type { WholeAnswer } from "#slices/tutor/pipeline/chunks.ts";
 import type { Document } from "./course.ts";
 
 const wordsOf = (text: string) =>

@@ -11,7 +11,7 @@ import { openTextIndex } from "#engines/text-index/open.ts";
 import type { IndexEntry } from "#engines/text-index/port.ts";
 import type { Language } from "#shared/languages.ts";
 import { placeAddress } from "#shared/place-address.ts";
-import { type WholeAnswer, wholeAnswer } from "#shared/whole-answer.ts";
+import { wholeAnswer } from "#shared/whole-answer.ts";
 import {
   embedNext,
   neighborsOf,
@@ -21,6 +21,7 @@ import {
 } from "#slices/search/api.ts";
 import { answer } from "#slices/tutor/answer.ts";
 import { intentClassifier } from "#slices/tutor/intents/intent.ts";
+import type { WholeAnswer } from "#slices/tutor/pipeline/chunks.ts";
 import type { AnswerOptions, Tools } from "#slices/tutor/pipeline/tools.ts";
 import { asShipped, type Variant } from "./variants.ts";
 

@@ -3,9 +3,10 @@ import assert from "node:assert/strict";
 import test, { after } from "node:test";
 import { builtInModel } from "#engines/embedder/built-in.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
-import { type WholeAnswer, wholeAnswer } from "#shared/whole-answer.ts";
+import { wholeAnswer } from "#shared/whole-answer.ts";
 import type { Passage } from "#slices/search/api.ts";
 import { answer } from "#slices/tutor/answer.ts";
+import type { WholeAnswer } from "#slices/tutor/pipeline/chunks.ts";
 import { type AnswerOptions, problemKind, type Tools } from "#slices/tutor/pipeline/tools.ts";
 import { openCourse } from "./course.ts";
 

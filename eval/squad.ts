@@ -4,7 +4,7 @@ import { z } from "zod";
 import { asMarkdown } from "#engines/documents/passages/blocks.ts";
 import { passagesOf } from "#engines/documents/passages/markdown.ts";
 import type { Embedder } from "#engines/embedder/port.ts";
-import type { WholeAnswer } from "#shared/whole-answer.ts";
+import type { WholeAnswer } from "#slices/tutor/pipeline/chunks.ts";
 import { citationsValid, containsAny, meanWords, substanceOf } from "./answers.ts";
 import { openCourse } from "./course.ts";
 import { mean, type Report, table } from "./figures.ts";

@@ -28,7 +28,7 @@ interface Action {
   run(tab: Tab, course: Course, progress: Progress): Promise<unknown>;
 }
 
-/** Of each quiz. */
+/** The number of questions in each quiz. */
 export const questionCount = 5;
 
 const tutorQuestions = [

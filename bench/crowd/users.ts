@@ -12,7 +12,7 @@ import { Tab } from "./tab.ts";
 
 /** What has happened since the last call of `take`. */
 export interface Tally {
-  /** Of each request that was answered, in milliseconds. */
+  /** The time of each request that was answered, in milliseconds. */
   readonly durations: { readonly action: ActionName; readonly ms: number }[];
   /** The action of each request that got a 503. */
   readonly refused: ActionName[];

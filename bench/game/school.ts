@@ -44,7 +44,7 @@ const shared = { "embedding-model": "off" };
 export interface SchoolOptions {
   /** One node, three with Raft, or two on PostgreSQL. */
   readonly layout: "single" | "raft" | "postgres";
-  /** Of each node. Not for Raft. */
+  /** The number of processes of each node. Not for Raft. */
   readonly processes?: number;
   readonly games?: number;
   readonly questions: number;

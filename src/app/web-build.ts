@@ -20,7 +20,7 @@ const stampName = ".built-from";
 /** The files outside `web` that pages may import: all of `src/shared`, and the parts of `src/base` that they need. */
 export const sharedWithWeb = globSync(["src/shared/**/*.ts", "src/base/{batches,folding,time-units}.ts"], {
   cwd: root,
-  exclude: ["**/*.test.ts"],
+  exclude: ["**/*.test.ts", "**/schema.ts"],
 }).map((file) => file.replaceAll("\\", "/"));
 /** What the build uses in addition to `web`. */
 const alsoInputs = ["package-lock.json", ...sharedWithWeb];

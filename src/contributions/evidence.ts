@@ -59,7 +59,7 @@ export interface GradedCriterion {
 }
 
 export interface ProblemLookup {
-  /** Of its sheet, or empty. */
+  /** The module of its problem sheet, or empty. */
   readonly moduleId: string;
   /** What to search for. */
   readonly question: string;

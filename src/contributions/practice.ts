@@ -11,7 +11,7 @@ export interface PracticeWish {
 
 export interface PracticeOffer {
   readonly kind: "problem" | "round";
-  /** Of the problem or skill. Empty for a round on the whole course. */
+  /** The title of the problem or skill. Empty for a round on the whole course. */
   readonly title: string;
   /** The page that starts it. */
   readonly path: string;

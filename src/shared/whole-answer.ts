@@ -1,31 +1,36 @@
 /** Puts the chunks of an answer together. */
-import type {
-  Choice,
-  Chunk,
-  Citation,
-  Flag,
-  Link,
-  OutsideSource,
-  Stage,
-  Verdict,
-} from "#slices/tutor/pipeline/chunks.ts";
 
-export interface WholeAnswer {
-  readonly trace: readonly Stage[];
+/** The fields of the tutor's chunks that are read here. The tutor's own type says what they contain. */
+interface AnyChunk {
+  readonly stage?: { readonly state: string } | undefined;
+  readonly text?: string | undefined;
+  readonly explanation?: string | undefined;
+  readonly citation?: unknown;
+  readonly outside?: unknown;
+  readonly flag?: unknown;
+  readonly choice?: unknown;
+  readonly link?: unknown;
+  readonly provisional?: unknown;
+  readonly verdict?: unknown;
+  readonly restart?: unknown;
+  readonly retraction?: unknown;
+}
+
+type Part<Chunk extends AnyChunk, Name extends keyof AnyChunk> = NonNullable<Chunk[Name]>;
+
+export interface WholeAnswerOf<Chunk extends AnyChunk> {
+  readonly trace: readonly Part<Chunk, "stage">[];
   readonly text: string;
   /** What a chat model added. Empty without one. */
   readonly explanation: string;
-  readonly citations: readonly Citation[];
-  readonly outside: readonly OutsideSource[];
-  readonly flags: readonly Flag[];
-  readonly choices: readonly Choice[];
-  readonly links: readonly Link[];
+  readonly citations: readonly Part<Chunk, "citation">[];
+  readonly outside: readonly Part<Chunk, "outside">[];
+  readonly flags: readonly Part<Chunk, "flag">[];
+  readonly choices: readonly Part<Chunk, "choice">[];
+  readonly links: readonly Part<Chunk, "link">[];
   /** Null if the answer was cut off before its quotation. */
-  readonly verdict: Verdict | null;
+  readonly verdict: Part<Chunk, "verdict" | "provisional"> | null;
 }
-
-/** A stream can add chunks of its own, which have none of these fields. */
-type AnyChunk = { readonly [Name in keyof Chunk]?: Chunk[Name] };
 
 /** The chunks that no restart or retraction has discarded. */
 export function validChunks<Each extends AnyChunk>(chunks: readonly Each[]): Each[] {
@@ -41,20 +46,30 @@ export function validChunks<Each extends AnyChunk>(chunks: readonly Each[]): Eac
 }
 
 /** What the student sees after these chunks. */
-export function wholeAnswer(chunks: readonly AnyChunk[]): WholeAnswer {
+export function wholeAnswer<Chunk extends AnyChunk>(chunks: readonly Chunk[]): WholeAnswerOf<Chunk> {
   const kept = validChunks(chunks);
-  const explanation = kept.map((chunk) => chunk.explanation ?? "").join("");
+  const explanation = partsOf(kept, "explanation").join("");
   // An explanation that was stopped has replaced the quotation, but not its verdict.
-  const judged = explanation === "" ? kept : chunks;
+  const withVerdict = explanation === "" ? kept : chunks;
   return {
-    trace: chunks.flatMap(({ stage }) => stage ?? []).filter(({ state }) => state !== "started"),
-    text: kept.map(({ text }) => text ?? "").join(""),
+    trace: partsOf(chunks, "stage").filter(({ state }) => state !== "started"),
+    text: partsOf(kept, "text").join(""),
     explanation,
-    citations: kept.flatMap(({ citation }) => citation ?? []),
-    outside: kept.flatMap(({ outside }) => outside ?? []),
-    flags: kept.flatMap(({ flag }) => flag ?? []),
-    choices: kept.flatMap(({ choice }) => choice ?? []),
-    links: kept.flatMap(({ link }) => link ?? []),
-    verdict: judged.flatMap(({ verdict, provisional }) => verdict ?? provisional ?? []).at(-1) ?? null,
+    citations: partsOf(kept, "citation"),
+    outside: partsOf(kept, "outside"),
+    flags: partsOf(kept, "flag"),
+    choices: partsOf(kept, "choice"),
+    links: partsOf(kept, "link"),
+    verdict: partsOf(withVerdict, "provisional", "verdict").at(-1) ?? null,
   };
+}
+
+/** The values of these fields, in the order of the chunks. */
+function partsOf<Chunk extends AnyChunk, Name extends keyof AnyChunk>(
+  chunks: readonly Chunk[],
+  ...names: Name[]
+): Part<Chunk, Name>[] {
+  return chunks.flatMap((chunk) =>
+    names.map((name) => chunk[name]).filter((part): part is Part<Chunk, Name> => part != null),
+  );
 }

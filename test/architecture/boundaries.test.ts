@@ -41,8 +41,9 @@ const imports = sources.flatMap(importsOf);
 
 test("imports go down only: base < shared, raft < engines < kernel < contributions < slices, api < app", () => {
   const wrong = imports.filter(({ from, to, line }) => {
-    // Like pages, shared code works with the types of the API.
-    if (from.startsWith("src/shared/") && line.startsWith("import type ")) return false;
+    // The editor of problem sheets works with the types of what the document reader has cut.
+    if (from.startsWith("src/shared/sheets/") && to.startsWith("src/engines/"))
+      return !line.startsWith("import type ");
     if (!to.startsWith("src/") || isTest(from)) return false;
     const [room, target] = [from.split("/")[1] ?? "", to.split("/")[1] ?? ""];
     return room !== target && !(mayImport[room] ?? []).includes(target);

@@ -6,12 +6,23 @@ import { slices } from "#app/slices.ts";
 import type { JsonValue } from "#base/json.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
 
+const registry = createRegistry(slices);
+const document = openApiDocument(registry, registry.operations, {
+  version: "0.0.0-test",
+  publicUrl: "http://school.test",
+});
+
+test("a deprecated operation says so, and names one that isn't", () => {
+  const deprecated = registry.operations.filter(({ isDeprecated }) => isDeprecated);
+  assert.equal(JSON.stringify(document).split('"deprecated":true').length - 1, deprecated.length);
+  for (const { name, summary } of deprecated) {
+    const successor = registry.operations.find((each) => summary.endsWith(`use ${each.name}.`));
+    assert.equal(successor?.isDeprecated, false, name);
+  }
+  assert(deprecated.some(({ name }) => name === "surveys.deleteSurvey"));
+});
+
 test("its patterns compile outside of JavaScript as well", () => {
-  const registry = createRegistry(slices);
-  const document = openApiDocument(registry, registry.operations, {
-    version: "0.0.0-test",
-    publicUrl: "http://school.test",
-  });
   const patterns = patternsIn(document);
   assert(patterns.length > 10);
   // What Python's `re` or Go's RE2 lack: Unicode classes, lookaround, backreferences, named groups.

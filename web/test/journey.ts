@@ -36,7 +36,7 @@ export interface Journey {
 export interface Traveled {
   readonly courseId: string;
   readonly code: string;
-  /** Of the submitted file, in hexadecimal. */
+  /** The hash of the submitted file, in hexadecimal. */
   readonly sha256: string;
   /** The longest that either of them waited for one thing. */
   readonly longestWait: Wait;

@@ -217,3 +217,11 @@ test("an instructor fills a section and limits its assistant, whose pages then s
   }
   assert.deepEqual(refused, []);
 });
+
+test("an import counts the people that it has invited as added", async () => {
+  const page = await demo.openAs("rowan", `${at}/people/imports`);
+  const buffer = Buffer.from("email,name\nkim@elsewhere.example,Kim Novak\n");
+  await page.locator("input[type=file]").setInputFiles({ name: "new.csv", mimeType: "text/csv", buffer });
+  await page.getByRole("button", { name: say("memberImport.applyInvite", { count: 1 }) }).click();
+  await page.getByText(say("memberImport.done", { adds: 1, changes: 0, removals: 0 })).waitFor();
+});

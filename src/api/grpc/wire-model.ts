@@ -69,6 +69,7 @@ export interface WireMethod {
   readonly operation: string;
   readonly name: string;
   readonly comment: string;
+  readonly isDeprecated: boolean;
   readonly shape: MethodShape;
   readonly request: WireMessage;
   readonly response: WireMessage;

@@ -15,7 +15,7 @@ export interface AdmissionDependencies {
   readonly config: Pick<Config, "peers">;
   readonly kernel: Kernel;
   readonly masterKey: Uint8Array;
-  /** Of this cluster's certificate authority. */
+  /** The fingerprint of this cluster's certificate authority. */
   readonly fingerprint: string;
   readonly clock: Clock;
 }

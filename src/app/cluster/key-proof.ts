@@ -7,7 +7,7 @@ import { createHmac, timingSafeEqual } from "node:crypto";
 const joinPrefix = "lyk1.";
 
 export interface JoinClaim {
-  /** Of the authority that the answering node has shown. So a proof sent to an impostor is useless anywhere else. */
+  /** The fingerprint of the authority that the answering node has shown. With it, a proof sent to an impostor is useless anywhere else. */
   readonly fingerprint: string;
   readonly name: string;
   readonly peerAddress: string;

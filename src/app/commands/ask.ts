@@ -5,8 +5,8 @@ import { withAllPages } from "#api/cli/pages.ts";
 import { foldText } from "#base/folding.ts";
 import type { JsonObject } from "#base/json.ts";
 import { readPlace } from "#shared/place-address.ts";
-import { type WholeAnswer, wholeAnswer } from "#shared/whole-answer.ts";
-import type { Chunk, Citation } from "#slices/tutor/pipeline/chunks.ts";
+import { wholeAnswer } from "#shared/whole-answer.ts";
+import type { Chunk, Citation, WholeAnswer } from "#slices/tutor/pipeline/chunks.ts";
 import type { OutputOf } from "../client-types.ts";
 
 export const askCommand: ComposedCommand = {

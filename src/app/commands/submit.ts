@@ -47,7 +47,7 @@ async function submit(hands: Hands, assignmentId: string, paths: readonly string
     (await hands.call("assignments.submitAssignment", { assignmentId }, path)) as Receipt;
   const isFlat = files.every(({ name, bytes }) => name === basename(name) && bytes > 0);
   if (files[0] !== undefined && files.length === 1 && isFlat) return one(files[0].path);
-  // What is in the draft belongs to the student's work in the browser.
+  // Only submit through the draft if it's empty. Anything in it is work that the student began in the browser, and must not be mixed in.
   if (isFlat && files.length <= filesMax && draft.files.length === 0 && draft.text === "") {
     let { version } = draft;
     for (const { path } of files)
@@ -62,7 +62,7 @@ async function submit(hands: Hands, assignmentId: string, paths: readonly string
   return await one(join(folder.path, "submission.zip"));
 }
 
-/** Their names start at the folder that holds them all. Of a folder, it leaves out links and hidden files, such as .git and .env. */
+/** Lists the files, named relative to their common folder. Inside folders, it skips symbolic links and hidden files, such as .git and .env. */
 async function filesIn(given: readonly string[]) {
   const paths: string[] = [];
   for (const each of given.map((path) => resolve(path))) {
@@ -77,7 +77,7 @@ async function filesIn(given: readonly string[]) {
     }
   }
   if (paths[0] === undefined) throw usage("There are no files to submit.");
-  // An autograder can expect the folders that are in a submitted folder.
+  // If one folder is submitted, names are relative to that folder, because an autograder may expect its subfolders in the paths.
   let top = given.length === 1 && paths[0] !== resolve(...given) ? resolve(...given) : dirname(paths[0]);
   while (top !== dirname(top) && paths.some((path) => !path.startsWith(top + sep))) top = dirname(top);
   return Promise.all(

@@ -57,7 +57,7 @@ class RowHash {
 }
 
 export class RowCopy {
-  /** Of what the target has returned. */
+  /** The hash of the rows that the target has returned. */
   readonly hash = new RowHash();
   readonly #source: RowSource;
   readonly #target: RowTarget;

@@ -46,7 +46,7 @@ export function webOrigin(text: string): string | null {
 
 type Kind = Omit<Setting<string | null>, "name" | "summary">;
 
-/** Of a tutoring server or a runner. */
+/** The address of a tutoring server or a runner. */
 export const serverAddress: Kind = {
   takes: "https://host:port, or http:// on this machine",
   fallback: null,

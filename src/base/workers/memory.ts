@@ -14,7 +14,7 @@ const fullShare = 0.8;
 const restFactor = 10;
 
 export interface Heap {
-  /** Of all objects and buffers, with garbage. */
+  /** The size of all objects and buffers, including garbage that hasn't been collected yet. */
   usedBytes(): number;
   collect(): void;
   /** Milliseconds from any start. */

@@ -12,7 +12,7 @@ const worker = new URL("./worker.ts", import.meta.url);
 /** Null if a submission takes too long or too much memory. An ordinary one takes milliseconds. */
 const inPool = createThreadPool<SimilarityFunctions>(worker, { runMsMax: 10_000 });
 
-/** Of one submission's uploads. */
+/** The most that is read of one submission's uploads. */
 const bytesMax = 50_000_000;
 /** About 6,000 lines. */
 const programTokensMax = 50_000;

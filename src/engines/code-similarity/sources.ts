@@ -15,7 +15,7 @@ export interface UploadedFile {
 
 export interface Source {
   readonly path: string;
-  /** Its name in highlight.js. */
+  /** The name of the language in highlight.js. */
   readonly language: string;
   readonly text: string;
 }
@@ -36,7 +36,7 @@ const charactersMax = 2_000_000;
 const fileBytesMax = 20_000_000;
 const unpackedBytesMax = 50_000_000;
 
-/** Leaves out environments, and the hidden folders in which editors keep copies. */
+/** Returns the source files in the uploads. Skips virtual environments, installed packages, and hidden folders, where editors keep copies. */
 export async function sourcesIn(uploads: readonly UploadedFile[]): Promise<Sources> {
   const sources: Source[] = [];
   let [bytes, characters, isPartial] = [0, 0, false];
@@ -55,7 +55,7 @@ export async function sourcesIn(uploads: readonly UploadedFile[]): Promise<Sourc
   const tryTo = async (work: Promise<boolean>) => {
     if (!(await work.catch(() => false))) isPartial = true;
   };
-  // It only unpacks source files, so a link or a data set in the archive hides nothing.
+  // Only source files are unpacked, so a symbolic link or a large data set in the archive can't stop the code from being read.
   async function addArchive(content: Uint8Array): Promise<boolean> {
     const zip = await yauzl.fromBufferPromise(Buffer.from(content), { lazyEntries: true });
     if (zip.entryCount > entriesMax) return false;

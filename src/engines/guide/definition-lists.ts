@@ -1,4 +1,4 @@
-/** The entries of definition lists in Markdown. Once its lines are joined, one reads "term : meaning". */
+/** Recognizes the entries of definition lists in Markdown. After its lines are joined, an entry has the form "term : meaning". */
 import { definedTermsIn } from "../text-analysis/defined-terms.ts";
 import type { Statement } from "../text-analysis/statements.ts";
 
@@ -13,7 +13,7 @@ export function withEntryRead(statement: Statement): GuideStatement {
   const { markdown, text, opensParagraph, isItem } = statement;
   if (!opensParagraph || isItem || !entry.test(markdown)) return statement;
   const read = markdown.replace(entry, "$1: ");
-  // French has a space before every colon, also after a label.
+  // French puts a space before every colon, so " : " can also follow an ordinary label. Check that the text really defines a term.
   if (!definedTermsIn(read).some(({ form }) => form === "entry")) return statement;
   return {
     ...statement,

@@ -5,7 +5,7 @@ import { capitalized, type Prose } from "../text-analysis/statements.ts";
 /** A passage of a course. Those of one file follow each other. */
 export interface GuidePassage extends Prose {
   readonly sourceId: string;
-  /** Of its file. */
+  /** The title of its file. */
   readonly title: string;
   readonly place: string;
 }

@@ -15,7 +15,7 @@ import { hasKey, termKey, Usage } from "./usage.ts";
 export type SlideTerm<Passage> = KeyTerm<Passage> & { readonly isDefinedBySlide?: true };
 type Clue = { readonly term: string; readonly strength: number; readonly statements: readonly Statement[] };
 
-/** Of several slides about a term, the first with the strongest clue goes on its card. */
+/** If several slides are about a term, the first with the strongest clue goes on its card. */
 const strengths = { namedBlock: 5, block: 4, sentence: 3, title: 2 };
 /** With fewer words besides the term, it's a caption, a label or the start of a section. */
 const ownWordsMin = { namedBlock: 3, block: 3, sentence: 3, title: 6 };

@@ -4,7 +4,7 @@ import type { ProgrammingLanguage } from "./port.ts";
 interface Language {
   /** The official image on Docker Hub. */
   readonly image: string;
-  /** Of its source files, with the dot. */
+  /** The extensions of its source files, with the dot. */
   readonly endings: readonly string[];
   /** What the image must have. */
   readonly tool: string;

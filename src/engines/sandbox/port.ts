@@ -26,7 +26,7 @@ export type RunnerStatus = z.output<typeof RunnerStatus>;
 
 export const processesMax = 256;
 export const diskMebibytes = 512;
-/** Of one command. It's stopped when it prints more. */
+/** The most that one command may print. It's stopped when it prints more. */
 export const outputBytesMax = 64 * 1024;
 export const resultsBytesMax = 8 * 1024 ** 2;
 
@@ -35,7 +35,7 @@ const bytes = z.custom<Uint8Array>((value) => value instanceof Uint8Array);
 const common = {
   /** A tar archive from `packFiles`. */
   files: bytes,
-  /** Of CPU time. */
+  /** The limit of CPU time. */
   seconds: z.number().positive().max(2_400),
   mebibytes: z.int().min(64).max(6_144),
 };

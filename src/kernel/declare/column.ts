@@ -19,7 +19,7 @@ interface ColumnSpec {
   /** As it's stored. */
   readonly default?: unknown;
   readonly conversion?: Conversion;
-  /** Of a JSON column. */
+  /** The schema of a JSON column's values. */
   readonly schema?: z.ZodType;
 }
 

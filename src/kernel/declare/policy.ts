@@ -124,7 +124,7 @@ export function isAdministration(actor: Actor): boolean {
 }
 
 /** Whether the actor is the person with this id. */
-export function isPerson(actor: Actor, personId: string): boolean {
+export function isPerson(actor: Actor, personId: string | null): boolean {
   return actor.kind === "person" && actor.personId === personId;
 }
 

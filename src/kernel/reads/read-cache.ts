@@ -40,7 +40,7 @@ export interface Watched {
 /** An answer as it's kept and sent. */
 export interface Serialized extends Watched {
   readonly json: string;
-  /** Of `json`. The digest is the same, unless it leaves out `clockFields`. */
+  /** The hash of `json`. The digest is the same, unless it leaves out `clockFields`. */
   readonly hash: string;
 }
 

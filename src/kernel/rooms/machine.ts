@@ -24,7 +24,7 @@ export class Batch {
   readonly changes: unknown[] = [];
   /** JSON. */
   readonly events: string[] = [];
-  /** Of the messages that saved something. */
+  /** The hashes of the messages that saved something. */
   readonly hashes: string[] = [];
   readonly senders: Seat[] = [];
   isEmpty = true;

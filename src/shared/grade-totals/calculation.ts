@@ -2,23 +2,27 @@
  * From a student's cells to their course grade, in the API's units. The browser runs the same code for "what if" grades and
  * for the previews of a curve or of other letters, so a preview is exactly what will be saved.
  */
-import type {
-  CourseGrade,
-  GradeCell,
-  GradeColumn,
-  GradeTotal,
-  GradingScheme,
-} from "#slices/grades/schema.ts";
 import { bestTotal, type Entry, withMakeUps } from "./replacements.ts";
+import type { AbsenceRule, CourseGrade, GradeCategory, GradeCell, GradeCurve, GradeTotal } from "./schema.ts";
 import { letterOf, type Rules } from "./total.ts";
 
-/** What a calculation depends on, apart from the student. */
+/** The letter grades, each with its lowest percentage. */
+type Letters = readonly { readonly letter: string; readonly from: number }[];
+
+interface Column extends Pick<Entry, "columnId" | "categoryId" | "counts"> {
+  readonly pointsMax: number;
+  readonly curve: GradeCurve | null;
+  readonly replaces?: Entry["replaces"];
+}
+
+/** The settings of a gradebook that a calculation depends on. */
 export interface Terms {
-  readonly scheme: Pick<GradingScheme, "method" | "missing" | "letters" | "categories" | "absences">;
-  readonly columns: readonly Pick<
-    GradeColumn,
-    "columnId" | "categoryId" | "pointsMax" | "counts" | "curve" | "replaces"
-  >[];
+  readonly scheme: Pick<Rules, "method" | "missing"> & {
+    readonly letters: Letters;
+    readonly categories: readonly GradeCategory[];
+    readonly absences?: AbsenceRule | undefined;
+  };
+  readonly columns: readonly Column[];
 }
 
 /** A cell before the calculation. */
@@ -27,10 +31,7 @@ export type BareCell = Omit<GradeCell, "fate">;
 const hundredthsOf = (value: number) => Math.round(value * 100);
 
 /** The points after the column's curve. Its cap never lowers a grade that was above the maximum already. */
-export function curved(
-  points: number,
-  { curve, pointsMax }: Pick<GradeColumn, "curve" | "pointsMax">,
-): number {
+export function curved(points: number, { curve, pointsMax }: Pick<Column, "curve" | "pointsMax">): number {
   if (curve === null) return points;
   const moved = curve.method === "add" ? points + curve.amount : points * curve.amount;
   const cap = curve.isCapped && pointsMax > 0 ? Math.max(points, pointsMax) : Infinity;
@@ -39,7 +40,7 @@ export function curved(
 }
 
 /** A percentage with the letter that it earns. */
-export function gradeFor(percent: number | null, letters: GradingScheme["letters"]): CourseGrade {
+export function gradeFor(percent: number | null, letters: Letters): CourseGrade {
   const rules = letters.map(({ letter, from }) => ({ letter, from: hundredthsOf(from) }));
   return { percent, letter: letterOf(percent === null ? null : hundredthsOf(percent), rules) };
 }
@@ -123,13 +124,13 @@ export function calculator({ scheme, columns }: Terms) {
 }
 
 /** What absences take off a total, in hundredths of a percentage point. */
-function absenceDeduction(rule: GradingScheme["absences"], count: number): number {
+function absenceDeduction(rule: AbsenceRule | undefined, count: number): number {
   if (rule === undefined) return 0;
   const deduction = Math.max(0, count - rule.allowed) * hundredthsOf(rule.deductionEach);
   return Math.min(deduction, hundredthsOf(rule.deductionMax ?? Infinity));
 }
 
-function entryOf(cell: BareCell, column: Terms["columns"][number]): Entry {
+function entryOf(cell: BareCell, column: Column): Entry {
   return {
     columnId: cell.columnId,
     placeId: cell.columnId,

@@ -1,5 +1,5 @@
 /** What a cell of the gradebook can be. Its pages, its filters and the check before final grades all ask here. */
-import type { GradeCell } from "#slices/grades/schema.ts";
+import type { GradeCell } from "./schema.ts";
 
 /** The points that a cell is worth, after any curve. Null without a grade, and if the student is excused. */
 export function countedPoints(cell: GradeCell | undefined): number | null {

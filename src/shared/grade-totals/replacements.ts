@@ -1,7 +1,12 @@
 /** Work that replaces other work in one student's total: make-ups first, and then grades that replace a lower one. */
 
-import type { Replacement } from "#slices/activities/schema.ts";
 import { type Cell, type Rules, type Total, totalOf } from "./total.ts";
+
+/** How work replaces the columns in `activityIds`: as their make-up, or only where its percentage is better. */
+interface Replacement {
+  readonly rule: "make_up" | "if_better";
+  readonly activityIds: readonly string[];
+}
 
 /** A student's cell in work that is for them, with the settings of its column. */
 export interface Entry extends Cell {

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { present } from "#base/assert.ts";
 import { type Command, runTranscript } from "#base/data-driven.ts";
-import { MissingPolicy, TotalMethod } from "#slices/grades/schema.ts";
+import { MissingPolicy, TotalMethod } from "./schema.ts";
 import { type Cell, letterOf, totalOf } from "./total.ts";
 
 test("what grades come to", () => {

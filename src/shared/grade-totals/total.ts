@@ -3,9 +3,9 @@
  * percentages whole hundredths of a percent, so the same grades always give the same total.
  */
 
-import type { MissingPolicy, TotalMethod } from "#slices/grades/schema.ts";
 import { bestDrops, type Droppable } from "./best-drops.ts";
 import { type Ranking, ranking } from "./ranks.ts";
+import type { MissingPolicy, TotalMethod } from "./schema.ts";
 
 export interface CategoryRule {
   readonly categoryId: string;

@@ -49,7 +49,9 @@ export function policiesOf(things: readonly ThingKind[]) {
       const decision = await asksAbout.decide(question);
       if (!decision.allowed || actor.kind !== "person") return decision;
       const thing = await findThing(things, database, input);
-      const enrollment = await enrollmentIn(database, thing?.courseId ?? "", input.personId);
+      const enrollment = thing?.courseId
+        ? await enrollmentIn(database, thing.courseId, input.personId)
+        : null;
       if (enrollment === null)
         return actor.roles.includes("admin")
           ? decision

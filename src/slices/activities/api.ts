@@ -30,13 +30,14 @@ export {
   newActivity,
   recordAllFacts,
   removeActivity,
+  restoreFromTrash,
   saveActivity,
   setActivity,
-  setDeleted,
   setHidesNames,
   withActivities,
 } from "./activity/rows.ts";
 export { searchableTitles } from "./activity/searchable-titles.ts";
+export { trashActivity } from "./activity/trash.ts";
 export { saveCategory, saveChanges, saveInTotal } from "./activity/update-activity.ts";
 export {
   activitySubject,

@@ -180,4 +180,7 @@ export const migrations = [
   migration("activities/0009-add-reopened-at", [
     { addColumn: "reopened_at", to: "activities", as: "integer" },
   ]),
+  migration("activities/0010-add-trash-periods", [
+    { addColumn: "trash_periods", to: "activities", as: "json" },
+  ]),
 ];

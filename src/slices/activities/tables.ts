@@ -133,6 +133,8 @@ export const activitiesTables = declareTables({
       facts_cursor: text.orNull,
       /** When it was moved to the trash. */
       deleted_at: integer.orNull,
+      /** When it was in the trash before. A deadline in such a period makes no one miss it, and costs no points. */
+      trash_periods: json(z.array(z.object({ from: z.int(), until: z.int() }))).orNull,
       ...versioned,
     },
     assistantsMay: {

@@ -93,7 +93,7 @@ export const aiGradingTables = declareTables({
     columns: {
       assignment_id: text,
       course_id: text,
-      /** Of the latest comparison, which may still be running. */
+      /** The job of the latest comparison, which may still be running. */
       job_id: text,
       /** Ids of submissions and numbers of lines, but no code. Null until the first comparison ends. */
       report: json(CodeReport).orNull,

@@ -11,7 +11,7 @@ import { readFiles } from "./runs/submitted-files.ts";
 import { operation } from "./tables.ts";
 
 export const dataFilesMax = 20;
-/** Of all of them, unpacked. Each run gets them twice, with the submission. */
+/** The limit for all data files together, unpacked. Each run gets them twice, with the submission. */
 const dataBytesMax = 10_000_000;
 
 export const addDataFile = operation({

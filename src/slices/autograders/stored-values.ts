@@ -138,7 +138,7 @@ export const Results = z.object({
   failure: TestFailure.nullable(),
   tests: z.array(TestResult),
   output: TestOutput,
-  /** Of `output`, and of the score if there are no tests. */
+  /** When students see `output`, and the score if there are no tests. */
   visibility: TestVisibility,
   /** What `setup.sh` or `run_autograder` printed. */
   log: z.string(),

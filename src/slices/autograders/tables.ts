@@ -66,7 +66,7 @@ export const autogradersTables = declareTables({
       interruptions: integer,
       /** Over the daily limit: the student sees the results with their grade. */
       is_withheld: flag,
-      /** Of the tests that gave the results. */
+      /** The edition of the tests that gave the results. */
       edition: integer.orNull,
       score_hundredths: integer.orNull,
       /** How much of the score is extra credit. Null if none is. */

@@ -147,5 +147,5 @@ function messagePolicy(
 export const seesMessage = messagePolicy("is in the chat room with the message", () => allow);
 
 export const wroteMessage = messagePolicy("is in the chat room, and wrote the message", (message, actor) =>
-  allowIf(isPerson(actor, message.author_id ?? ""), "You can only change your own messages."),
+  allowIf(isPerson(actor, message.author_id), "You can only change your own messages."),
 );

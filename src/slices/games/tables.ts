@@ -28,7 +28,7 @@ export const gamesTables = declareTables({
       code: text.orNull,
       /** The game whose missed questions this one repeats, or null. */
       practice_of: text.orNull,
-      /** Of a live game. It's over at the podium. */
+      /** The phase of a live game. It's over at the podium. */
       phase: text.as<GameStage["phase"]>(),
       /** The current question of a live game, from 1. */
       number: integer,
@@ -84,7 +84,7 @@ export const gamesTables = declareTables({
     columns: {
       game_id: text,
       player_id: text,
-      /** Of the question, from 1. */
+      /** The number of the question, from 1. */
       number: integer,
       person_id: text.orNull,
       response: json(GameAnswer),

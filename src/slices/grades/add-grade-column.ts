@@ -1,13 +1,14 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { pointsField } from "#shared/grade-totals/schema.ts";
 import { activitiesIn, insertActivity, newActivity, saveCategory } from "#slices/activities/api.ts";
 import { courseIdField } from "#slices/courses/api.ts";
 import { columnAdded } from "./events.ts";
 import { loadBook } from "./gradebook.ts";
 import { columnSubject } from "./own-columns.ts";
 import { keepsGradebook } from "./policy.ts";
-import { categoryIdField, GradeColumn, manualColumnsMax, pointsField, titleField } from "./schema.ts";
+import { categoryIdField, GradeColumn, manualColumnsMax, titleField } from "./schema.ts";
 import { operation } from "./tables.ts";
 
 /**

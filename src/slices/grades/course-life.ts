@@ -3,19 +3,12 @@ import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { ArrivalStep } from "#kernel/imports/portable-part.ts";
 import { rowSchema } from "#kernel/schema/row-schema.ts";
+import { MissingPolicy, TotalMethod } from "#shared/grade-totals/schema.ts";
 import { activitiesIn, activityPartFor } from "#slices/activities/api.ts";
 import { schemeUpdated } from "./events.ts";
 import { gradeImporter } from "./imports/importer.ts";
 import { columnSubject } from "./own-columns.ts";
-import {
-  charactersMax,
-  Letter,
-  lateDaysEachField,
-  lateDaysField,
-  MissingPolicy,
-  manualColumnsMax,
-  TotalMethod,
-} from "./schema.ts";
+import { charactersMax, Letter, lateDaysEachField, lateDaysField, manualColumnsMax } from "./schema.ts";
 import type { GradesTables } from "./tables.ts";
 import { courseLife, coursePart, gradesTables } from "./tables.ts";
 import { problemOfLetters } from "./update-grading-scheme.ts";

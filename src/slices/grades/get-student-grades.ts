@@ -4,18 +4,12 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import { GradeCell, GradeTotal } from "#shared/grade-totals/schema.ts";
 import { courseIdField, courseName, loadCourseAccess, PersonName, teaches } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { loadBook, loadLines } from "./gradebook.ts";
 import { seesGrades } from "./policy.ts";
-import {
-  Gradebook,
-  GradeCell,
-  type GradeColumn,
-  GradeTotal,
-  lateDaysLeftField,
-  studentIdField,
-} from "./schema.ts";
+import { Gradebook, type GradeColumn, lateDaysLeftField, studentIdField } from "./schema.ts";
 import { requireStudent } from "./students.ts";
 import { type GradesTables, operation } from "./tables.ts";
 

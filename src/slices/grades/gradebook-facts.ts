@@ -90,7 +90,7 @@ export const factsOfGradebook = gradebookFacts({
       .selectFrom("grade_cells")
       .selectAll()
       .$if(studentIds !== null, (query) => query.where("student_id", "in", studentIds ?? []))
-      .$if(columnId !== undefined, (query) => query.where("column_id", "=", columnId ?? ""))
+      .$call((all) => (columnId === undefined ? all : all.where("column_id", "=", columnId)))
       .where("course_id", "in", courseIds)
       .execute(),
   async lateDayRules(database, courseIds) {

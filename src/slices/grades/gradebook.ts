@@ -1,6 +1,7 @@
 /** Builds a gradebook from a few queries: its scheme, its columns, and a row for each student. */
 
 import type { Kysely } from "kysely";
+import { lookUp } from "#base/look-up.ts";
 import type { Time } from "#base/time.ts";
 import { classAbsences } from "#contributions/absences.ts";
 import type { AfterCurve } from "#contributions/gradebook.ts";
@@ -9,6 +10,7 @@ import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { BareCell } from "#shared/grade-totals/calculation.ts";
 import { calculator, curved } from "#shared/grade-totals/calculation.ts";
+import type { GradeCell, GradeCurve, GradeTotal } from "#shared/grade-totals/schema.ts";
 import type { Activity, Standing, StandingsQuestion } from "#slices/activities/api.ts";
 import {
   activitiesIn,
@@ -23,7 +25,7 @@ import {
 } from "#slices/activities/api.ts";
 import { gradeIn, overridesOf } from "./final/overrides.ts";
 import { isOwnColumn } from "./own-columns.ts";
-import type { GradeCell, GradeColumn, GradeCurve, GradeTotal, GradingScheme } from "./schema.ts";
+import type { GradeColumn, GradingScheme } from "./schema.ts";
 import { categoryIn, loadScheme } from "./scheme.ts";
 import type { GradesTables } from "./tables.ts";
 
@@ -42,7 +44,7 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
   const work = await workInGradebook({ database: db, slices }, courseId);
   const activities = [...work.filter((row) => !isOwnColumn(row)), ...work.filter(isOwnColumn)];
   const parents = await withParents(db, activities);
-  const dueAtOf = (row: Activity) => usualDates(row.declared, row, parents.get(row.parent_id ?? "")).dueAt;
+  const dueAtOf = (row: Activity) => usualDates(row.declared, row, lookUp(parents, row.parent_id)).dueAt;
   const scheme = await loadScheme(db, courseId);
   const all = await activitiesIn(db, [courseId]);
   const categoryOf = categoryIn(scheme, all);

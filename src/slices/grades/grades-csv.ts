@@ -4,8 +4,8 @@
  */
 
 import { foldTitle } from "#kernel/csv/csv-file.ts";
+import { pointsMax as pointsOfAnyMax } from "#shared/grade-totals/schema.ts";
 import { readNumber } from "#shared/text/typed-number.ts";
-import { pointsMax as pointsOfAnyMax } from "./schema.ts";
 
 /** The value of a cell: a grade or none, and whether it is excused. */
 export interface CellValue {

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { dayMs, hourMs } from "#base/time-units.ts";
+import type { GradeCell } from "#shared/grade-totals/schema.ts";
 import { buildExtension, buildGrade, buildSubmission } from "../assignments/fixtures.ts";
 import type { Assignment } from "../assignments/schema.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
@@ -11,7 +12,7 @@ import { eachCourse } from "../courses/testing.ts";
 import { sendFile } from "../materials/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
-import type { GradeCell, GradeColumn, GradingScheme } from "./schema.ts";
+import type { GradeColumn, GradingScheme } from "./schema.ts";
 import { gradesSlice } from "./slice.ts";
 
 eachCourse("late days", [observersSlice, materialsSlice, assignmentsSlice, gradesSlice], (built) => {

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
+import type { GradeCell, GradeTotal } from "#shared/grade-totals/schema.ts";
 import { buildAssignment, buildGrade, buildSubmission } from "../assignments/fixtures.ts";
 import type { Assignment } from "../assignments/schema.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
@@ -9,7 +10,7 @@ import { type BuiltCourse, buildBareCourse, type Persona, personas } from "../co
 import { eachCourse } from "../courses/testing.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
-import type { GradeCell, GradeColumn, GradeTotal, GradingScheme } from "./schema.ts";
+import type { GradeColumn, GradingScheme } from "./schema.ts";
 import { gradesSlice } from "./slice.ts";
 
 const slices = [observersSlice, materialsSlice, assignmentsSlice, gradesSlice];

@@ -5,18 +5,12 @@ import { z } from "zod";
 import { emptyPortableItem, type ImportStep, portableKindFor } from "#contributions/portable.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { percentField, rankWeightsField, type TotalMethod } from "#shared/grade-totals/schema.ts";
 import { activitiesIn, setActivity } from "#slices/activities/api.ts";
 import { changedBy, nextVersion } from "#slices/courses/api.ts";
 import { schemeUpdated } from "./events.ts";
 import { type Book, loadBook } from "./gradebook.ts";
-import {
-  categoriesMax,
-  dropLowestMax,
-  percentField,
-  rankWeightsField,
-  type TotalMethod,
-  titleLengthMax,
-} from "./schema.ts";
+import { categoriesMax, dropLowestMax, titleLengthMax } from "./schema.ts";
 import { usualScheme } from "./scheme.ts";
 import type { GradesTables } from "./tables.ts";
 

@@ -1,5 +1,6 @@
 /** How a course calculates its totals, and in which category each activity counts. */
 
+import { lookUp } from "#base/look-up.ts";
 import type { CategoryOf } from "#contributions/gradebook.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
@@ -68,7 +69,7 @@ export function categoryIn(
   return (activity) => {
     const originalId = originalIdOf(replacements.get(activity.id));
     const original = originalId === undefined ? undefined : activities.find(({ id }) => id === originalId);
-    const category = byId.get((original ?? activity).category_id ?? "") ?? byId.get(defaultCategoryId ?? "");
+    const category = byId.get((original ?? activity).category_id ?? "") ?? lookUp(byId, defaultCategoryId);
     return {
       categoryId: category?.categoryId ?? null,
       isWeightless: method === "weighted" && !category?.weight,

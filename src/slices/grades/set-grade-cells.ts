@@ -2,20 +2,14 @@ import type { Kysely } from "kysely";
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { GradeCell, pointsField } from "#shared/grade-totals/schema.ts";
 import { translatable } from "#shared/languages.ts";
 import { changedBy, courseIdField, loadCourseAccess, manages } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { gradesOfCells } from "./changes/scopes.ts";
 import { type Book, loadBook, loadLines, requireColumn } from "./gradebook.ts";
 import { keepsGradebook } from "./policy.ts";
-import {
-  cellsPerCallMax,
-  columnIdField,
-  GradeCell,
-  pointsField,
-  reasonLengthMax,
-  studentIdField,
-} from "./schema.ts";
+import { cellsPerCallMax, columnIdField, reasonLengthMax, studentIdField } from "./schema.ts";
 import { requireStudent } from "./students.ts";
 import { type GradeCellsTable, type GradesTables, operation } from "./tables.ts";
 import { whyInstructorOnly, writeCell } from "./write-cell.ts";

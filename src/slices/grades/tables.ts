@@ -6,18 +6,17 @@ import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import { importColumns, importLineColumns } from "#kernel/imports/tables.ts";
-import { FileColumn } from "./imports/file-column.ts";
-import type { GradeImportOutcome, ImportChoice } from "./imports/schema.ts";
 import {
   AbsenceRule,
   GradeCell,
-  GradeColumn,
   GradeCurve,
   GradeTotal,
-  GradingScheme,
   type MissingPolicy,
   type TotalMethod,
-} from "./schema.ts";
+} from "#shared/grade-totals/schema.ts";
+import { FileColumn } from "./imports/file-column.ts";
+import type { GradeImportOutcome, ImportChoice } from "./imports/schema.ts";
+import { GradeColumn, GradingScheme } from "./schema.ts";
 
 export const gradesTables = declareTables({
   /** How a course calculates its totals. Without a row, the defaults apply. */

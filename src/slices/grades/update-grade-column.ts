@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { pointsField } from "#shared/grade-totals/schema.ts";
 import {
   replacesField,
   saveCategory,
@@ -14,7 +15,7 @@ import { columnUpdated } from "./events.ts";
 import { loadBook, requireColumn } from "./gradebook.ts";
 import { isOwnColumn } from "./own-columns.ts";
 import { keepsGradebook } from "./policy.ts";
-import { categoryIdField, columnIdField, GradeColumn, pointsField, titleField } from "./schema.ts";
+import { categoryIdField, columnIdField, GradeColumn, titleField } from "./schema.ts";
 import { operation } from "./tables.ts";
 
 /**

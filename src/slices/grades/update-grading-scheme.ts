@@ -3,6 +3,13 @@ import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import {
+  AbsenceRule,
+  MissingPolicy,
+  percentField,
+  rankWeightsField,
+  TotalMethod,
+} from "#shared/grade-totals/schema.ts";
+import {
   changedBy,
   courseIdField,
   idField,
@@ -14,7 +21,6 @@ import { gradesOfScheme } from "./changes/scopes.ts";
 import { schemeUpdated } from "./events.ts";
 import { keepsGradebook } from "./policy.ts";
 import {
-  AbsenceRule,
   categoriesMax,
   categoryIdField,
   charactersMax,
@@ -23,10 +29,6 @@ import {
   Letter,
   lateDaysEachField,
   lateDaysField,
-  MissingPolicy,
-  percentField,
-  rankWeightsField,
-  TotalMethod,
   titleField,
 } from "./schema.ts";
 import { loadScheme } from "./scheme.ts";

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { hourMs } from "#base/time-units.ts";
+import type { GradeCell } from "#shared/grade-totals/schema.ts";
 import type { CourseActivity } from "../activities/schema.ts";
 import { buildExtension, buildGrade, buildSubmission } from "../assignments/fixtures.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
@@ -10,7 +11,6 @@ import { setting } from "../assignments/testing.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { observersSlice } from "../observers/slice.ts";
-import type { GradeCell } from "./schema.ts";
 import { gradesSlice } from "./slice.ts";
 
 eachCourse(

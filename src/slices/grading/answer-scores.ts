@@ -116,7 +116,7 @@ function deleteFrom(tx: Database, table: "scores" | "score_changes", workId: str
   return tablesOf<GradingTables>(tx)
     .deleteFrom(table)
     .where("work_id", "=", workId)
-    .$if(partId !== undefined, (some) => some.where("part_id", "=", partId ?? ""))
+    .$call((all) => (partId === undefined ? all : all.where("part_id", "=", partId)))
     .execute();
 }
 

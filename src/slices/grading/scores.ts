@@ -49,7 +49,7 @@ export async function dropScores(tx: Database, workId: string, studentId?: strin
   const { numDeletedRows } = await tables(tx)
     .deleteFrom("scores")
     .where("work_id", "=", workId)
-    .$if(studentId !== undefined, (some) => some.where("student_id", "=", studentId ?? ""))
+    .$call((all) => (studentId === undefined ? all : all.where("student_id", "=", studentId)))
     .executeTakeFirstOrThrow();
   return Number(numDeletedRows);
 }

@@ -135,7 +135,7 @@ export const languageModelsTables = declareTables({
     columns: {
       model: text,
       ability: text,
-      /** Of the trial. A result with another version counts until it's replaced. */
+      /** The version of the trial. A result with another version counts until it's replaced. */
       version: integer,
       outcome: text.as<TrialOutcome>(),
       /** The number of cases that were tried. */

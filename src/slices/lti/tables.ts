@@ -97,7 +97,7 @@ export const ltiTables = declareTables({
       course_id: text,
       line_item_id: text,
       person_id: text,
-      /** Of the maximum, so that it follows if that changes. Null while there is no grade. */
+      /** The grade as a share of the maximum, so that it follows if that changes. Null while there is no grade. */
       fraction: real.orNull,
       comment: text.orNull,
       submitted_at: integer.orNull,

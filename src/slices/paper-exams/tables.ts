@@ -62,7 +62,7 @@ export const paperExamsTables = declareTables({
       hundredths_max: integer,
       /** Where students answer. Homework has none. */
       areas: json(z.array(PageArea)),
-      /** Of a choice question, all on the page of its first area. */
+      /** The boxes of a choice question, all on the page of its first area. */
       boxes: json(z.array(Box)),
       /** Indexes of the right boxes. Without any, the question is graded by hand. */
       correct: json(z.array(z.int())),

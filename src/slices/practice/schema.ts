@@ -8,7 +8,7 @@ import { questionReasons } from "./rounds/plan-round.ts";
 
 /** Per person and course, in 24 hours. No one gets near it, but a script could fill the store. */
 export const roundsPerDayMax = 200;
-/** Of the bank's questions, practice considers this many: the newest. */
+/** Practice only considers this many of the question bank's questions, the newest ones. */
 export const bankQuestionsMax = 1_000;
 /** In one course. Every round reads their list. */
 export const termsMax = 1_500;

@@ -106,7 +106,7 @@ export const practiceTables = declareTables({
   practice_reports: table({
     columns: {
       course_id: text,
-      /** Of an extract or an item. */
+      /** The id of an extract or an item. */
       subject_id: text,
       /** So that each person counts once. Instructors never see it. */
       person_id: text,
@@ -142,7 +142,7 @@ export const practiceTables = declareTables({
       round_id: text,
       position: integer,
       person_id: text,
-      /** Of an item or an extract. */
+      /** The id of an item or an extract. */
       question_id: text,
       /** An item has its version here. An extract has none, so its content is copied. */
       item_version: integer.orNull,

@@ -8,7 +8,7 @@ export const groupSizeMin = 10;
 export const examplesMax = 200_000;
 /** Figures from fewer examples are mostly noise. */
 export const measuredExamplesMin = 200;
-/** Of each model. The active version is never deleted. */
+/** How many versions of each model are kept. The active version is never deleted. */
 export const versionsKeptMax = 24;
 export const parametersBytesMax = 500_000;
 export const trainingIntervalMs = 30 * dayMs;

@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { seededRandom } from "#base/random.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { personToken } from "#kernel/testing.ts";
+import type { GradeCell } from "#shared/grade-totals/schema.ts";
 import { consentSlice } from "#slices/consent/slice.ts";
 import type { Assignment } from "../assignments/schema.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
@@ -12,7 +13,6 @@ import type { MySubmission } from "../assignments/submissions/submission-schema.
 import type { BuiltCourse } from "../courses/fixtures.ts";
 import { eachCourse } from "../courses/testing.ts";
 import { forumSlice } from "../forum/slice.ts";
-import type { GradeCell } from "../grades/schema.ts";
 import { gradesSlice } from "../grades/slice.ts";
 import { buildPerson } from "../identity/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";

@@ -3,9 +3,9 @@ import { z } from "zod";
 import { ItemScore } from "#slices/question-bank/api.ts";
 
 export const KeyScores = z.object({
-  /** Of the saved response. Students must not learn it before they check or submit. */
+  /** The score of the saved response. Students must not learn it before they check or submit. */
   saved: ItemScore.nullable(),
-  /** Of the latest try. */
+  /** The score of the latest try that was checked. */
   checked: ItemScore.nullable(),
   /** The fraction of each try. */
   tries: z.array(z.number().nullable()).readonly(),

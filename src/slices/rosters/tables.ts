@@ -16,9 +16,9 @@ export const rostersTables = declareTables({
       external_id: text,
       /** The id of the term, course or enrollment. Null for a person. */
       record_id: text.orNull,
-      /** Of a person or an enrollment. */
+      /** The person, if the row is about a person or an enrollment. */
       person_id: text.orNull,
-      /** Of a course or an enrollment. */
+      /** The course, if the row is about a course or an enrollment. */
       course_id: text.orNull,
       /** Its fields in the last roster that had it. Null if none had, and then no roster removes it. */
       synced: json(Fields).orNull,

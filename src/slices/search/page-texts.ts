@@ -1,10 +1,10 @@
-/** Puts the texts that a model wrote for pages of a PDF in the place of what was read from them. */
+/** Replaces the text extracted from pages of a PDF with the text that a model wrote for those pages. */
 import { blocksOfMarkdown } from "#engines/documents/passages/markdown.ts";
 import { passagesOfBlocks } from "#engines/documents/passages/passages.ts";
 import type { IndexEntry } from "#engines/text-index/port.ts";
 import { isSlide, pagePlace, readPlace } from "#shared/place-address.ts";
 
-/** In the order of the pages. A page keeps its place and a slide its title, so that links and topics stay. */
+/** Returns the passages in page order. Each page keeps its `place` and each slide keeps its title, so links and topics don't change. */
 export function withPageTexts(
   passages: readonly IndexEntry[],
   texts: ReadonlyMap<number, string>,

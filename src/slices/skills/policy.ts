@@ -19,7 +19,7 @@ export const seesMastery = coursePolicy<{
     const isOwn = actor.kind === "person" && (studentId ?? actor.personId) === actor.personId;
     const decision = decideResults(access, "skills", { isOwn, studentId });
     if (!decision.allowed || isOwn) return decision;
-    return (await roleOf(database, courseId, studentId ?? "")) === "student"
+    return studentId !== undefined && (await roleOf(database, courseId, studentId)) === "student"
       ? decision
       : denyNotFound("student");
   },

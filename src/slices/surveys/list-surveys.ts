@@ -8,6 +8,7 @@ import { operation } from "./tables.ts";
 export const listSurveys = operation({
   name: "surveys.listSurveys",
   summary: "Lists the surveys of a course, oldest first.",
+  replacedBy: "activities.listActivities",
   kind: "read",
   input: z.strictObject({ courseId: courseIdField }),
   output: z.object({ items: z.array(Survey) }),

@@ -72,7 +72,8 @@ eachCourse("surveys", [surveysSlice], (built) => {
     await assert.rejects(call("surveys.deleteSurvey", { surveyId }, "assistant"), /only an instructor/);
     await call("surveys.deleteSurvey", { surveyId });
     await built().test.kernel.settle();
-    assert.deepEqual(await ballots(surveyId), []);
+    await call("activities.restoreActivity", { activityId: surveyId });
+    assert.equal((await ballots(surveyId)).length, comments.length, "the trash keeps its responses");
   });
 
   test("a response leaves no event, and its idempotency record can't confirm a guess", async () => {

@@ -6,7 +6,7 @@ import { grading } from "#app/releases/graded-term/grading.ts";
 import { adding } from "#app/releases/term/add-work.ts";
 import { addCourse } from "#app/releases/term/course.ts";
 import { doing } from "#app/releases/term/do-work.ts";
-import { day } from "#app/releases/term/term.ts";
+import { day, type Student } from "#app/releases/term/term.ts";
 import type { JsonObject } from "#base/json.ts";
 import { agreedStates, ask, requireFactsRecorded, termFor } from "./pages.ts";
 
@@ -124,4 +124,71 @@ test("changes afterwards", async (t) => {
       await teach("paper-exams.matchPapers", { examId, matches: [{ paperId, studentId }] });
     },
   );
+});
+
+test("no one has missed work whose deadline passed in the trash", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada", "ben"]] });
+  const dueDays = { Before: 1, During: 3, After: 5 };
+  for (const [title, due] of Object.entries(dueDays))
+    await adding(course).assignment(title, { dueAt: day(due), latePolicy: "fixed", latePercent: 50 });
+  const forAll = async (operation: string) => {
+    for (const title of Object.keys(dueDays)) await term.teach(operation, { activityId: course.idOf(title) });
+  };
+  await term.skipTo(day(2));
+  await forAll("activities.deleteActivity");
+  await term.skipTo(day(4));
+  await forAll("activities.restoreActivity");
+  await term.skipTo(day(6));
+  assert.deepEqual(await agreedStates(course, "ada"), {
+    Before: "missing",
+    During: "to_do",
+    After: "missing",
+  });
+  const work = doing(course);
+  for (const title of Object.keys(dueDays)) {
+    await work.submit("ben", title);
+    await work.grade(title, { ben: 80 });
+    await work.release(title);
+  }
+  const { cells } = await ask(course, "ben", "grades.getStudentGrades");
+  assert.deepEqual(
+    cells.map(({ points }) => points),
+    [40, 80, 40],
+  );
+});
+
+test("when accounts from two teams are merged, a grade that was released counts, and of two the better one", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, {
+    code: "BIO",
+    title: "Biology",
+    teams: [
+      ["ada", "fay"],
+      ["ben", "cleo"],
+    ],
+  });
+  const work = doing(course);
+  const grades = { Ungraded: { ben: 70 }, Worse: { ada: 60, ben: 80 }, Better: { ada: 90, ben: 50 } };
+  for (const [title, given] of Object.entries(grades)) {
+    await adding(course).assignment(title, { dueAt: day(1), groupSetId: course.groupSetId });
+    for (const who of ["ben", "ada"] as const) await work.submit(who, title);
+    await work.grade(title, given);
+    await work.release(title);
+  }
+  const accounts = { fromId: term.person("ben").id, intoId: term.person("ada").id };
+  const preview = await term.act("noor", "identity.previewMerge", accounts);
+  assert.equal(JSON.stringify(preview).match(/both_graded/g)?.length, 2);
+  await term.act("noor", "identity.mergePeople", { ...accounts, confirmName: "Ben" });
+  await term.school().finishWork();
+  const pointsOf = async (who: Student) => {
+    const { cells } = await ask(course, who, "grades.getStudentGrades");
+    return Object.keys(grades).map(
+      (title) => cells.find(({ columnId }) => columnId === course.idOf(title))?.points,
+    );
+  };
+  assert.deepEqual(await pointsOf("ada"), [70, 80, 90]);
+  assert.deepEqual(await pointsOf("fay"), [null, 60, 90]);
+  assert.deepEqual(await pointsOf("cleo"), [70, 80, 50]);
+  await requireFactsRecorded(course);
 });

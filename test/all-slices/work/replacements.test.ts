@@ -4,12 +4,13 @@ import { test } from "node:test";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { hourMs } from "#base/time-units.ts";
+import type { GradeCell, GradeTotal } from "#shared/grade-totals/schema.ts";
 import type { CourseActivity } from "#slices/activities/schema.ts";
 import { standingIn } from "#slices/activities/testing.ts";
 import { setting } from "#slices/assignments/testing.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
-import type { GradeCell, GradeColumn, GradeTotal } from "#slices/grades/schema.ts";
+import type { GradeColumn } from "#slices/grades/schema.ts";
 
 const used = slices.filter(({ name }) => name !== "identity" && name !== "courses");
 

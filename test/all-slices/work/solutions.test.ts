@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { exportedFile, importsInto } from "#slices/course-import/testing/imports.ts";
-import { buildGame, numberQuestion } from "#slices/games/fixtures.ts";
+import { numberQuestion } from "#slices/games/fixtures.ts";
 import { buildPaperExam } from "#slices/paper-exams/fixtures.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 import {
@@ -119,10 +119,11 @@ test("deleting work or a material opens nothing that waits for it", async () => 
 });
 
 test("neither does work that is gone for good", async () => {
-  const { gameId } = await buildGame(built);
-  await addSheet({ activityId: gameId });
-  const materialId = await addMaterial({ after: [{ kind: "assignment", id: gameId }] }, "The answer");
-  await call("games.deleteGame", { gameId });
+  const column = { courseId, title: "Oral exam", pointsMax: 10 };
+  const { columnId } = await call("grades.addGradeColumn", column);
+  await addSheet({ activityId: columnId });
+  const materialId = await addMaterial({ after: [{ kind: "assignment", id: columnId }] }, "The answer");
+  await call("grades.removeGradeColumn", { courseId, columnId });
   await built.test.kernel.settle();
   assert.equal(await isOpen(), false);
   await assert.rejects(isLocked(materialId), { code: "not_found" });

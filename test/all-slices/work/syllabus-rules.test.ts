@@ -3,9 +3,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
+import type { GradeTotal } from "#shared/grade-totals/schema.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
-import type { GradeColumn, GradeTotal, GradingScheme } from "#slices/grades/schema.ts";
+import type { GradeColumn, GradingScheme } from "#slices/grades/schema.ts";
 import { buildClass } from "#slices/live-classes/fixtures.ts";
 
 const used = slices.filter(({ name }) => name !== "identity" && name !== "courses");

@@ -4,6 +4,7 @@ import {
   infiniteQueryOptions,
   QueryClient,
   type QueryKey,
+  skipToken,
   type UseQueryOptions,
   type UseQueryResult,
   useInfiniteQuery,
@@ -102,20 +103,21 @@ interface ReadOptions {
 /** A read as a query, for `useQueries`. */
 export function readQuery<Name extends ReadName>(
   name: Name,
-  input: ReadInput<Name>,
+  input: ReadInput<Name> | null,
   { enabled = true, live = true }: ReadOptions = {},
 ): UseQueryOptions<ReadOutput<Name>> {
   return {
     queryKey: [name, input],
-    queryFn: (context) => load(name, input, context),
-    enabled,
+    queryFn: input === null ? skipToken : (context) => load(name, input, context),
+    enabled: enabled && input !== null,
     meta: { live },
   };
 }
 
+/** Reads nothing while `input` is null, such as until an id is known. */
 export function useRead<Name extends ReadName>(
   name: Name,
-  input: ReadInput<Name>,
+  input: ReadInput<Name> | null,
   options?: ReadOptions,
 ): UseQueryResult<ReadOutput<Name>> {
   return useQuery(readQuery(name, input, options));

@@ -4,7 +4,7 @@
  * never use this.
  */
 const prefix = "lyceum-draft:";
-/** Of the keys of unfinished uploads, which have the names of files. */
+/** The start of the storage keys of unfinished uploads. These keys contain the names of files. */
 export const uploadPrefix = "lyceum-upload:";
 /** Tells the other tabs that the person has signed out. */
 const signedOutKey = "lyceum-signed-out";

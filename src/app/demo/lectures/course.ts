@@ -1,4 +1,4 @@
-/** The demo's course in slides, only as data. Its files and their sources are in `content/motion`. */
+/** The data of the demo course that is taught with lecture slides. Its files and their sources are in `content/motion`. */
 import type { DemoCourse } from "../school.ts";
 
 const lectures = [

@@ -37,7 +37,7 @@ export async function seedExam(instructor: Instructor, categoryId: string | null
   await call("paper-exams.uploadScans", { examId, uploadId: await upload("midterm-scans.pdf") });
   for (const [at, { questionId }] of questions.slice(1).entries())
     await gradeQuestion(instructor, { examId, questionId }, at);
-  // Some answers are left for visitors to grade, and the gradebook should show the rest.
+  // Show the names although some answers are left for the demo's visitors to grade, so that the gradebook can show the graded papers.
   await call("paper-exams.showPaperNames", { examId });
   await matchNames(instructor, examId);
   await call("paper-exams.returnPapers", { examId });

@@ -9,7 +9,7 @@ import type { PageArea } from "./strips.ts";
 const sideMaxDefault = 3_200;
 /** Shaded boxes and the noise of a scan are lighter. */
 const inkBelow = 190;
-/** Of 255. Ink with less color is gray. */
+/** Ink with less color than this, on a scale up to 255, counts as gray. */
 const chromaMin = 40;
 
 export function pictureOf(bytes: Uint8Array, mediaType: string): Picture {

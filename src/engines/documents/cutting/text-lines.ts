@@ -104,7 +104,7 @@ function usualFontOf(glyphs: readonly PlacedText[]): string | undefined {
   return 2 * usual.length >= glyphs.length ? usual[0]?.font.name.slice(0, fontNameLengthMax) : undefined;
 }
 
-/** Of recognized text, only plain words can be trusted. */
+/** Keeps only the plain words of text that was recognized in a scan, because the rest can't be trusted. */
 export function proseOfScan(text: string): string {
   return withGaps(text.replaceAll(/(?<!\S)(?!\p{L}{2,}[.,;:?!]?(?!\S))\S+/gu, doubt));
 }

@@ -108,7 +108,7 @@ function cellsOf(
   return cells;
 }
 
-/** Of B7: column 1 and row 6. */
+/** The position of a cell, counted from 0. For example, B7 is column 1 and row 6. */
 function positionOf(reference = ""): { column: number; row: number } | null {
   const [, letters, digits] = /^([A-Z]{1,3})(\d*)/.exec(reference) ?? [];
   if (letters === undefined) return null;

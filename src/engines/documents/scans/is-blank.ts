@@ -2,7 +2,7 @@
 import type { Scan } from "./align.ts";
 import { grayOf, imageOf, type Pixels } from "./pixels.ts";
 
-/** Of the width. Copiers leave shadows and holes there. */
+/** The margin that is ignored, as a share of the width. Copiers leave shadows and holes there. */
 const edgeShare = 0.04;
 /** Corners get folded and stapled. */
 const cornerShare = 0.18;

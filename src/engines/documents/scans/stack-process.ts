@@ -1,4 +1,4 @@
-/** The process behind `readStack`. */
+/** The child process in which `readStack` reads a file of scanned pages and identifies each page. */
 import { present } from "#base/assert.ts";
 import { isTimeShort, nextInput, serveReader } from "../far-side.ts";
 import { type Pattern, patternOf, recognize, refine, type Scan, scanOf } from "./align.ts";
@@ -14,7 +14,7 @@ const patterns: Pattern[] = [];
 /** The last page of the exam that was seen, from 1. */
 let lastPage = 0;
 
-/** They are only made once a page needs them. */
+/** Returns the patterns of the blank exam's pages. They are computed when a scanned page first needs them, and then cached. */
 async function patternsOf({ pages, pictures }: Blank): Promise<Pattern[]> {
   for (const [at, page] of pages.entries())
     patterns[at] ??= await patternOf(
@@ -53,7 +53,7 @@ async function identify(gray: Pixels, blank: Blank): Promise<Finding> {
 }
 
 async function readPage(pages: Pages, index: number, blank: Blank | null): Promise<StackChunk> {
-  // Taking the copier's own file is several times faster than drawing the page. What it is tells how it lies.
+  // Using the copier's embedded JPEG is several times faster than rendering the page. Identifying the page also gives its orientation.
   const own = blank && (await pages.jpegOn?.(index));
   const decoded = own && (await decodeJpeg(own).catch(() => null));
   const finding = blank && decoded ? await identify(reduced(decoded, true), blank) : null;

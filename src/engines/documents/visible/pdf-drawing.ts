@@ -82,7 +82,7 @@ function firstState(page: PDFPageProxy) {
   return {
     matrix: transform,
     clip,
-    /** Of an annotation. What is typed into a form can overflow it, so text outside is only in doubt. */
+    /** The frame of an annotation. What is typed into a form can overflow it, so text outside is only in doubt. */
     frame: clip,
     fill: black,
     stroke: black,

@@ -39,14 +39,14 @@ export function wordColors(theme: Xml | null) {
   }
 
   return {
-    /** Of `w:color`. */
+    /** The color that a `w:color` element gives the text. */
     ink: (color: Xml | undefined) => read(color, "val", "themeColor", "themeTint", "themeShade"),
-    /** Of `w:shd`. A solid pattern covers the fill. */
+    /** The background that a `w:shd` element gives. A solid pattern covers the fill. */
     shading: (shading: Xml | undefined) =>
       shading !== undefined && attributeOf(shading, "val") === "solid"
         ? read(shading, "color", "themeColor", "themeTint", "themeShade")
         : read(shading, "fill", "themeFill", "themeFillTint", "themeFillShade"),
-    /** Of `w14:textFill`, which replaces `w:color`. Gradients and transparency aren't calculated. */
+    /** The color of a `w14:textFill` element, which replaces `w:color`. Gradients and transparency aren't calculated. */
     textFill(fill: Xml): WordColor {
       const solid = childOf(fill, "solidFill");
       const color = solid && childOf(solid, "srgbClr");

@@ -18,7 +18,7 @@ const typed = (type: number, ...parts: Uint8Array[]) => Buffer.concat([u32(type)
 const list = (type: number, length: number, items: Uint8Array) =>
   typed(types.array, u32(type), u64(length), items);
 
-/** Each has its length first. A vocabulary has too many for a buffer each. */
+/** Encodes each string as its length followed by its bytes. All share one buffer, because a vocabulary has too many strings for one each. */
 function strings(texts: readonly string[]): Buffer {
   const bytes = Buffer.alloc(texts.reduce((sum, text) => sum + 8 + Buffer.byteLength(text), 0));
   let at = 0;

@@ -204,7 +204,7 @@ export class GroupCluster implements Cluster {
     }
   }
 
-  /** Of the voters that could lead right now, the one with the most of the log. */
+  /** The voter with the most of the log, among those that could lead right now. */
   async #nextLeader(): Promise<NodeId | null> {
     const { status } = this.#options.group;
     const candidates = status.configuration.members

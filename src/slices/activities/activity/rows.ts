@@ -1,5 +1,6 @@
 /** Loads and saves the rows of activities. What is in the trash is left out, unless a function says otherwise. */
 
+import { present } from "#base/assert.ts";
 import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
@@ -141,6 +142,7 @@ export function newActivity<Given extends Pick<ActivityRow, Needed> & Partial<Ac
     copied_at: null,
     earlier_hashes: null,
     reopened_at: null,
+    trash_periods: null,
     posted: true,
     grade_release: "after_submit",
     released_at: null,
@@ -229,15 +231,20 @@ export async function setHidesNames(tx: Database, id: string, hides_names: boole
   await update.set({ facts_cursor: "" }).where("id", "=", id).where("group_set_id", "is not", null).execute();
 }
 
-/** Moves an activity to the trash with what belongs to it, or takes them out again for null. */
-export async function setDeleted(tx: Database, row: ActivityRow, deleted_at: number | null): Promise<void> {
-  const update = tablesOf<ActivitiesTables>(tx).updateTable("activities").set({ deleted_at });
-  await update.where("id", "=", row.id).execute();
-  // A part that was deleted on its own stays in the trash.
-  await update
+/** Takes an activity out of the trash, with the parts that went there with it. A part that was deleted on its own stays. */
+export async function restoreFromTrash(tx: Database, row: ActivityRow, now: number): Promise<void> {
+  const from = present(row.deleted_at, "the activity is in the trash");
+  const parts = await tablesOf<ActivitiesTables>(tx)
+    .selectFrom("activities")
+    .select(["id", "trash_periods"])
     .where("parent_id", "=", row.id)
-    .where("deleted_at", row.deleted_at === null ? "is" : "=", row.deleted_at)
+    .where("deleted_at", "=", from)
     .execute();
+  for (const { id, trash_periods } of [row, ...parts])
+    await setActivity(tx, id, {
+      deleted_at: null,
+      trash_periods: [...(trash_periods ?? []), { from, until: now }],
+    });
 }
 
 /** Deletes an activity for good, with its row in `table`, its extensions and "Assign to". The caller deletes any work. */
@@ -271,7 +278,9 @@ export async function moveToTrash(
   { tx, now, emit }: Pick<Step<never>, "now" | "emit"> & { readonly tx: Database },
   row: ActivityRow,
 ): Promise<void> {
-  await setDeleted(tx, row, now);
+  const update = tablesOf<ActivitiesTables>(tx).updateTable("activities").set({ deleted_at: now });
+  await update.where("id", "=", row.id).execute();
+  await update.where("parent_id", "=", row.id).where("deleted_at", "is", null).execute();
   emit(activityDeleted, { activityId: row.id, courseId: row.course_id });
 }
 

@@ -2,6 +2,7 @@
 
 import { z } from "zod";
 import { present } from "#base/assert.ts";
+import { lookUp } from "#base/look-up.ts";
 import { type AfterCurve, gradebookFacts } from "#contributions/gradebook.ts";
 import type { Asking } from "#contributions/subject.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
@@ -74,7 +75,7 @@ export async function shownActivities(
     const original = suggestedOriginalOf(row);
     const kind = kindOf(slices, row);
     const own = standingIn?.(row);
-    const { opensAt, dueAt, closesAt } = own ?? usualDates(kind, row, byId.get(row.parent_id ?? ""));
+    const { opensAt, dueAt, closesAt } = own ?? usualDates(kind, row, lookUp(byId, row.parent_id));
     const category = categoryOf?.(row);
     return {
       activityId: row.id,
@@ -174,7 +175,7 @@ async function listedTo(asking: Asking, { courseId, access }: InCourse): Promise
   const byId = new Map(seen.map((row) => [row.id, row]));
   const keyed = seen.map((row) => {
     const { dueAt, closesAt } =
-      standingIn?.(row) ?? usualDates(row.declared, row, byId.get(row.parent_id ?? ""));
+      standingIn?.(row) ?? usualDates(row.declared, row, lookUp(byId, row.parent_id));
     return { row, key: dueKey(dueAt ?? closesAt) };
   });
   return keyed

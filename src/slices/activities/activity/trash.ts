@@ -3,12 +3,18 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { gradesOfRemoval } from "../grade-changes/scopes.ts";
-import { kindOf } from "../kind.ts";
+import { type ActivityCommand, kindOf } from "../kind.ts";
 import { isStaffOfAnyActivity } from "../policy.ts";
 import { activityIdField, CourseActivity } from "../schema.ts";
-import { operation } from "../tables.ts";
-import { activitiesByIds, moveToTrash, setDeleted } from "./rows.ts";
+import { type ActivityRow, operation } from "../tables.ts";
+import { activitiesByIds, moveToTrash, restoreFromTrash } from "./rows.ts";
 import { shownActivity } from "./shown-activities.ts";
+
+/** Moves an activity to the trash and tells its kind. Every operation that deletes work does it with this. */
+export async function trashActivity(command: ActivityCommand, row: ActivityRow): Promise<void> {
+  await moveToTrash(command, row);
+  await kindOf(command.slices, row).announce?.(command, { ...row, deleted_at: command.now }, "deleted");
+}
 
 export const deleteActivity = operation({
   name: "activities.deleteActivity",
@@ -19,11 +25,8 @@ export const deleteActivity = operation({
   policy: isStaffOfAnyActivity,
   changesGrades: gradesOfRemoval,
   async handle(context) {
-    const { now, slices } = context;
     const { row } = context.found;
-    if (row.deleted_at !== null) return { activityId: row.id };
-    await moveToTrash(context, row);
-    await kindOf(slices, row).announce?.(context, { ...row, deleted_at: now }, "deleted");
+    if (row.deleted_at === null) await trashActivity(context, row);
     return { activityId: row.id };
   },
 });
@@ -37,12 +40,12 @@ export const restoreActivity = operation({
   policy: isStaffOfAnyActivity,
   changesGrades: gradesOfRemoval,
   async handle(context) {
-    const { tx, slices } = context;
+    const { tx, now, slices } = context;
     const { row } = context.found;
     if (row.deleted_at !== null) {
       if (row.parent_id !== null && (await activitiesByIds(tx, [row.parent_id])).length === 0)
         throw new Refusal("failed_precondition", "It belongs to a deleted activity. Restore that first.");
-      await setDeleted(tx, row, null);
+      await restoreFromTrash(tx, row, now);
       await kindOf(slices, row).announce?.(context, { ...row, deleted_at: null }, "restored");
     }
     return shownActivity(context, row.id);

@@ -189,7 +189,7 @@ const DateChange = z
 /** Changes all of them or none. Sections and students with dates of their own keep those, unless `assignTo` is given. */
 export const changeDates = operation({
   name: "activities.changeDates",
-  summary: "Changes the dates of many activities  of a course.",
+  summary: "Changes the dates of many activities of a course.",
   kind: "command",
   input: z.strictObject({ courseId: courseIdField, changes: z.array(DateChange).min(1).max(100) }),
   output: z.object({}),

@@ -100,6 +100,7 @@ export function activityPartFor<Tables>() {
             copied_at: now,
             earlier_hashes: null,
             reopened_at: null,
+            trash_periods: null,
             has_old_rules: false,
             has_kept_grades: false,
             update_cursor: null,

@@ -65,6 +65,7 @@ const common = rowSchema(activitiesTables.activities, {
   copied_at: reset(null),
   earlier_hashes: reset(null),
   reopened_at: reset(null),
+  trash_periods: reset(null),
   released_at: reset(null),
   facts_cursor: reset(null),
   deleted_at: reset(null),

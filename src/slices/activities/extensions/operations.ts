@@ -1,6 +1,7 @@
 /** More time for a student, in one place for every kind. */
 
 import { z } from "zod";
+import { lookUp } from "#base/look-up.ts";
 import { personField } from "#kernel/access/person-field.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
@@ -99,7 +100,7 @@ export const listExtensions = operation({
   policy: isCourseStaff,
   async handle({ input: { courseId, activityId, studentId, ...page }, found, db, slices }) {
     const activities = new Map((await activitiesIn(db, [courseId])).map((row) => [row.id, row]));
-    const asked = activities.get(activityId ?? "");
+    const asked = lookUp(activities, activityId);
     const isTimed = activityId === undefined || (asked !== undefined && kindOf(slices, asked).isTimed);
     const among = studentId === undefined ? await visibleStudents(db, found) : new Set([studentId]);
     const inScope = (await extensionsIn(db, [courseId])).filter(({ scope_id }) =>

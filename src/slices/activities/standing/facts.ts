@@ -174,7 +174,7 @@ export async function submittedActivityIds(
   return rows.map((row) => row.activity_id);
 }
 
-/** Records the facts of the next few owners of one activity that needs it. Also finishes the update from 0.3. */
+/** Records the facts of the next few owners of one activity that needs it. Also finishes the update from 0.4. */
 export const recordFactsAgain = scheduleFor<ActivitiesTables>()({
   name: "activities.recordFacts",
   everyMs: 5_000,

@@ -57,7 +57,7 @@ export interface Given extends Partial<Omit<Situation, "activity" | "facts" | "t
 /** Ada has been in the course from its first day, and has done nothing, unless `given` says otherwise. */
 export function situationWith({ kind = essay, activity, facts, extensions = [], ...rest }: Given): Situation {
   const row = activityWith(activity);
-  const extensionsOf = (ownerId: string) => extensions.filter(({ owner_id }) => owner_id === ownerId);
+  const extensionsOf = (ownerId: string | null) => extensions.filter(({ owner_id }) => owner_id === ownerId);
   return {
     kind,
     activity: row,

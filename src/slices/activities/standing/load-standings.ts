@@ -116,7 +116,8 @@ export async function loadStandings(
     const { group_set_id: setId, parent_id: parentId } = activity;
     const ownerId = setId === null ? studentId : (groups.get(gradeKey(setId, studentId)) ?? null);
     const own = facts.get(gradeKey(id, studentId)) ?? noFacts;
-    const hasGroupDraft = setId !== null && facts.get(gradeKey(id, ownerId ?? ""))?.is_in_progress === true;
+    const hasGroupDraft =
+      setId !== null && ownerId !== null && facts.get(gradeKey(id, ownerId))?.is_in_progress === true;
     const { since, absences, stoppedAt } = periodsOf(activity.course_id, studentId);
     const topId = topIdOf(activity);
     const situation: Situation = {
@@ -124,14 +125,15 @@ export async function loadStandings(
       activity,
       // Reports ask for every student and activity, and most have the same dates.
       termsOf(given) {
-        const owner = given || studentId;
+        const owner = given ?? studentId;
         return assigned.ids.has(id) || extensions.has(owner)
           ? termsOf(kind, activity, assigned.of(id, owner), extensions.get(owner) ?? [])
           : common;
       },
       isAssigned: assigned.isFor(topId, studentId),
       ownerId,
-      formerGroups: ownerId === null ? (formerGroups.get(gradeKey(setId ?? "", studentId)) ?? []) : [],
+      formerGroups:
+        setId !== null && ownerId === null ? (formerGroups.get(gradeKey(setId, studentId)) ?? []) : [],
       since: Math.max(corrected?.since?.get(studentId) ?? since, assigned.since(topId, ownerId ?? studentId)),
       absences,
       stoppedAt,

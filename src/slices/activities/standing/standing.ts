@@ -33,8 +33,12 @@ export type Reader = "own" | "staff" | "staff_as_student" | "counter" | "system"
 export interface Situation {
   readonly kind: ActivityKind;
   readonly activity: ActivityRow;
-  /** What an owner was assigned, and their extensions. An owner is a student or a group. */
-  termsOf(ownerId: string): { readonly dates: Dates; readonly base: Dates; readonly isExtended: boolean };
+  /** What an owner was assigned, and their extensions. An owner is a student or a group. Null stands for the student. */
+  termsOf(ownerId: string | null): {
+    readonly dates: Dates;
+    readonly base: Dates;
+    readonly isExtended: boolean;
+  };
   readonly isAssigned: boolean;
   /** The student's id or, for group work, their group's. Null if they have no group. */
   readonly ownerId: string | null;
@@ -149,7 +153,14 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   // A due date includes its last millisecond. A window that only closes doesn't.
   const isAfter = (at: Time, limit: number | null) =>
     limit !== null && (acceptsLate ? hasPassed(limit, at) : hasCome(limit, at));
-  const isOverdue = (stoppedAt === null || isAfter(stoppedAt, deadline)) && isAfter(now, deadline);
+  // No one could submit while it was in the trash, so a deadline in that time costs no one anything.
+  const passedInTrash = (limit: number | null) =>
+    !kind.isInPerson &&
+    activity.trash_periods?.some(({ from, until }) => !isAfter(from, limit) && isAfter(until, limit)) ===
+      true;
+  const isWaived = passedInTrash(deadline);
+  const isOverdue =
+    !isWaived && (stoppedAt === null || isAfter(stoppedAt, deadline)) && isAfter(now, deadline);
   const facts = isOverdue ? countedAsItIs(activity, recorded, deadline) : recorded;
 
   const isShown =
@@ -160,7 +171,7 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   const isExpected =
     kept?.hundredths === null
       ? kept.is_missing
-      : !isConcealed && isExpectedOf(situation, facts, dates, isAfter);
+      : !isConcealed && !isWaived && isExpectedOf(situation, facts, dates, isAfter);
   // Work that is done in person can be graded on its day, and a day without a time is stored as its end.
   const wasOwed = kind.isInPerson
     ? situation.isAssigned && !isConcealed && (deadline === null || hasCome(deadline - dayMs, now))
@@ -180,7 +191,13 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   const isLate = acceptsLate && facts.submitted_at !== null && isAfter(facts.submitted_at, dueAt);
   // Most cells of a gradebook need none of this.
   const isPlain = activity.late_policy === "none" && facts.attempts === null && kept === null;
-  const work = isPlain ? null : workOf(activity, facts, { dueAt, timeZone: situation.timeZone, seesGrade });
+  const work = isPlain
+    ? null
+    : workOf(activity, facts, {
+        dueAt: passedInTrash(dueAt) ? null : dueAt,
+        timeZone: situation.timeZone,
+        seesGrade,
+      });
   const steps = work && stepsOf(work, 0, kept);
 
   // The order of the checks matters.
@@ -275,7 +292,7 @@ function stepsOf(work: Work, lateDays: number, kept: KeptGrade | null): WorkGrad
 }
 
 function ownDates({ kind, activity, parent, termsOf }: Situation, facts: Facts, ownerId: string | null) {
-  const { dates, base, isExtended } = termsOf(ownerId ?? "");
+  const { dates, base, isExtended } = termsOf(ownerId);
   if (activity.due_after_ms === null)
     return { dates: shownDates(kind, activity, dates), usualDueAt: base.dueAt, isExtended };
   const start = parent?.dueAt ?? parent?.closesAt ?? null;

@@ -13,7 +13,7 @@ export function comparisonOf(db: Db, assignmentId: string) {
     .executeTakeFirst();
 }
 
-/** Of what `listSubmitted` returns. */
+/** A digest of what `listSubmitted` returns. */
 export const digestOf = (submitted: readonly { readonly id: string; readonly attempt: number }[]): string =>
   hash("sha256", submitted.map(({ id, attempt }) => `${id} ${attempt}`).join());
 

@@ -24,6 +24,7 @@ import { extensionsAsSeen } from "./list-extensions.ts";
 export const grantExtension = operation({
   name: "assignments.grantExtension",
   summary: "Gives a student or group a later date or more attempts.",
+  replacedBy: "activities.setExtension",
   kind: "command",
   assistantsMay: "give extensions",
   input: z.strictObject({

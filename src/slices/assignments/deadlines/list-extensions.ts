@@ -17,6 +17,7 @@ import { loadDeadlines } from "./extensions.ts";
 export const listExtensions = operation({
   name: "assignments.listExtensions",
   summary: "Lists the extensions for an assignment.",
+  replacedBy: "activities.listExtensions",
   kind: "read",
   input: z.strictObject({ assignmentId: assignmentIdField, ...pageFields }),
   output: pageOf(Extension),

@@ -11,6 +11,7 @@ import { extensionIdField } from "./extension-schema.ts";
 export const revokeExtension = operation({
   name: "assignments.revokeExtension",
   summary: "Removes an extension. The assignment's own dates apply again.",
+  replacedBy: "activities.removeExtension",
   kind: "command",
   assistantsMay: "give extensions",
   input: z.strictObject({ extensionId: extensionIdField, version: versionField("the extension") }),

@@ -1,4 +1,4 @@
-/** Graders enter a total. What is stored is their part of it, so that the tests' score can change without them. */
+/** Graders enter a total, but we store it without the automatic tests' score, so that score can change without anyone grading again. */
 
 import {
   type Choice,
@@ -34,13 +34,13 @@ type StoredPart = Pick<Score, "attempt" | "hundredths" | "hundredths_max" | "ded
 /** How one student's attempt stands before the save. */
 interface PartFacts {
   readonly attempt: number;
-  /** Today's score of its tests, if it has one. */
+  /** The current score of the attempt's automatic tests, if there is one. */
   readonly testScore: number | undefined;
   /** The assignment's points, and any extra credit from the tests. */
   readonly hundredthsMax: number;
   /** The part that was last stored for the student or their group, up to this attempt. */
   readonly groupPart: StoredPart | undefined;
-  /** The same for a member who has points of their own. */
+  /** The part that was last stored for this student, if their points differ from their group's. */
   readonly ownPart: StoredPart | undefined;
 }
 
@@ -84,8 +84,8 @@ function partOf(
     return { start: replacesTests ? total : total - tests, replacesTests, isOwn: kind.isOwn };
   };
 
-  // Points that the grader has left as they were are no new decision, so they stay what they were: final, or on top of the tests.
-  // The sum stops at 0 and at the maximum, so a part on top can't always be calculated from the total.
+  // If the grader didn't change the points, they keep their meaning: final (they replace the tests' score) or added on top of that score.
+  // The total is clamped between 0 and the maximum, so the grader's added part can't always be recovered from it.
   const wasOnTop = (stored: StoredPart) => isOnTop && !stored.replaces_tests;
   // Under a rubric that adds to the tests, only points that couldn't be on top of them stay final.
   const wasFinal = (stored: StoredPart) =>
@@ -105,7 +105,7 @@ function partOf(
   const groupTotal = startOf(grade) + (grade.addsToTests ? tests : 0);
   const isLikeGroup = own === undefined || own === afterDeductions(groupTotal, grade);
   const total = isLikeGroup ? groupTotal : own + deducted;
-  // No score changes a member's 0, or their full points in spite of the group's deductions.
+  // A group member's own points are final, whatever the tests score, if they are 0 or exceed the maximum once deductions are added back.
   const isOwnFinal =
     own === 0
       ? !isLikeGroup || grade.addsToTests || testScore !== undefined

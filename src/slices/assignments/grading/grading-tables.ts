@@ -17,7 +17,7 @@ export const gradingTables = declareTables({
       /** The latest attempt with this file or text when the annotation was made. */
       attempt: integer,
       course_id: text,
-      /** Of the file, or of the text in UTF-8. */
+      /** The hash of the file, or of the text in UTF-8. */
       sha256: text,
       /** It can quote the student. */
       shape: json(AnnotationShape),

@@ -8,6 +8,7 @@ import { anyActivitiesById } from "#slices/activities/api.ts";
 import { textAnswerLengthMax } from "../submissions/submission-schema.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { givenFor, gradeThatCounts } from "./merge-grading.ts";
+import { inDifferentGroups, mergeGroupWork } from "./merge-group-work.ts";
 import { bothSubmitted, mergeWork } from "./merge-work.ts";
 
 type Db = Kysely<AssignmentsTables>;
@@ -19,7 +20,7 @@ export async function mergeInAssignments(
   step: Step<AssignmentsTables>,
   merge: AccountMerge,
 ): Promise<boolean> {
-  return (await mergeDrafts(step, merge)) || mergeWork(step, merge);
+  return (await mergeDrafts(step, merge)) || (await mergeGroupWork(step.tx, merge)) || mergeWork(step, merge);
 }
 
 /** Both texts, one below the other. The student can delete what they don't need. Files move on their own. */
@@ -66,13 +67,13 @@ export function unitedText([older, newer]: readonly [string, string]): string {
 /** Submissions that both accounts have, with their grades. */
 export async function conflictsInAssignments(db: Db, merge: AccountMerge): Promise<MergeConflict[]> {
   const pairs = await bothSubmitted(db, merge, conflictsShownMax);
-  if (pairs.length === 0) return [];
-  const assignments = await anyActivitiesById(
-    db,
-    pairs.map(({ into }) => into.assignment_id),
-  );
-  return gather(pairs, async ({ from, into }) => {
-    const about = assignments.get(into.assignment_id)?.title ?? "";
+  const groupWork = await inDifferentGroups(db, merge, conflictsShownMax);
+  const ids = [...pairs.map(({ into }) => into.assignment_id), ...groupWork.map((each) => each.assignmentId)];
+  if (ids.length === 0) return [];
+  const assignments = await anyActivitiesById(db, ids);
+  const titleOf = (id: string) => assignments.get(id)?.title ?? "";
+  const ofOwnWork = await gather(pairs, async ({ from, into }) => {
+    const about = titleOf(into.assignment_id);
     const work = {
       code: "both_submitted",
       about,
@@ -80,17 +81,21 @@ export async function conflictsInAssignments(db: Db, merge: AccountMerge): Promi
       from: String(from.attempt),
       result: String(into.attempt + from.attempt),
     };
-    const [kept, other] = [await givenFor(db, into), await givenFor(db, from)];
-    if (kept === undefined || other === undefined) return [work];
-    const points = ({ hundredths }: typeof kept) => String(hundredths / 100);
-    const counting = gradeThatCounts(kept, other) ?? kept;
-    const grades = {
-      code: "both_graded",
-      about,
-      into: points(kept),
-      from: points(other),
-      result: points(counting),
-    };
-    return [work, grades];
+    return [work, ...bothGraded(about, await givenFor(db, into), await givenFor(db, from))];
   });
+  return [
+    ...ofOwnWork,
+    ...groupWork.flatMap(({ assignmentId, kept, theirs }) =>
+      bothGraded(titleOf(assignmentId), kept.grade, theirs.grade),
+    ),
+  ];
+}
+
+type Grade = Parameters<typeof gradeThatCounts>[0];
+
+function bothGraded(about: string, kept: Grade, other: Grade): MergeConflict[] {
+  if (kept === undefined || other === undefined) return [];
+  const points = ({ hundredths }: typeof kept) => String(hundredths / 100);
+  const result = points(gradeThatCounts(kept, other) ?? kept);
+  return [{ code: "both_graded", about, into: points(kept), from: points(other), result }];
 }

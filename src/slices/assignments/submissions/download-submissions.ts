@@ -1,5 +1,6 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { lookUp } from "#base/look-up.ts";
 import { exactTime } from "#base/time.ts";
 import { csvText } from "#kernel/csv/csv-text.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -76,7 +77,7 @@ export const downloadSubmissions = operation({
     const found = await descriptionEntries(db, assignment, folderName(descriptionFolder));
     const list: string[][] = [columns];
     for (const { line, studentId } of entries) {
-      const attempt = attempts.get(line.submissionId ?? "");
+      const attempt = lookUp(attempts, line.submissionId);
       if (attempt === undefined) continue;
       const folder = folderName(line.studentName === "" ? line.studentId : line.studentName);
       const fileName = uniqueNames();

@@ -1,5 +1,6 @@
 /** What peer review needs to know about assignments and their submissions. It decides itself who may read them. */
 
+import { lookUp } from "#base/look-up.ts";
 import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { loadVisibility } from "#slices/activities/api.ts";
@@ -99,7 +100,7 @@ export async function loadContributors(
   for (const { id, group_id, student_id, member_id } of rows)
     contributors.set(
       id,
-      (contributors.get(id) ?? new Set(members.get(group_id ?? ""))).add(member_id ?? student_id),
+      (contributors.get(id) ?? new Set(lookUp(members, group_id))).add(member_id ?? student_id),
     );
   return contributors;
 }

@@ -2,6 +2,7 @@
 
 import { type Kysely, type SelectQueryBuilder, sql } from "kysely";
 import { foldText } from "#base/folding.ts";
+import { lookUp } from "#base/look-up.ts";
 import type { Looking } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { evenInView } from "#kernel/access/private-tables.ts";
@@ -397,7 +398,7 @@ async function placed(
     rows.flatMap((row) => row.submissionId ?? []),
   );
   return rows.map((row) => ({
-    line: lineOf({ ...row, hundredths: points.get(row.submissionId ?? "") ?? null }, names, pointsMax),
+    line: lineOf({ ...row, hundredths: lookUp(points, row.submissionId) ?? null }, names, pointsMax),
     studentId: row.studentId,
     place: placeOf(row),
   }));

@@ -136,7 +136,7 @@ export async function takePart(
 }
 
 /** Makes a submission the one that counts for a student, instead of the one that they leave. A grade that they had for it comes back. */
-async function countFor(
+export async function countFor(
   tx: Db,
   { assignmentId, studentId, submissionId }: Pick<CountedWork, "assignmentId" | "studentId" | "submissionId">,
   leftId: string | undefined,

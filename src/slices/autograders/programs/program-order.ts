@@ -27,7 +27,7 @@ export function requireReadable({ path, content }: NamedFile): void {
   }
 }
 
-/** Of several files with one name, the real one is next to the main file or in a project's usual folders, and a copy is elsewhere. */
+/** If several files have one name, the real one is next to the main file or in a project's usual folders, and a copy is elsewhere. */
 function nearestFirst(files: readonly NamedFile[], main: NamedFile): NamedFile[] {
   const usual = new Set(["src", "lib", "include", ...main.path.split("/")]);
   const mainFolder = main.path.slice(0, main.path.lastIndexOf("/") + 1);

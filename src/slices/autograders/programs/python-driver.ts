@@ -4,7 +4,7 @@
  * (https://ipython.readthedocs.io/en/stable/interactive/reference.html). What those print goes to standard error.
  */
 export const pythonDriver = String.raw`import sys
-# The student's files can have the names of these modules. Their folders are first on the path.
+# The student's files could shadow the modules below, so take the student's folders off the front of sys.path during the import.
 own_folders, sys.path[:2] = sys.path[:2], []
 import __future__, ast, builtins, contextlib, importlib.util, inspect, io, json, linecache, os, re, subprocess, traceback, types
 sys.path[:0] = own_folders
@@ -118,7 +118,7 @@ class Shell:
         return next((value for value in reversed(values) if value is not None), None)
 
 def report(error):
-    """Without the lines of this file, which would only confuse."""
+    """Prints the error's traceback without the frames of this driver, which would only confuse the student."""
     shown = traceback.TracebackException.from_exception(error)
     shown.stack[:] = [frame for frame in shown.stack if frame.filename not in (__file__, ast.__file__)]
     sys.stderr.writelines(shown.format())
@@ -147,7 +147,7 @@ class Output(io.TextIOWrapper):
         return super().write(text)
 
 def run_notebook(path):
-    """Jupyter shows what is displayed, and a cell's last value. They only count as output if nothing is printed, or looking at a value would fail a test."""
+    """Jupyter shows what is displayed, and a cell's last value. We print these only if nothing else was, so viewing a value can't fail a test."""
     sys.stdout = output = Output(sys.stdout.buffer, encoding="utf-8")
     shell = open_shell("__main__")
     value = shell.load(path)
@@ -161,7 +161,7 @@ def plain(value):
     return value.tolist() if hasattr(value, "tolist") else value
 
 def call_function(path, call, mark):
-    """The file can also be a program that asks for input. Its functions are still tested if that fails."""
+    """Loads the file and calls one function. If the file also asks for input while it loads, that fails, but the function is still tested."""
     shell = open_shell("submission")
     prompts = []
 
@@ -176,7 +176,7 @@ def call_function(path, call, mark):
 
     def no_input(prompt=""):
         prompts.append(prompt)
-        # A loop that asks again after every error would never end, so the call is made from inside it.
+        # A loop that asks for input again after every error would never end, so after 20 prompts we call the tested function here and exit.
         if len(prompts) > 20: answer()
         raise EOFError("Tests of a function have no input.")
 

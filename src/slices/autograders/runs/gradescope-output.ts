@@ -6,7 +6,7 @@ import { shortened, type TestOutput } from "../stored-values.ts";
 /** For all HTML of one run. A few kilobytes of nested tags can otherwise block the server. */
 const convertMsMax = 250;
 
-/** Of all images of one run, as data URLs. They are stored with its results. */
+/** The limit for all images of one run together, as data URLs. They are stored with its results. */
 const imagesLengthMax = 1_000_000;
 
 /** An image in HTML or in Markdown. */

@@ -40,7 +40,7 @@ const ResultsFile = z.object({
   visibility,
   stdout_visibility: visibility,
   extra_data: z.unknown().optional(),
-  // They are counted first, because checking each is costly.
+  // The number of tests is checked before their contents, because validating each test is costly.
   tests: z
     .array(z.unknown())
     .max(1_000)

@@ -12,7 +12,7 @@ import {
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import { translatable } from "#shared/languages.ts";
 
-/** Of a submission or an autograder, packed or unpacked. */
+/** The size limit of a submission or an autograder, packed or unpacked. */
 export const filesBytesMax = 100_000_000;
 
 export type Stored = Pick<FileReference, "fileName" | "bytes" | "sha256">;

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { batchesOf } from "#base/batches.ts";
+import { lookUp } from "#base/look-up.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { csvText } from "#kernel/csv/csv-text.ts";
 import { TextFile } from "#kernel/files/text-file.ts";
@@ -44,7 +45,7 @@ export const exportResults = operation({
       pointsMax === null ? `${name}: Points` : `${name}: Points out of ${pointsMax}`,
     ]);
     const lines = submissions.map(({ submissionId, name, studentId, hundredths, attempt, ...run }) => {
-      const person = people.get(studentId ?? "");
+      const person = lookUp(people, studentId);
       const cells = tests.flatMap(({ outcomes }) => {
         const { isPassed = null, points = null, failure = null } = outcomes.get(submissionId) ?? {};
         const result = isPassed === null ? null : isPassed ? "passed" : "failed";

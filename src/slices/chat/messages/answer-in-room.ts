@@ -32,7 +32,8 @@ export const answerInRoom = job<Question, Record<string, never>, Answer>({
   async run(run) {
     const asked = await run.read(async (db) => {
       const found = await findQuestion(db, run.input);
-      const asker = found && (await actorOfPerson(db, found.message.author_id ?? ""));
+      const askerId = found?.message.author_id;
+      const asker = askerId ? await actorOfPerson(db, askerId) : null;
       if (found?.message.state !== "shown" || asker?.kind !== "person") return null;
       const question = found.message.text.replaceAll(tutorMention, "").trim();
       return { courseId: found.room.course_id, asker, question: question || "Hello" };

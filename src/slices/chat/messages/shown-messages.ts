@@ -1,5 +1,6 @@
 /** Turns stored messages into what people see. History and the topic both use this. */
 
+import { lookUp } from "#base/look-up.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { evenInView } from "#kernel/access/private-tables.ts";
 import { plainText } from "#shared/text/plain-text.ts";
@@ -50,7 +51,7 @@ export async function shownMessages(
       version: message.version,
       state: message.state,
       author: authorOf(message),
-      isFromStaff: staffRoles.some((role) => role === roles.get(message.author_id ?? "")),
+      isFromStaff: staffRoles.some((role) => role === lookUp(roles, message.author_id)),
       text: isShown ? message.text : "",
       citations: isShown ? (message.citations ?? []) : [],
       files: files.filter((file) => file.message_id === message.id).map(chatFileOf),

@@ -1,4 +1,5 @@
 /** Creates rooms, and names them for the person who is looking. */
+import { lookUp } from "#base/look-up.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { ownIdOf, seesPrivateRows } from "#kernel/access/view.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
@@ -89,7 +90,7 @@ export async function roomNames(
   const nameOf = await namesOf(database, partners.values());
   return (room) => {
     if (room.kind === "direct") return nameOf(partners.get(room.id) ?? "") || "Former member";
-    return room.name || (groups.get(room.group_id ?? "")?.name ?? "Former group");
+    return room.name || (lookUp(groups, room.group_id)?.name ?? "Former group");
   };
 }
 

@@ -1,5 +1,7 @@
 /** Writes quizzes and the question bank as QTI 1.2. Types of questions that it lacks are only in Lyceum's own file. */
+
 import { z } from "zod";
+import { lookUp } from "#base/look-up.ts";
 import type { PortableItem } from "#contributions/portable.ts";
 import { type Content, escaped, fieldTags, tag, xmlDeclaration } from "#engines/xml/tags.ts";
 import { Unconvertible } from "#engines/xml/unconvertible.ts";
@@ -73,7 +75,7 @@ export function writeQuiz({ title, text, settings }: PortableItem, ident: string
   const slots = parts
     .flatMap((part) => part.slots)
     .map(({ itemId, draw, points }, at) => {
-      if (draw === null) return writeQuestion(writing.questions.get(itemId ?? ""), writing, points);
+      if (draw === null) return writeQuestion(lookUp(writing.questions, itemId), writing, points);
       const pool = [...writing.questions.values()].filter((item) => isInPool(questionIn(item), draw.pool));
       const selection = [
         fieldTags({ selection_number: draw.count }),

@@ -13,8 +13,8 @@ const textOrAddress = /\s|^https?:\/\/|\]\(/;
 
 /**
  * Returns a function that gives an item's rows their ids in this course. `checked` has the rows of all items by key,
- * also of those that are refused or that the course already has. `madeHere` are the keys of those that it has without an
- * import, such as a group set of the same name. Their details have other ids, so a row that names one loses it.
+ * including items that are refused or that the course already has. `madeHere` has the keys of items that the course got without an
+ * import, such as a group set of the same name. Their detail rows have different ids, so a reference to such a row is lost.
  */
 export function withNewIds(
   courseId: string,
@@ -57,7 +57,7 @@ export function withNewIds(
 }
 
 /**
- * Its start stays, so that rows keep their order. The rest is a hash, which no one can aim at another row, and which is
+ * The new id starts like the old one, so rows keep their order. The rest is a hash, which no one can make match another row's id, and which is
  * the same in a later import, so that a new material finds the group that came with an earlier one.
  */
 function derivedId(id: string, salt: string): string {

@@ -1,5 +1,6 @@
 /** Applies the lines of an import of members. A line that would now differ from the preview is skipped and reported. */
 
+import { present } from "#base/assert.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
@@ -193,7 +194,11 @@ async function invite(
 }
 
 async function remove(step: ImportStep, row: MemberImportsTable, line: Line): Promise<Applied> {
-  const enrollment = await findEnrollment(step.tx, row.course_id, line.person_id ?? "");
+  const enrollment = await findEnrollment(
+    step.tx,
+    row.course_id,
+    present(line.person_id, "a removal names a person"),
+  );
   if (enrollment === null || enrollment.ended_at !== null || enrollment.role !== "student")
     return changedMeanwhile;
   await endNow(step, enrollment, row.applied_by ?? row.made_by);

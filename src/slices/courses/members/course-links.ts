@@ -14,7 +14,7 @@ import type { CourseLink, CourseLinkState } from "./course-link-schema.ts";
 type Db = Kysely<CoursesTables>;
 
 const secretIdBytes = 18;
-/** Of the 32 derived bytes. 144 bits are impossible to guess, and short enough for a QR code on a wall. */
+/** How many of the 32 derived bytes a token uses. 144 bits are impossible to guess, and short enough for a QR code on a wall. */
 const tokenBytes = 18;
 
 /** The secret of a new link, with its id and hash. */

@@ -1,6 +1,7 @@
 /** Writes enrollments: one row per person and course that can be started, changed, ended and restarted. */
 
 import type { Kysely } from "kysely";
+import { lookUp } from "#base/look-up.ts";
 import type { CourseRole } from "#contributions/membership.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -244,7 +245,7 @@ export async function enrollmentsOf(db: Db, rows: readonly EnrollmentsTable[]): 
   return rows.map((row) => ({
     ...enrollmentOf(row, people.get(row.person_id)),
     sectionIds: [...(sections.get(row.person_id) ?? [])],
-    originLabel: labels.get(row.origin_id ?? "") ?? null,
+    originLabel: lookUp(labels, row.origin_id) ?? null,
   }));
 }
 

@@ -54,7 +54,7 @@ export const portableModulePlaces: PortablePart<CoursesTables, CourseModulesTabl
     const heading = await headingsOf(tx, courseId).where("id", "=", heading_id).executeTakeFirst();
     if (heading === undefined) return;
     const position = (await lastModulePosition(tx, courseId, heading.id)) + 1;
-    // It was added as a draft if its heading hid it. It's only published again if the heading still does.
+    // A module under an unpublished heading was imported as a draft. Restore its `published` flag only if the heading still hides it.
     const isHidden = !heading.published && mayPublish;
     await tx
       .updateTable("course_modules")

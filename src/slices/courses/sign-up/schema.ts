@@ -6,7 +6,7 @@ import { peoplePerCallMax } from "#shared/people-per-call.ts";
 /** How long someone can wait to be admitted. */
 export const joinRequestMs = 7 * dayMs;
 export const waitingPerCourseMax = 1_000;
-/** A lecture hall. One network can't take all of a course's places. */
+/** Enough for a lecture hall on one network, but low enough that one network can't fill the course's whole waiting list. */
 export const waitingPerNetworkMax = 500;
 
 export const codeOrLinkField = z.string().min(1).max(300).meta({

@@ -67,8 +67,9 @@ export const lastPlayed = lastActive({
       .select(({ fn }) => ["person_id", fn.max("active_at").as("at")])
       .where("course_id", "=", courseId)
       .where("person_id", "is not", null)
+      .$narrowType<{ person_id: string }>()
       .groupBy("person_id")
       .execute();
-    return new Map(rows.map((row) => [row.person_id ?? "", Number(row.at)]));
+    return new Map(rows.map((row) => [row.person_id, Number(row.at)]));
   },
 });

@@ -1,19 +1,19 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { allowIf } from "#kernel/declare/policy.ts";
-import { gradesOfRemoval, removeActivity } from "#slices/activities/api.ts";
+import { gradesOfRemoval, trashActivity } from "#slices/activities/api.ts";
 import { manages, teaches } from "#slices/courses/api.ts";
-import { gameDeleted } from "../events.ts";
 import { gameRoom } from "../live/room.ts";
 import { gameRows } from "../policy.ts";
 import { gameIdField } from "../schema.ts";
 import { type GamesTables, job, operation } from "../tables.ts";
 import { dropSomePlayers } from "./players.ts";
 
-/** Players who are still connected are sent away. A job deletes the answers, because there can be very many. */
+/** Players who are still connected are sent away. */
 export const deleteGame = operation({
   name: "games.deleteGame",
-  summary: "Deletes a game with its players, its answers and its column in the gradebook.",
+  summary: "Moves a game to the trash, with its answers and its column in the gradebook.",
+  replacedBy: "activities.deleteActivity",
   kind: "command",
   input: z.strictObject({ gameId: gameIdField }),
   output: z.object({}),
@@ -26,16 +26,7 @@ export const deleteGame = operation({
   ),
   changesGrades: gradesOfRemoval,
   async handle(context) {
-    const {
-      found: { row },
-      tx,
-      emit,
-      enqueue,
-    } = context;
-    await removeActivity(context, row);
-    await dropGame(tx, row.id);
-    await enqueue(dropPlayersJob, { gameId: row.id });
-    emit(gameDeleted, { gameId: row.id, courseId: row.course_id });
+    await trashActivity(context, context.found.row);
     return {};
   },
 });
@@ -46,6 +37,7 @@ export async function dropGame(tx: Kysely<GamesTables>, id: string): Promise<voi
   await gameRoom.reload(tx, id);
 }
 
+/** Only 0.4 started this job. It stays until the release after 0.5, because an updated school can still have one waiting. */
 export const dropPlayersJob = job({
   name: "games.dropPlayers",
   title: "Delete the answers of a game",

@@ -37,7 +37,7 @@ type GameSource = z.output<typeof GameSource>;
 export const sourceRefusals = drawRefusals;
 
 export interface Chosen {
-  /** Of the quiz or the earlier game, or null. */
+  /** The title of the quiz or the earlier game that the questions come from, or null. */
   readonly title: string | null;
   readonly questions: FrozenQuestion[];
   /** The titles of items that a game can't ask. */

@@ -41,7 +41,9 @@ export async function loadResults(
     .where("player.removed", "=", false)
     .groupBy(["player.game_id", "player.person_id", "player.finished_at"])
     .execute();
-  const byKey = new Map(rows.map((row) => [gradeKey(row.game_id, row.person_id ?? ""), row]));
+  const byKey = new Map(
+    rows.map((row) => [gradeKey(row.game_id, present(row.person_id, "guests weren't asked for")), row]),
+  );
   return (game, personId) => {
     const row = byKey.get(gradeKey(game.id, personId));
     return (
@@ -68,7 +70,7 @@ export const gameFacts: FactSource = async (database, activity, personIds) => {
     .execute();
   // Staff who try a game have no grade in it, and haven't started it for the class.
   const staff = await courseStaff(database, activity.course_id);
-  const students = players.filter(({ person_id }) => !staff.includes(person_id ?? ""));
+  const students = players.filter(({ person_id }) => !staff.some((id) => id === person_id));
   return students.map(({ person_id }) => {
     const personId = present(person_id, "guests weren't asked for");
     const result = resultOf(game, personId);

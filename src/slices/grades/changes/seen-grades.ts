@@ -3,9 +3,10 @@
 import type { Looking } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { JobForecast } from "#kernel/contributions/grade-changes.ts";
+import type { CourseGrade } from "#shared/grade-totals/schema.ts";
 import type { Standing } from "#slices/activities/api.ts";
 import { loadBook, loadLines } from "../gradebook.ts";
-import type { CourseGrade, GradeColumn } from "../schema.ts";
+import type { GradeColumn } from "../schema.ts";
 import type { GradesTables } from "../tables.ts";
 
 export interface SeenQuestion {

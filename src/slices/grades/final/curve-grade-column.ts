@@ -1,9 +1,10 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
+import { GradeCurve } from "#shared/grade-totals/schema.ts";
 import { courseIdField, managesCourse } from "#slices/courses/api.ts";
 import { columnUpdated } from "../events.ts";
 import { loadBook, requireColumn } from "../gradebook.ts";
-import { columnIdField, GradeCurve } from "../schema.ts";
+import { columnIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 
 const factorMax = 10;

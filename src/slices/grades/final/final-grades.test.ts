@@ -1,6 +1,7 @@
 /** From a gradebook to the registrar's file: curves, overrides, the record, and what changes afterward. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { CourseGrade, GradeCell, GradeTotal } from "#shared/grade-totals/schema.ts";
 import { buildGrade, buildSubmission } from "#slices/assignments/fixtures.ts";
 import { assignmentsSlice } from "#slices/assignments/slice.ts";
 import { setting } from "#slices/assignments/testing.ts";
@@ -8,7 +9,7 @@ import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
 import { materialsSlice } from "#slices/materials/slice.ts";
 import { observersSlice } from "#slices/observers/slice.ts";
-import type { CourseGrade, GradeCell, GradeColumn, GradeTotal } from "../schema.ts";
+import type { GradeColumn } from "../schema.ts";
 import { gradesSlice } from "../slice.ts";
 import type { Finding } from "./finding-schema.ts";
 

@@ -2,8 +2,9 @@
 import { median, sum } from "simple-statistics";
 import { present } from "#base/assert.ts";
 import { countedPoints, filteredPath, hasState } from "#shared/grade-totals/cell-states.ts";
+import type { GradeCell } from "#shared/grade-totals/schema.ts";
 import { originalIdOf } from "#slices/activities/api.ts";
-import type { GradeCell, GradeColumn, GradingScheme } from "../schema.ts";
+import type { GradeColumn, GradingScheme } from "../schema.ts";
 import { type Finding, type FindingKind, finding, type NamedStudent } from "./finding-schema.ts";
 import { unusualGrades } from "./unusual-grades.ts";
 

@@ -1,7 +1,8 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { GradeCell, GradeTotal } from "#shared/grade-totals/schema.ts";
 import { courseIdField, managesCourse } from "#slices/courses/api.ts";
-import { GradeCell, GradeColumn, GradeTotal, GradingScheme, studentIdField } from "../schema.ts";
+import { GradeColumn, GradingScheme, studentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { recordIdField, requireRecord } from "./records.ts";
 

@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { pathField } from "#contributions/subject.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
+import { CourseGrade } from "#shared/grade-totals/schema.ts";
 import { waitingRegradeRequests } from "#slices/activities/api.ts";
 import { courseIdField, managesCourse, PersonName, studentIdsOf } from "#slices/courses/api.ts";
 import { namesOf } from "#slices/identity/api.ts";
-import { CourseGrade } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { recordFinalGrades } from "./finalize-grades.ts";
 import { gradeIn, overridesOf } from "./overrides.ts";

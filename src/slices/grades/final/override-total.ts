@@ -1,9 +1,10 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
+import { percentField } from "#shared/grade-totals/schema.ts";
 import { changedBy, courseIdField, managesCourse } from "#slices/courses/api.ts";
 import { totalOverridden } from "../events.ts";
-import { percentField, reasonLengthMax, studentIdField } from "../schema.ts";
+import { reasonLengthMax, studentIdField } from "../schema.ts";
 import { requireStudent } from "../students.ts";
 import { operation } from "../tables.ts";
 

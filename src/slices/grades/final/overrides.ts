@@ -1,6 +1,6 @@
 /** Course grades that an instructor has set instead of the calculated ones. */
 import type { Kysely } from "kysely";
-import type { CourseGrade } from "../schema.ts";
+import type { CourseGrade } from "#shared/grade-totals/schema.ts";
 import type { GradesTables } from "../tables.ts";
 
 /** The overrides of these students, by student. */

@@ -2,8 +2,8 @@
 
 import type { Kysely } from "kysely";
 import { Refusal } from "#kernel/declare/errors.ts";
+import type { CourseGrade } from "#shared/grade-totals/schema.ts";
 import { idField } from "#slices/courses/api.ts";
-import type { CourseGrade } from "../schema.ts";
 import type { GradesTables } from "../tables.ts";
 import { gradeIn } from "./overrides.ts";
 
@@ -31,7 +31,7 @@ export async function requireRecord(
 ) {
   const record = await completeRecords(db, courseId)
     .select(["scheme", "grade_columns"])
-    .$if(recordId !== undefined, (one) => one.where("id", "=", recordId ?? ""))
+    .$call((all) => (recordId === undefined ? all : all.where("id", "=", recordId)))
     .limit(1)
     .executeTakeFirst();
   if (record === undefined)

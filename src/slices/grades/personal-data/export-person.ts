@@ -2,10 +2,10 @@
 
 import { gather } from "#kernel/contributions/point.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
+import type { GradeCell } from "#shared/grade-totals/schema.ts";
 import { withActivities } from "#slices/activities/api.ts";
 import { gradeIn } from "../final/overrides.ts";
 import { gradesOfStudent } from "../get-student-grades.ts";
-import type { GradeCell } from "../schema.ts";
 import type { GradesTables } from "../tables.ts";
 
 /** Hidden columns are for instructors only. */

@@ -39,7 +39,7 @@ export function unansweredRequests(
     .execute();
 }
 
-/** A request as a kind's `openRegradeRequests` lists it. `path` is the page where it's answered. */
+/** Converts a request to the form in which each kind of activity returns it from `openRegradeRequests`. `path` is the page where it's answered. */
 export function queuedRequest(row: RegradeRequestRow, path: string) {
   return { activityId: row.activity_id, studentId: row.student_id, openedAt: row.opened_at, path };
 }

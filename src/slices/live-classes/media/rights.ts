@@ -12,7 +12,7 @@ import type { AttendanceRow, LiveClassesTables, StageRow } from "../tables.ts";
 export interface MediaRights {
   /** The name of the class's room on the media server. */
   readonly room: string;
-  /** Of the people who may be in it, by their id. */
+  /** What each person who may be in the call can send, by their id. */
   readonly sources: ReadonlyMap<string, readonly MediaSource[]>;
   readonly attendance: ReadonlyMap<string, AttendanceRow>;
 }

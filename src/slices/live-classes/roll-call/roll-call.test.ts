@@ -38,7 +38,7 @@ eachCourse("roll call", [materialsSlice, moderationSlice, chatSlice, liveClasses
         await call("live-classes.endClass", { classId }, as);
         await school.kernel.settle();
       },
-      /** Of the student and the classmate. Undefined if they aren't listed. */
+      /** The statuses of the student and the classmate. Undefined if they aren't listed. */
       async statuses(as?: Persona) {
         const { items } = await call<{ items: JsonObject[] }>("live-classes.listAttendance", { classId }, as);
         return [people.student, people.classmate].map(

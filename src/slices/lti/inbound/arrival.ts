@@ -19,7 +19,7 @@ export const cameByLaunch = signedInPolicy<{ readonly launchId: string }, Incomi
   "came by this launch within the last hour",
   async ({ actor, input, database, now }) => {
     const found = await loadIncoming(tablesOf<LtiTables>(database), input.launchId);
-    const isOwn = found !== null && isPerson(actor, found.launch.person_id ?? "");
+    const isOwn = found !== null && isPerson(actor, found.launch.person_id);
     const decision: Decision<Incoming> =
       isOwn && now < found.launch.created_at + choosingMs ? { ...allow, found } : denyNotFound("launch");
     return withFact(decision, "launch", input.launchId, { exists: found !== null, own: isOwn });

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { lookUp } from "#base/look-up.ts";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { denyNotFound, hasRole, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
@@ -59,7 +60,7 @@ export const listLaunches = operation({
         state: row.state,
         problem: row.problem,
         personName: row.person_id === null ? null : nameOf(row.person_id),
-        courseTitle: courses.get(row.course_id ?? "")?.title ?? null,
+        courseTitle: lookUp(courses, row.course_id)?.title ?? null,
       })),
     };
   },

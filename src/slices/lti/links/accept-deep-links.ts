@@ -68,7 +68,7 @@ export const acceptDeepLinks = operation({
     const claims = await peekAt(jwt);
     const launchId = z.uuid().safeParse(claims?.[claim.data]).data ?? "";
     const launch = await read((db) => findLaunch(db, launchId, "outgoing"));
-    const tool = await read((db) => findEnabledTool(db, launch?.registration_id ?? ""));
+    const tool = launch && (await read((db) => findEnabledTool(db, launch.registration_id)));
     if (!isWaiting(launch, now) || tool === undefined) throw notWaiting();
     const found = { launchId, tool, response: claims };
     try {

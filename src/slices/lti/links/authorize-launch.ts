@@ -61,7 +61,7 @@ export const authorizeLaunch = operation({
     if (launch.state !== "started" || launch.created_at + launchMs <= now)
       throw invalidMessage("This launch was already used, or has expired.");
     const tool = await findEnabledTool(tx, launch.registration_id);
-    const [link] = await linkRows.byIds(tx, [launch.link_id ?? ""]);
+    const [link] = launch.link_id === null ? [] : await linkRows.byIds(tx, [launch.link_id]);
     if (tool === undefined || (launch.link_id !== null && link === undefined))
       throw invalidMessage("This tool is no longer available.");
 

@@ -32,9 +32,12 @@ export function identityClaims(
 /** The claims of the ID token, except the nonce and the times. */
 export async function launchClaims(db: Kysely<LtiTables>, outgoing: OutgoingLaunch): Promise<JsonObject> {
   const { issuer, launch, tool, link } = outgoing;
-  const course = await courseName(db, launch.course_id ?? "");
+  const course = await courseName(db, present(launch.course_id, "an outgoing launch has a course"));
   const { courseId } = course;
-  const person = present(await personById(db, launch.person_id ?? ""), "the person is signed in");
+  const person = present(
+    await personById(db, present(launch.person_id, "an outgoing launch has a person")),
+    "the person is signed in",
+  );
   const role = await roleOf(db, courseId, person.id);
   const identity = identityClaims(tool, person, await hasConsent(db, directory, person.id));
   const variables = new Map([

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
-import { gradesOfActivity, moveToTrash, setDeleted, withActivities } from "#slices/activities/api.ts";
+import { gradesOfActivity, moveToTrash, restoreFromTrash, withActivities } from "#slices/activities/api.ts";
 import { courseRow, idField, onlyStaff, versionField } from "#slices/courses/api.ts";
 import { titleLengthMax } from "../schema.ts";
 import type { LtiTables } from "../tables.ts";
@@ -42,7 +42,7 @@ export const updateToolLink = operation({
       published: isPublished,
     });
     if (isRemoved && row.deleted_at === null) await moveToTrash(context, row);
-    if (!isRemoved && row.deleted_at !== null) await setDeleted(tx, row, null);
+    if (!isRemoved && row.deleted_at !== null) await restoreFromTrash(tx, row, context.now);
     return { version };
   },
 });

@@ -84,7 +84,7 @@ export const saveLineItem = operation({
       const row = await requireLineItem(tx, { ...input, lineItemId });
       return lineItemOfRow(await saveActivity(context, row, lineItemColumns(item), "lti_line_items"));
     }
-    const [link] = await linkRows.byIds(tx, [item.resourceLinkId ?? ""]);
+    const [link] = item.resourceLinkId ? await linkRows.byIds(tx, [item.resourceLinkId]) : [];
     if (item.resourceLinkId && (link?.course_id !== courseId || link.tool_id !== toolId))
       throw invalidField("resourceLinkId", "This tool has no such link in this course.");
     return lineItemOfRow(await insertLineItem(context, { course_id: courseId, tool_id: toolId }, item));

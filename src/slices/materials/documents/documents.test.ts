@@ -27,7 +27,7 @@ interface Document {
 
 const file = fileURLToPath(import.meta.resolve("../../../app/demo/content/sky/05-writing-your-report.docx"));
 const damaged = await wordDocument(null);
-/** Of a read whose answer is pending. */
+/** How long a read first waits while its answer is pending. */
 const firstPauseMs = 100;
 
 eachCourse("office documents", [materialsSlice], (built) => {

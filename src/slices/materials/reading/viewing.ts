@@ -252,7 +252,7 @@ async function loadRequiredWork(
 ): Promise<Pick<ReaderFacts, "submittedIds" | "othersIds" | "overIds">> {
   const overIds = new Set<string>();
   if (courseIds.length === 0) return { submittedIds: new Set(), othersIds: new Set(), overIds };
-  const submittedIds = new Set(await submittedActivityIds(db, courseIds, personId ?? ""));
+  const submittedIds = new Set(personId === null ? [] : await submittedActivityIds(db, courseIds, personId));
   if (isForGraders)
     for (const row of await allActivitiesIn(db, courseIds)) if (row.hides_names) submittedIds.delete(row.id);
   const work = after.filter(({ kind }) => kind !== "material");

@@ -42,7 +42,7 @@ const foundBoxesMax = 1_200;
 /** The name of a blank page's picture. `at` counts from 0. */
 export const blankPictureName = (at: number) => `page-${at + 1}`;
 
-/** Ends the wait, and returns the exam if it was still waiting for this job. */
+/** If this is still the exam's current job, clears the job's token and upload, saves any failure and returns the exam. Otherwise returns null. */
 async function endWait(step: Writing, { examId, token }: Order, failure: string): Promise<ExamRow | null> {
   const exam = await examById(step.tx, examId);
   if (exam?.job_token !== token) return null;
@@ -76,7 +76,7 @@ export const readBlank = job<Order, Read | { failure: string }>({
           failure: translatable("The pages must be between A5 and A3 in size. Export the exam again."),
         };
       const file = await readStrips({ ...source, onPicture: async () => {} }, "application/pdf");
-      // The room for an answer lies between lines of text, even if it's ruled or framed.
+      // Keep only strips with text, so that ruled lines and frames count as part of the answer space between two lines of text.
       const strips = file.strips.filter(({ text, isRunningHead }) => text !== "" && !isRunningHead);
       const pages = placePages(measured);
       const found_boxes = measured

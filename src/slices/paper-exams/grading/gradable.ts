@@ -115,7 +115,7 @@ export async function gradableQuestion(
       // The person viewing the course as this student may be grading their paper.
       if (found === undefined || (exam.hides_names && isLookedAs(actor))) return null;
       const { answer, paper, edition } = found;
-      if (!isPerson(actor, paper.student_id ?? "") || !isReturned(exam, paper)) return null;
+      if (!isPerson(actor, paper.student_id) || !isReturned(exam, paper)) return null;
       const score = await scoreOfAnswer(db, placeOf(answer));
       const grade = givenIn(score);
       return grade && { ...grade, edition, by: score?.graded_by ?? "" };

@@ -74,7 +74,7 @@ async function nextPages(db: Db, { examId, stackId, paperIds }: Order) {
     .where("exam_id", "=", examId)
     .where("state", "=", "placed")
     .where("cut_for", "!=", exam.layout)
-    .$if(stackId !== null, (some) => some.where("stack_id", "=", stackId ?? ""))
+    .$call((all) => (stackId === null ? all : all.where("stack_id", "=", stackId)))
     .$if(paperIds.length > 0, (some) => some.where("paper_id", "in", paperIds));
   const pages = await waiting.selectAll().orderBy("paper_id").orderBy("id").limit(pagesPerProcess).execute();
   const { left } = await waiting.select(({ fn }) => fn.countAll().as("left")).executeTakeFirstOrThrow();

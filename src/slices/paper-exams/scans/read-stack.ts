@@ -238,11 +238,12 @@ export const sortStackJob = job<Order, Record<string, never>>({
         .where("state", "in", ["unsorted", "blank"])
         .where("paper_id", "is", null);
     const pages = await read((db) => unsorted(db).orderBy("position").execute());
-    const exam = await read((db) => examById(db, pages[0]?.exam_id ?? ""));
+    const [first] = pages;
+    const exam = first && (await read((db) => examById(db, first.exam_id)));
     if (exam === undefined) return {};
     const sorted = sortStack(pages, exam.pages.length).map((place, at) => ({
       place,
-      id: pages[at]?.id ?? "",
+      id: present(pages[at], "each page has a place").id,
     }));
     for (const group of Map.groupBy(sorted, ({ place }) => JSON.stringify(place.paper)).values()) {
       let paperNumber: number | null = null;

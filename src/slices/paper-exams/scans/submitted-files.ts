@@ -35,7 +35,7 @@ export async function prepareForGrading(step: Writing, { id, course_id, exam_id 
 
 /** For a submitted file whose reading has ended. The time of submission stays, even if it has failed. */
 export async function completeSubmission(step: Writing, stack: StackRow): Promise<void> {
-  const paper = await paperById(step.tx, stack.paper_id ?? "");
+  const paper = stack.paper_id === null ? undefined : await paperById(step.tx, stack.paper_id);
   if (paper === undefined) return;
   await placeRest(step, paper, stack);
   if (stack.failure !== "" && paper.student_id !== null)

@@ -7,6 +7,7 @@ import {
   gradesIn,
   newActivity,
   recordAllFacts,
+  restoreFromTrash,
   saveCategory,
   withActivities,
 } from "#slices/activities/api.ts";
@@ -103,6 +104,7 @@ export const setReviewRound = operation({
     if (settings.due_after_ms !== known.due_after_ms) await recordAllFacts(tx, known.id);
     // An assignment has one round, so setting it up again takes it out of the trash.
     if (known.deleted_at === null) await roundRows.requireVersion(tx, known, input.version);
+    else await restoreFromTrash(tx, known, now);
     if (settings.anonymous !== known.anonymous && (await hasStartedReviews(tx, known.id)))
       throw invalidField(
         "anonymous",

@@ -14,7 +14,7 @@ import type { PracticeExtractsTable, PracticeTables } from "../tables.ts";
 export interface Extract
   extends Pick<PracticeExtractsTable, "id" | "kind" | "prompt" | "heading" | "place" | "status"> {
   readonly termId: string;
-  /** Of its topic, or empty. */
+  /** The skill of its topic, or empty. */
   readonly skillId: string;
   readonly materialId: string;
   readonly materialTitle: string;

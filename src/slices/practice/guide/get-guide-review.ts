@@ -1,5 +1,6 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { lookUp } from "#base/look-up.ts";
 import { evenInView } from "#kernel/access/private-tables.ts";
 import { isCourseStaff } from "#slices/courses/api.ts";
 import { listMaterialOutline } from "#slices/materials/api.ts";
@@ -163,7 +164,7 @@ async function reportsIn(
     .filter((row) => extracts.has(row.id) || items.has(row.id))
     .slice(0, reportsMax)) {
     const extract = extracts.get(id);
-    const card = extracts.get(extract?.termId ?? "");
+    const card = lookUp(extracts, extract?.termId);
     reports.push({
       subjectId: id,
       students: Number(students),

@@ -51,7 +51,7 @@ export const indexedTerms = searchable({
     const rows = await writtenTerms(database)
       .select(["course_id", "id"])
       .where((row) => row(row.refTuple("course_id", "id"), ">", row.tuple(last.course_id, last.id)))
-      .$if(courseId !== undefined, (query) => query.where("course_id", "=", courseId ?? ""))
+      .$call((all) => (courseId === undefined ? all : all.where("course_id", "=", courseId)))
       .orderBy("course_id")
       .orderBy("id")
       .limit(limit)

@@ -32,7 +32,7 @@ export interface Attending extends Omit<Practicing, "courseId"> {
 
 export interface Question {
   readonly id: string;
-  /** Of an item of the bank. Null for an extract. */
+  /** The version, if it's an item of the question bank. Null for an extract. */
   readonly version: number | null;
   readonly extract: Extract | null;
 }

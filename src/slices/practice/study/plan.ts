@@ -19,7 +19,7 @@ export const StudyTask = z
 export type StudyTask = z.output<typeof StudyTask>;
 
 export interface Task extends StudyTask {
-  /** Of the problem, or of the topic. Empty for the whole course. */
+  /** The id of the problem or the topic. Empty for the whole course. */
   readonly subjectId: string;
   readonly moduleId: string;
   /** When it was done, in milliseconds UTC. 0 if it wasn't. */

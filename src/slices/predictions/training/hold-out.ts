@@ -10,7 +10,7 @@ export interface Split {
 }
 
 const heldOutShare = 0.2;
-/** Of each outcome, in each part. */
+/** Each part of the data needs at least this many students with each outcome. */
 const outcomesMin = 10;
 
 /** The split, or why there can't be one. If time can't separate the examples, as in a first term, students do. */

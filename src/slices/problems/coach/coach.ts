@@ -20,7 +20,7 @@ export interface CoachRequest {
   readonly part: Pick<Part, "text" | "solutionText" | "answer">;
   readonly work: string;
   readonly earlier: readonly Readonly<Record<"work" | "reply", string>>[];
-  /** Of the problem and its solution, and then the student's photo. */
+  /** The pictures of the problem and its solution, and then the student's photo. */
   readonly images: readonly ChatImage[];
   readonly signal: AbortSignal;
 }

@@ -6,7 +6,7 @@ interface Before {
   readonly marks: readonly Mark[];
   /** The instructor is correcting the problem that has this mark, so that one may change. */
   readonly example: Mark | undefined;
-  /** Of the marks of the problems that students have. */
+  /** The ids of the marks that begin the problems that students already have. */
   readonly confirmedIds: readonly number[];
 }
 

@@ -1,12 +1,12 @@
-/** How a sheet begins its problems, parts and solutions. It's learned from marks, so each sheet teaches the next. Pure. */
+/** Pure functions that learn from a sheet's marks how its problems, parts and solutions begin, so that this can be applied to later sheets. */
 import { contentOf, isBlank, type Span } from "#shared/sheets/spans.ts";
 import { joinedLooks, type Looks, looksOf } from "./looks.ts";
 import { type Mark, nearestStripOf, type SheetFiles, spansIn } from "./marks.ts";
 import { beginningOf, type Opening, openingOf } from "./openings.ts";
 
 /**
- * An `announcement` comes right after what it solves, as "Solution:" does. A `solution` stands elsewhere, and a
- * `partSolution` inside one.
+ * An `announcement` comes right after what it solves, as "Solution:" does. A `solution` is printed apart from its problem, and a
+ * `partSolution` is the solution of one part, inside such a solution.
  */
 export type Convention = "problem" | "part" | "announcement" | "solution" | "partSolution";
 export type Conventions = Partial<Readonly<Record<Convention, Opening> & { looks: Looks }>>;
@@ -14,7 +14,7 @@ export type Conventions = Partial<Readonly<Record<Convention, Opening> & { looks
 /** More marks of one kind wouldn't change which opening is the usual one. */
 const examplesMax = 8;
 
-/** What one mark shows. Null if other lines don't begin like it. */
+/** The convention that one mark is an example of, and how its line begins. Null if the mark gives no pattern for finding similar lines. */
 export function lessonOf(
   mark: Mark,
   marks: readonly Mark[],
@@ -60,7 +60,7 @@ export function solutionsUnderProblems(marks: readonly Mark[], files: SheetFiles
   });
 }
 
-/** How solutions differ from their questions. The instructor's examples count alone. Otherwise, most solutions must agree. */
+/** How solutions look different from questions. If the instructor marked any, only those count. Otherwise, most must show a difference. */
 function usualLooks(marks: readonly Mark[], files: SheetFiles): Looks | null {
   const { strips } = files.problems;
   const spans = spansIn(marks, files).filter(({ kind }) => kind === "problem" || kind === "part");
@@ -103,7 +103,7 @@ export function conventionsOf(marks: readonly Mark[], files: SheetFiles): Conven
   const usual = [...series.values()]
     .filter((alike) =>
       alike.some(({ convention, opening, isOwn }) =>
-        // Every solution begins with a line, and many look alike by chance.
+        // Uncolored lines often look alike by chance, so an opening that is known only by its look needs more evidence.
         opening.by === "look" && !opening.example.hue
           ? alike.length > 1 && (isOwn || convention === "problem")
           : alike.length > 1 || isOwn,

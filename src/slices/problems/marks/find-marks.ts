@@ -24,7 +24,7 @@ export interface Known {
   readonly removed?: readonly Removed[] | undefined;
   /** New marks get higher ids. */
   readonly lastId?: number;
-  /** Of the course's earlier sheets. */
+  /** The conventions that the course's earlier sheets follow. */
   readonly conventions?: Conventions;
   /** For a new file with solutions, which leaves the marks of the other file as they are. */
   readonly only?: "solutions" | undefined;

@@ -14,7 +14,7 @@ export type CutProblem = Pick<
   "mark_id" | "label" | "text" | "statement" | "parts" | "part_count" | "picture_texts"
 >;
 
-/** Of the texts that are only compared, or given to a model. */
+/** The length limits of the texts that are only compared, or given to a model. */
 const textCharactersMax = { problem: 1_500, part: 6_000 };
 const descriptionCharactersMax = 5_000;
 
@@ -27,7 +27,7 @@ export function cutProblems(
   const spans = spansIn(marks, files);
   const figures = marks.filter(({ kind }) => kind === "figure");
   const texts = createTexts(written, { spans, figures, files });
-  /** Of the problem that is being made. */
+  /** The texts for the pictures of the problem that is being made. */
   let pictureTexts: PictureText[] = [];
 
   function runOf(span: Span<Mark>): Run {

@@ -110,7 +110,7 @@ export const saveSheet = operation({
       is_released: isReleased,
       last_mark_id: lastMarkIdOf(row),
       removed_marks: input.removed ?? row.removed_marks,
-      // Students work on these now, so no proposal may replace them.
+      // Students will work on confirmed problems and parts, so their marks stop being proposals, which a later proposal could replace.
       marks: marks.map((mark) =>
         isConfirmed && (mark.kind === "problem" || mark.kind === "part")
           ? { ...mark, isProposed: false }
@@ -138,7 +138,7 @@ function corrected(texts: readonly SheetText[], corrections: readonly SheetText[
   return all;
 }
 
-/** What a draft may still have. */
+/** Returns why the sheet can't be confirmed yet, or null if it can. A draft may be saved with these faults. */
 function whyUnready(marks: readonly Mark[], row: ProblemSheetsTable, room: number): string | null {
   const spans = spansOf(marks, stripCountsOf(row));
   const outline = outlineOf(spans);
@@ -167,7 +167,7 @@ function whyUnready(marks: readonly Mark[], row: ProblemSheetsTable, room: numbe
     : null;
 }
 
-/** Students' work on its problems stays, and is back with the sheet. */
+/** Removing a sheet keeps students' work on its problems. The work appears again when the sheet is restored. */
 export const setSheetRemoved = operation({
   name: "problems.setSheetRemoved",
   summary: "Takes a sheet and its problems away from students, or brings it back.",

@@ -36,12 +36,17 @@ export function dueAtOf({ finished_at, parts }: Attempt): number | null {
     : finished_at + (worst === 0 ? 1 : 2) * dayMs - breakMsMin;
 }
 
-export function stateOf(attempt: Attempt | undefined, now: Time): ProblemState {
-  if (attempt === undefined) return "new";
-  if (attempt.finished_at === null) return "started";
+function isDue(attempt: Attempt, now: Time): boolean {
   const dueAt = dueAtOf(attempt);
-  if (dueAt === null) return "solved";
-  return hasCome(dueAt, now) ? "due" : "missed";
+  return dueAt !== null && hasCome(dueAt, now);
+}
+
+/** `partCount` is the problem's number of parts today, because an instructor can add one after a student has solved it. */
+export function stateOf(attempt: Attempt | undefined, partCount: number, now: Time): ProblemState {
+  if (attempt === undefined) return "new";
+  if (isDue(attempt, now)) return "due";
+  if (attempt.finished_at === null || attempt.parts.length < partCount) return "started";
+  return dueAtOf(attempt) === null ? "solved" : "missed";
 }
 
 /** The empty attempt that follows `latest`. */
@@ -59,7 +64,7 @@ export function nextAttempt(key: AttemptKey, latest: Attempt | undefined, now: n
 
 /** Their work on the problem as it's shown now. One that is due begins empty. */
 export function shownWork(latest: Attempt | undefined, now: Time): readonly PartWork[] {
-  return stateOf(latest, now) === "due" ? [] : (latest?.parts ?? []);
+  return latest === undefined || isDue(latest, now) ? [] : latest.parts;
 }
 
 const untouched = {
@@ -96,8 +101,7 @@ export async function changePart(
   if (part === undefined)
     throw new Refusal("not_found", "Your instructor has changed this problem. Reload the page.");
   const latest = await latestAttempt(tx, key);
-  const attempt =
-    latest === undefined || stateOf(latest, now) === "due" ? nextAttempt(key, latest, now) : latest;
+  const attempt = latest === undefined || isDue(latest, now) ? nextAttempt(key, latest, now) : latest;
   const before = workOn(attempt.parts, partId);
   const after = { ...before, ...change(before, part) };
   if (before.credit === null && after.credit !== null) {

@@ -105,7 +105,7 @@ export const getProblem = operation({
       label: row.label,
       statement: row.statement,
       parts,
-      state: stateOf(latest, now),
+      state: stateOf(latest, row.part_count, now),
       dueAt: latest === undefined ? null : dueAtOf(latest),
       nextProblemId: next?.sheet.id === sheet.id ? next.id : null,
       images: await picturesOf(db, sheet, imageIds),

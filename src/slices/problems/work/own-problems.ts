@@ -20,7 +20,7 @@ export interface OwnProblem extends z.output<typeof ListedProblem> {
   /** Empty if it fits no skill. */
   readonly skillId: string;
   readonly sheetId: string;
-  /** Of its sheet. */
+  /** The module of its sheet. */
   readonly moduleId: string;
   /** When they last finished it, in milliseconds UTC. Null while it's new or started. */
   readonly finishedAt: number | null;
@@ -63,7 +63,7 @@ export async function problemsOfPerson(asking: Asking, courseId: string): Promis
     label: problem.label,
     excerpt: excerptOfProblem(problem),
     parts: problem.part_count,
-    state: stateOf(latest.get(problem.id), now),
+    state: stateOf(latest.get(problem.id), problem.part_count, now),
     skillId: skills.get(problem.id) ?? "",
     sheetId: problem.sheet.id,
     moduleId: problem.sheet.module_id,

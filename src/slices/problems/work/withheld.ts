@@ -1,6 +1,7 @@
 /** What the problems of a course wait for: the work that asks them, and the materials that their sheets were made from. */
 
 import { LRUCache } from "lru-cache";
+import { lookUp } from "#base/look-up.ts";
 import { hasCome } from "#base/time.ts";
 import type { Asking, School } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
@@ -133,7 +134,7 @@ export async function withWaits<Problem extends Listed>(
   return problems.map((problem) => {
     const { activity_id, material_ids, is_released } = problem.sheet;
     const waits = [
-      ...(chosen.get(activity_id ?? "") ?? []),
+      ...(lookUp(chosen, activity_id) ?? []),
       ...found.flatMap((work) => (work.asked.has(problem) ? work.waits : [])),
       ...closedAmong({ ids: material_ids ?? [], hashes: hashesOf(problem) }).map(
         ({ isDeleted, ...material }): SheetWait => ({

@@ -6,7 +6,7 @@ import { formulasOf } from "./match-number.ts";
 import type { ItemParameter } from "./parts.ts";
 import { sampleSeeds, valuesOf, withMarkers } from "./variant.ts";
 
-/** Of all formulas of an item together, where even the shortest counts as 20. Keeps twenty variants quick. */
+/** The limit for all formulas of an item together. Even the shortest counts as 20 characters. This keeps twenty variants quick. */
 const formulaCharactersMax = 3_000;
 
 function parameterProblem(

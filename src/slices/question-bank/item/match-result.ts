@@ -1,4 +1,4 @@
-/** Checks a final answer in Study, whose key is one line of text: words, a quantity or mathematics. */
+/** Checks a student's final answer on the Study page against the answer key, which is one line of words, a quantity or mathematics. */
 import { foldText } from "#base/folding.ts";
 import { translatable } from "#shared/languages.ts";
 import { readMath } from "#shared/math/read.ts";
@@ -49,7 +49,7 @@ export function matchResult(problem: Problem, typed: string, language?: string):
   return { ...(tight(problem.key) === tight(typed) ? right : unchecked), reading: "" };
 }
 
-/** What the student's field needs in order to read an answer as `matchResult` does. It tells neither value nor unit. */
+/** What the student's field needs in order to read an answer as `matchResult` does. It doesn't reveal the key's value or unit. */
 export function resultField(problem: Problem) {
   const { kind } = readResultKey(problem.key);
   return {
@@ -59,10 +59,10 @@ export function resultField(problem: Problem) {
   };
 }
 
-/** Words are compared as they are, because "no" and "on" are equal as products. But `mgh` may be a product. */
+/** Compares words as text, because as mathematics "no" (n·o) would equal "on". A key like `mgh` may be a product, so that is tried next. */
 function matchWords(attempt: Attempt): Verdict {
   const [key, typed] = [foldText(attempt.key), foldText(attempt.typed)];
-  // Co isn't CO, and mgh isn't Mgh. But a phone turns "no" into "No".
+  // Case matters in symbols (Co and CO, mgh and Mgh), but not in ordinary words, because a phone turns "no" into "No".
   const mayBeSymbols =
     /^[A-Z][a-zA-Z]$|^[^aeiouy]{2,4}$/.test(attempt.key) && attempt.typed !== attempt.key.toLowerCase();
   if (tight(key) === tight(typed))
@@ -71,7 +71,7 @@ function matchWords(attempt: Attempt): Verdict {
   return key.includes(" ") || typed.split(/\P{L}/u).includes(key) ? unchecked : wrong;
 }
 
-/** Whether the problem has each letter of the unit on its own, and not after a number. */
+/** Whether the unit could be variables instead: each of its letters appears alone in the problem's text, and not after a number. */
 function isVariableIn(text: string, unitName: string): boolean {
   const letters = unitName.match(/[a-z]/gi) ?? [];
   const alone = new Set(plainQuantity(text).match(loneLetter));
@@ -96,7 +96,7 @@ function matchMeasured({ quantity: key, isUnitFixed }: KeyOf<"quantity">, attemp
     if (unitName !== "") return verdict;
     if (key.unit?.dimension === "" && !isUnitFixed)
       return isRight(verdict) ? verdict : compare(wanted, 1 / key.unit.size);
-    // Another number may be right in another unit.
+    // The student gave no unit. A number that doesn't match could be right in another unit, so ask again instead of marking it wrong.
     return { credit: isRight(verdict) && !mayBeVariable ? 1 : null, feedback: missingUnit };
   }
   const units = [{ name: key.unitName, multiplier: 1 }];
@@ -136,7 +136,7 @@ function matchExpression({ tree, quantity: key }: KeyOf<"math">, attempt: Attemp
   if (key?.unit && quantity !== null && !isVariableIn(text, key.unitName)) {
     const measured = matchMeasured({ quantity: key, isUnitFixed: false }, attempt);
     if (quantity.unit !== null) return measured;
-    // If 2m is a product, 2 is wrong.
+    // The key "2m" could mean 2 meters or 2 times m. The answer "2" is only right for the first, so we can't check it.
     if (isRight(measured)) return { ...exact, ...unchecked };
   }
   // In `2 sqrt(3) m` and `5 GE`, what we read as variables is probably a unit.

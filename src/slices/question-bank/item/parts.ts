@@ -1,10 +1,10 @@
 /** The parts of an item: options, accepted answers, gaps, regions and parameters. */
 import { z } from "zod";
 
-/** Of each kind, in one item. */
+/** How many parts of each kind one item can have. */
 export const partsMax = 100;
 export const partTextLengthMax = 4_000;
-/** Of a short text, a number or a gap. */
+/** The most characters that a student can type as a short text, a number or into a gap. */
 export const typedLengthMax = 500;
 
 export const partIdField = z

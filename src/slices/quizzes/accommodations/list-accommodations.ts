@@ -24,6 +24,7 @@ const Accommodation = z
 export const listAccommodations = operation({
   name: "quizzes.listAccommodations",
   summary: "Lists the accommodations for all quizzes of a course, and optionally those for one quiz.",
+  replacedBy: "activities.listExtensions",
   kind: "read",
   input: z.strictObject({
     courseId: courseIdField,
@@ -41,7 +42,7 @@ export const listAccommodations = operation({
       .where("course_id", "=", courseId)
       .where(isAmong("owner_id", await visibleStudents(db, found)))
       .where("scope_id", "in", [courseId, quiz?.id ?? courseId])
-      .$if(studentId !== undefined, (query) => query.where("owner_id", "=", studentId ?? ""));
+      .$call((all) => (studentId === undefined ? all : all.where("owner_id", "=", studentId)));
     const { items, nextCursor } = await pageById(select, page, "newest first");
     const nameOf = await namesForStaff(
       db,

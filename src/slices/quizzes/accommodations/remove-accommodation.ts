@@ -11,6 +11,7 @@ import { operation } from "../tables.ts";
 export const removeAccommodation = operation({
   name: "quizzes.removeAccommodation",
   summary: "Removes a student's accommodation.",
+  replacedBy: "activities.removeExtension",
   kind: "command",
   assistantsMay: "give extensions",
   input: z.strictObject({ accommodationId: idField("the accommodation") }),

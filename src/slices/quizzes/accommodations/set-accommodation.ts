@@ -28,6 +28,7 @@ const Input = z.strictObject({ courseId: courseIdField, ...accommodationFields }
 export const setAccommodation = operation({
   name: "quizzes.setAccommodation",
   summary: "Gives a student more time or attempts, for one quiz or all quizzes of a course.",
+  replacedBy: "activities.setExtension",
   kind: "command",
   assistantsMay: "give extensions",
   input: Input,

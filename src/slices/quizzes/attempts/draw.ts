@@ -1,5 +1,7 @@
 /** Chooses the items of an attempt: unseen ones first, and none twice. */
+
 import type { Kysely } from "kysely";
+import { lookUp } from "#base/look-up.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { fitTogether, itemsInPools, listedItems, type PoolItems } from "#slices/question-bank/api.ts";
@@ -48,7 +50,7 @@ export async function drawItems(
   );
   const wishes = places.map((place): readonly Candidate[] =>
     place.draw === null
-      ? [fixed.get(place.itemId ?? "") ?? []].flat()
+      ? [lookUp(fixed, place.itemId) ?? []].flat()
       : (candidates.get(pools[drawing.indexOf(place)] ?? []) ?? []),
   );
   const chosen = distinctChoices(wishes);

@@ -33,7 +33,7 @@ export const portableQuizzes = portableKindFor<QuizzesTables>()({
     const parts = JSON.parse(await importCourseImages(step, { ...item, text: JSON.stringify(draft.parts) }));
     await insertQuiz(step, { ...draft, instructions, parts, published: isPublished });
   },
-  remove: (step, quizId) => removeQuiz(step, { quizId, courseId: step.courseId }, "it stays."),
+  remove: (step, quizId) => removeQuiz(step, quizId, step.courseId),
   existing: (db, courseId) => activitiesIn(db, [courseId], quizSubject.kind),
   async list(db, courseId) {
     const withImages = await courseImageExporter(db, courseId);

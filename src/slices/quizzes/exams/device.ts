@@ -28,7 +28,7 @@ export function isNewDevice(attempt: Attempt, request: Request): boolean {
   );
 }
 
-/** For a sign-in that starts the attempt, or may take it over. What the proctor was told stays. */
+/** Records the device when a sign-in starts the attempt or takes it over. An attempt that is already flagged for the proctor stays flagged. */
 export async function bindDevice({ tx, origin }: Command, attempt: Attempt): Promise<void> {
   if (hasChangedDevice(attempt)) return;
   await tx
@@ -38,13 +38,13 @@ export async function bindDevice({ tx, origin }: Command, attempt: Attempt): Pro
     .execute();
 }
 
-/** Marks an attempt in a room on the monitor. */
+/** Flags the attempt on the proctor's monitor as used from several devices. Does nothing unless it's an exam in a room. */
 export async function tellProctor(tx: Command["tx"], { id, device }: Attempt): Promise<void> {
   if (device !== null)
     await tx.updateTable("quiz_attempts").set({ device: several }).where("id", "=", id).execute();
 }
 
-/** Lets a new device in, so that a new address costs no answer, and tells the proctor. Returns the context as it is then. */
+/** Lets a new device in, so that no answer is lost when the IP address changes, and tells the proctor. Returns the updated context. */
 export async function admitDevice<Context extends Command & { readonly found: { readonly row: Attempt } }>(
   context: Context,
 ): Promise<Context> {

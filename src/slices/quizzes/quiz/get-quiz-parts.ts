@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { lookUp } from "#base/look-up.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { ItemType, listedItems } from "#slices/question-bank/api.ts";
 import { isStaffOfQuiz } from "../policy.ts";
@@ -31,7 +32,7 @@ export const getQuizParts = operation({
     const items = await listedItems(db, courseId, fixedIdsOf(parts));
     const readiness = await readinessOf(db, row);
     const shown = (slot: QuizSlot) => {
-      const item = items.get(slot.itemId ?? "");
+      const item = lookUp(items, slot.itemId);
       return {
         ...slot,
         item: item === undefined ? null : { title: item.title, type: item.type },

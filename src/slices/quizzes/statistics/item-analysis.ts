@@ -6,9 +6,9 @@ import type { ItemStatistics } from "./statistics-schema.ts";
 
 /** One student's answer to the item. */
 export interface Observation {
-  /** Of the item's points, 0 to 1. */
+  /** The student's share of the item's points, from 0 to 1. */
   readonly share: number;
-  /** Of the points for all their other items. Null if there are none. */
+  /** Their share of the points for all their other items. Null if there are none. */
   readonly rest: number | null;
   readonly response: ItemResponse | null;
   /** The version that they saw, if it may differ from the newest. */

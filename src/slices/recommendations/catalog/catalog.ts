@@ -30,7 +30,7 @@ export async function listedCourses(db: Db, now: number, courseId?: string): Pro
   const rows = await db
     .selectFrom("catalog_listings")
     .selectAll()
-    .$if(courseId !== undefined, (select) => select.where("course_id", "=", courseId ?? ""))
+    .$call((all) => (courseId === undefined ? all : all.where("course_id", "=", courseId)))
     .orderBy("course_id", "desc")
     .execute();
   const chosen = new Map(rows.map(({ course_id, listing }) => [course_id, listing]));

@@ -72,7 +72,7 @@ export function nextSignal(
   latestId: string | undefined,
   used: ReadonlySet<string>,
 ): Signal {
-  const from = outline.indexOf(latestId ?? "") + 1;
+  const from = latestId === undefined ? 0 : outline.indexOf(latestId) + 1;
   const rest = [...outline.slice(from), ...outline.slice(0, from)].filter((id) => !used.has(id));
   return {
     reason: { kind: "next", about: null },

@@ -12,7 +12,7 @@ import type { RosterSyncsTable } from "../tables.ts";
 import { rosterApplier } from "./apply-lines.ts";
 import { previewRoster } from "./preview.ts";
 
-/** Of the enrollments. Hundreds of students drop a course on some days, so there is no fixed number. */
+/** The share of all enrollments that an import may end without confirmation. Hundreds of students drop a course on some days, so there is no fixed number. */
 const endedShareMax = 0.05;
 
 /** Whether someone must confirm the number of removals. */

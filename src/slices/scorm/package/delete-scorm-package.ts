@@ -1,14 +1,15 @@
 import { z } from "zod";
-import { gradesOfRemoval } from "#slices/activities/api.ts";
+import { gradesOfRemoval, trashActivity } from "#slices/activities/api.ts";
 import { isStaffOfPackage } from "../policy.ts";
 import { packageIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { dropPackage } from "./packages.ts";
+import { requireUnstarted } from "./packages.ts";
 
 /** To add a package, import it with `course-import.uploadCourseImport`. */
 export const deleteScormPackage = operation({
   name: "scorm.deleteScormPackage",
-  summary: "Deletes a SCORM package that no student has started.",
+  summary: "Moves a SCORM package that no student has started to the trash.",
+  replacedBy: "activities.deleteActivity",
   kind: "command",
   input: z.strictObject({ packageId: packageIdField }),
   output: z.object({}),
@@ -16,8 +17,8 @@ export const deleteScormPackage = operation({
   refusals: { package_has_attempts: "failed_precondition" },
   changesGrades: gradesOfRemoval,
   async handle(context) {
-    await dropPackage(context, context.found.row);
-
+    await requireUnstarted(context.tx, context.found.row);
+    await trashActivity(context, context.found.row);
     return {};
   },
 });

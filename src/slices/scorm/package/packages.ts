@@ -40,12 +40,17 @@ export async function hasAttempts(database: Database, row: ScormPackagesTable): 
 }
 
 /** Refuses with `package_has_attempts` if a student has started it. */
-export async function dropPackage(step: Step<ScormTables>, row: ScormPackagesTable): Promise<void> {
-  if (await hasAttempts(step.tx, row))
+export async function requireUnstarted(tx: Step<ScormTables>["tx"], row: ScormPackagesTable): Promise<void> {
+  if (await hasAttempts(tx, row))
     throw new Refusal(
       "package_has_attempts",
       "Students have started this package, so it stays. To hide it, unpublish it.",
     );
+}
+
+/** Deletes a package that no student has started for good, to undo its import. */
+export async function dropPackage(step: Step<ScormTables>, row: ScormPackagesTable): Promise<void> {
+  await requireUnstarted(step.tx, row);
   await removeActivity(step, row);
   await dropWithFiles(step, row);
 }

@@ -1,4 +1,5 @@
 /** Which skill each question and criterion tests. A task tests at most one. */
+import { lookUp } from "#base/look-up.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { SkillMatchesTable, SkillsTables } from "../tables.ts";
 import { currentSkillIds, skillRows } from "./skills.ts";
@@ -19,7 +20,7 @@ export async function skillByTask(
   const current = currentSkillIds(await skillRows(database, courseId));
   return new Map(
     rows.flatMap(({ task_id, skill_id }) => {
-      const skillId = current.get(skill_id ?? "");
+      const skillId = lookUp(current, skill_id);
       return skillId === undefined ? [] : [[task_id, skillId] as const];
     }),
   );

@@ -5,7 +5,7 @@ import type { Counters } from "./counters.ts";
 export interface Situation {
   readonly overall: Counters;
   readonly skill: Counters;
-  /** Of the answers that were the first in their skill. */
+  /** The counters for the answers that were the first in their skill. */
   readonly firstAnswers: Counters;
   /** The class's log-odds of a right answer in this skill. */
   readonly difficulty: number;

@@ -35,7 +35,7 @@ export interface Paragraph {
   /** Joined, they are the text again. */
   readonly lines: readonly (readonly Span[])[];
   readonly size: number;
-  /** Of its bullet, and of text that is typed into it later. */
+  /** The color of its bullet, and of text that is typed into it later. */
   readonly color: Color;
   readonly align: Align;
   readonly isRtl: boolean;

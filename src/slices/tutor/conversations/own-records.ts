@@ -94,7 +94,8 @@ function consentTo({ read, actor }: AskContext): Promise<"given" | "refused" | "
 /** Such an answer repeats the records, so a model only gets it back under the same rules. */
 function lastPersonalAnswer(context: AskContext): Promise<Found> {
   return readAs(context, async (reading) => {
-    const rows = await turnRows(reading.database, context.input.conversationId ?? "");
+    const { conversationId } = context.input;
+    const rows = conversationId ? await turnRows(reading.database, conversationId) : [];
     const last = rows.filter(({ sources }) => sources.some(isRecord)).slice(-1);
     const explanation = (await turnsOf(reading, last))[0]?.answer.explanation;
     return explanation

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { lookUp } from "#base/look-up.ts";
 import { exactTime } from "#base/time.ts";
 import { TextFile } from "#kernel/files/text-file.ts";
 import { isCourseStaff } from "#slices/courses/api.ts";
@@ -28,7 +29,7 @@ export const exportRatings = operation({
     const { questions } = await askedQuestions(db, input.courseId, rated);
     const rows = questions.flatMap(({ question, turns }) => {
       const helpful = turns.filter(({ rating }) => rating === "helpful");
-      const sources = helpful.flatMap(({ source_id }) => materials.get(source_id ?? "") ?? []);
+      const sources = helpful.flatMap(({ source_id }) => lookUp(materials, source_id) ?? []);
       const files = [...new Set(sources.map(({ file, title }) => file?.fileName ?? `${title}.md`))].sort();
       if (helpful.length === 0) return [{ question, kind: "unanswerable", files }];
       if (files.length > 0) return [{ question, kind: "answerable", files }];

@@ -1,6 +1,7 @@
 /** What a student would get from the chat model, and how soon. For the admin's page and for the evaluation. */
 import type { Clock } from "#base/clock.ts";
-import { type WholeAnswer, wholeAnswer } from "#shared/whole-answer.ts";
+import { wholeAnswer } from "#shared/whole-answer.ts";
+import type { WholeAnswer } from "#slices/tutor/pipeline/chunks.ts";
 import type { Chunk } from "../pipeline/chunks.ts";
 
 export interface TimedAnswer extends WholeAnswer {

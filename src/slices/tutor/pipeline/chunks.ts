@@ -3,6 +3,7 @@
 import { z } from "zod";
 import { serverText } from "#kernel/declare/server-text.ts";
 import type { ChunkSchema } from "#kernel/declare/stream.ts";
+import type { WholeAnswerOf } from "#shared/whole-answer.ts";
 import { StageName } from "./stage-names.ts";
 
 const number = z.int().positive().meta({ description: "The text refers to it as [1], [2] and so on." });
@@ -143,6 +144,9 @@ export const answerChunks = {
 };
 
 export type Chunk = z.output<ChunkSchema<typeof answerChunks>>;
+
+/** What `wholeAnswer` makes of the chunks. */
+export type WholeAnswer = WholeAnswerOf<Chunk>;
 
 /** A part of the pipeline: it yields chunks, and can return something to its caller. */
 export type Chunks<Result = void> = AsyncGenerator<Chunk, Result, undefined>;

@@ -17,7 +17,7 @@ const waitMsMax = 180_000;
 
 export interface JourneyOptions {
   readonly url: string;
-  /** Of the demo's accounts. */
+  /** The password of the demo's accounts. */
   readonly password: string;
   readonly print: (line: string) => void;
 }

@@ -16,7 +16,7 @@ import "./messages.ts";
 export interface TestsProps {
   readonly assignment: Assignment;
   readonly tests: ReadOutput<"autograders.getTests">;
-  /** Of the page with the tests. */
+  /** The path of the page with the tests. */
   readonly path: string;
 }
 

@@ -25,15 +25,10 @@ export function aboutFrom(search: Readonly<Record<string, unknown>>): ThreadSubj
 
 /** Empty until it's loaded. */
 export function useSubjectTitle({ materialId, assignmentId }: ThreadSubject): string {
-  const material = useRead(
-    "materials.getMaterial",
-    { materialId: materialId ?? "" },
-    { enabled: materialId !== undefined },
-  );
+  const material = useRead("materials.getMaterial", materialId === undefined ? null : { materialId });
   const assignment = useRead(
     "assignments.getAssignment",
-    { assignmentId: assignmentId ?? "" },
-    { enabled: assignmentId !== undefined },
+    assignmentId === undefined ? null : { assignmentId },
   );
   return material.data?.title ?? assignment.data?.title ?? "";
 }

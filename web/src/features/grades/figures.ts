@@ -35,7 +35,7 @@ export function categoryFigures({ scheme }: Book): Figure[] {
   );
 }
 
-/** The values that there are, lowest first. */
+/** The figure's values, lowest first. Students without a value are left out. */
 export function valuesOf(figure: Figure, rows: readonly Row[]): number[] {
   return rows.flatMap((row) => figure.valueFor(row) ?? []).sort((one, other) => one - other);
 }
@@ -46,7 +46,7 @@ export interface Sorting {
   readonly isDescending: boolean;
 }
 
-/** `rows` come by name. Students without a value are last in both directions. */
+/** `rows` must already be sorted by name. Students without a value are last in both directions. */
 export function sorted(rows: readonly Row[], { figure, isDescending }: Sorting): readonly Row[] {
   if (figure === null) return isDescending ? rows.toReversed() : rows;
   const keyOf = (row: Row) => {

@@ -3,7 +3,7 @@ import { usePages } from "../../client/data.ts";
 import { useWhole } from "../../shared/use-whole.ts";
 import { type RowsFilter, rowsInput } from "./rows-input.ts";
 
-/** All rows of a gradebook, as a result for `Loaded`. They appear page by page, until it `isWhole`. */
+/** All rows of a gradebook, in the form that the `Loaded` component takes. They arrive page by page, and `isWhole` is true after the last. */
 export function useRows(filter: RowsFilter) {
   const pages = usePages("grades.listGradebookRows", rowsInput(filter));
   useWhole(pages);

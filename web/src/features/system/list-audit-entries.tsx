@@ -1,10 +1,12 @@
 /** The audit trail, for admins. The address contains the filters. */
+
 import { useNavigate, useSearch } from "@tanstack/react-router";
 import { useEffect, useRef, useState } from "react";
 import { Paged } from "../../app/frame/loaded.tsx";
 import { RefreshButton } from "../../app/frame/refresh-button.tsx";
 import { read } from "../../client/client.ts";
 import { usePages, useRead } from "../../client/data.ts";
+import { saveFile } from "../../shared/files/save-file.ts";
 import { FindPerson } from "../../shared/people/find-person.tsx";
 import { Button } from "../../ui/button.tsx";
 import { EmptyState, PageHead } from "../../ui/elements.tsx";
@@ -169,12 +171,7 @@ function ExportButton({ filter }: { readonly filter: ReturnType<typeof filterOf>
       chunks.push(chunk.text);
       cursor = chunk.nextCursor;
     } while (cursor !== null);
-    const address = URL.createObjectURL(new Blob(chunks, { type: "text/csv;charset=utf-8" }));
-    const link = document.createElement("a");
-    link.href = address;
-    link.download = "audit-trail.csv";
-    link.click();
-    URL.revokeObjectURL(address);
+    saveFile(new Blob(chunks, { type: "text/csv;charset=utf-8" }), "audit-trail.csv");
   }
 
   return (

@@ -23,8 +23,10 @@ export interface AssignToFieldProps {
 /** Put it in a `Form`. It only gives a value if there is something to save. */
 export function AssignToField({ name, courseId, activityId, dates = [], isAlwaysShown }: AssignToFieldProps) {
   const course = useRead("courses.getCourse", { courseId }).data;
-  const enabled = activityId !== undefined && course?.mayTeach === true;
-  const loaded = useRead("courses.getAssignTo", { courseId, activityId: activityId ?? "" }, { enabled }).data;
+  const loaded = useRead(
+    "courses.getAssignTo",
+    activityId && course?.mayTeach ? { courseId, activityId } : null,
+  ).data;
   const own = useOwnSections(courseId);
   const saved = activityId === undefined ? (own ?? everyone) : loaded;
   // Empty until people change something, so that the form doesn't overwrite a colleague's changes.

@@ -7,7 +7,7 @@ import { isOpen } from "./course-context.ts";
 
 function useCourseOfAddress() {
   const { courseId } = useParams({ strict: false });
-  return useRead("courses.getCourse", { courseId: courseId ?? "" }, { enabled: courseId !== undefined }).data;
+  return useRead("courses.getCourse", courseId === undefined ? null : { courseId }).data;
 }
 
 /** Assumes that the course is open until it has loaded. */

@@ -18,8 +18,10 @@ interface CategoryFieldProps {
 /** Put it in a `Form`. For existing work it only gives a value once people choose, so that a colleague's change stays. */
 export function CategoryField({ name, courseId, activityId }: CategoryFieldProps) {
   const { categories, isWeighted } = useCategories(courseId);
-  const enabled = activityId !== undefined && categories.length > 0;
-  const saved = useRead("activities.getActivity", { activityId: activityId ?? "" }, { enabled });
+  const saved = useRead(
+    "activities.getActivity",
+    activityId && categories.length > 0 ? { activityId } : null,
+  );
   const [chosen, choose] = useState<string>();
   if (categories.length === 0 || saved.isLoading) return null;
   // The category decides how much work counts, so no one gets one without choosing it.

@@ -18,7 +18,7 @@ export const Grant = z.object({ accessTokenId: idField, clientHash: z.string().m
 export const connectionEnded = () =>
   oauthRefusal("invalid_grant", "This connection has ended. Connect the assistant again.");
 
-/** Spends a code or a refresh token. One that comes twice may be stolen, so that ends the connection (RFC 9700 §4.14). */
+/** Spends a code or a refresh token. If it's used twice it may have been stolen, so the second use ends the connection (RFC 9700 §4.14). */
 export const issueAssistantTokens = operation({
   name: "identity.issueAssistantTokens",
   summary: "Gives an AI assistant a token for an hour, and one to get the next. Only for Lyceum itself.",
@@ -45,13 +45,13 @@ export const issueAssistantTokens = operation({
     const isSpent = row.rotation !== input.rotation;
     identified({ personId: row.person_id, isSignedIn: !isSpent });
     if (isSpent) {
-      // A refusal would undo this.
+      // Return normally instead of throwing a refusal, which would roll back this revocation.
       await update.set({ revoked_at: now }).execute();
       emit(accessTokenRevoked, { accessTokenId, personId: row.person_id });
       return { next: null };
     }
     const [rotation, endsAt] = [row.rotation + 1, row.rotation === 0 ? now + connectionMs : row.ends_at];
-    // Calls are only saved every few minutes, and until then a new connection would show as never used.
+    // Set `seen_at` here: a token's use is only saved every few minutes, and until then a new connection would show as never used.
     await update.set({ rotation, expires_at: endsAt, seen_at: now }).execute();
     return { next: { ...input, rotation, endsAt, expiresAt: Math.min(now + hourMs, endsAt) } };
   },

@@ -1,5 +1,6 @@
 /** Runs the response processing of QTI 1.2: section 3.6 of its XML binding. */
 
+import { lookUp } from "#base/look-up.ts";
 import type { Xml } from "#engines/xml/xml.ts";
 import { tidyNumber } from "../../item/formula.ts";
 import { between, type NumberRule, near } from "../answers.ts";
@@ -59,8 +60,8 @@ export function compileV1(processing: Xml | undefined, responses: readonly V1Res
     const anyValue =
       (test: (value: string) => boolean): Test =>
       (given) =>
-        given.get(response?.id ?? "")?.some(test) === true;
-    if (element.name === "unanswered") return (given) => !given.get(response?.id ?? "")?.length;
+        lookUp(given, response?.id)?.some(test) === true;
+    if (element.name === "unanswered") return (given) => !lookUp(given, response?.id)?.length;
     const compare = comparisons.get(element.name);
     if (compare !== undefined) {
       if (!element.name.endsWith("e"))

@@ -41,11 +41,7 @@ export function ExtensionDialog({ courseId, target, onClose }: ExtensionDialogPr
   const { activityId, studentId, groupId, name } = target;
   const student = studentId === null ? {} : { studentId };
   const owner = groupId === null ? student : { groupId };
-  const found = useRead(
-    "activities.getActivity",
-    { activityId: activityId ?? "" },
-    { enabled: activityId !== null },
-  );
+  const found = useRead("activities.getActivity", activityId === null ? null : { activityId });
   const list = usePages("activities.listExtensions", {
     courseId,
     ...student,

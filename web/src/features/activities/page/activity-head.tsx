@@ -1,4 +1,4 @@
-/** The top of every activity's page, and what a kind fills the page with. */
+/** The top of every activity's page, and the props through which each kind of activity (assignment, quiz and so on) fills the page. */
 import type { ReactNode } from "react";
 import type { Activity } from "../../../client/contract.ts";
 import { AssignedTo } from "../../../shared/assign/assigned-to.tsx";
@@ -22,20 +22,20 @@ const MakeUpOffer = lazyPart(async () => (await import("../activity/make-up-offe
 export interface ActivityPageProps {
   readonly courseId: string;
   readonly activityId: string;
-  /** From the kind's own read, so that the page has its heading immediately. */
+  /** Comes from the data that the kind's own page has loaded, so the heading can show before `activity` has loaded. */
   readonly title: string;
   /** A link to the activity that this one belongs to. */
   readonly parent?: ReactNode;
   readonly facts?: string;
   readonly badges?: ReactNode;
-  /** The kind's own buttons. For staff, the next step is the filled one. */
+  /** Buttons specific to this kind of activity. For staff, the primary (filled) button is the one for the next step. */
   readonly buttons?: ReactNode;
   /** The kind's own entries of the menu. */
   readonly actions?: readonly MenuAction[];
-  /** What staff see. Without tabs, they get `children` too. */
+  /** The tabs that staff see. If there are none, staff see `children`, as everyone else does. */
   readonly tabs?: Tabs | undefined;
   readonly steps?: Steps | undefined;
-  /** What the kind adds to the question before publishing. */
+  /** Extra content that this kind of activity shows in the dialog that confirms publishing. */
   readonly beforePublishing?: ReactNode;
   readonly children?: ReactNode;
 }
@@ -86,7 +86,7 @@ export function ActivityHead(
 /** Tells a student which grade counts, because the page below shows the points of the work itself. */
 function ChangedGrade({ activity }: { readonly activity: Activity }) {
   const points = adjustedPoints(activity);
-  // Everyone gets this notice, so it doesn't reveal whose grade was changed.
+  // While the gradebook column is hidden, every graded student gets this notice, so it doesn't reveal whose grade was changed.
   if (activity.mine?.isColumnHidden) return <Notice tone="warm">{text("work.hiddenGrade")}</Notice>;
   // An assignment says this next to its grade.
   if (points === undefined || activity.kind === "assignment") return null;

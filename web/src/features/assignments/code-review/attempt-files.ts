@@ -22,7 +22,7 @@ export interface AttemptFile extends ShownPath {
 
 export type FileChange = "added" | "changed" | "removed";
 
-/** Of a larger ZIP file, only the list and the opened files are downloaded. It mostly holds packages. */
+/** A larger ZIP file mostly holds packages, so only its list and the files that are opened are downloaded. */
 const wholeArchiveBytesMax = 5_000_000;
 /** Larger files count as changed unless their checksums say otherwise. */
 const comparedBytesMax = 2_000_000;

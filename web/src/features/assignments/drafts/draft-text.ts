@@ -91,7 +91,7 @@ export function useDraftText(assignment: Assignment, mine: MySubmission): DraftT
   // If the outbox can't be changed, the text is still in the browser's draft and is saved from this page.
   function markSaved() {
     forgetUnsavedText(assignmentId, latest.current);
-    unqueueText(assignmentId).catch(() => {});
+    if (findUnsavedText(assignmentId) === null) unqueueText(assignmentId).catch(() => {});
     setState("saved");
   }
 

@@ -1,4 +1,4 @@
-/** Who has graded the open attempt, and whether its students can see that. */
+/** Shows who graded the attempt that is on screen, and whether its students can see the grade. */
 import type { SubmissionToGrade } from "../../../client/contract.ts";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { lateAmountText } from "../../../shared/grading/late-rule.ts";

@@ -77,7 +77,7 @@ function View({ one }: { readonly one: MemberImport }) {
             tone={skipped + one.invalid + one.unknown - invited > 0 ? "warm" : "good"}
             title={text("import.doneTitle")}
           >
-            <p>{text("memberImport.done", { adds, changes, removals })}</p>
+            <p>{text("memberImport.done", { adds: adds + invited, changes, removals })}</p>
             {invited > 0 && <p>{text("memberImport.invited", { count: invited })}</p>}
             {skipped > 0 && <p>{text("memberImport.skipped", { count: skipped })}</p>}
           </Notice>

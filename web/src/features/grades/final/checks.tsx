@@ -12,7 +12,7 @@ import "../calculation-messages.ts";
 
 export type Finding = ReadOutput<"grades.checkFinalGrades">["findings"][number];
 
-/** Of one kind. The server puts the most important first. */
+/** How many findings of one kind are shown. The server puts the most important first. */
 const findingsShownMax = 5;
 
 export function CheckList({ findings }: { readonly findings: readonly Finding[] }) {

@@ -1,4 +1,4 @@
-/** Remembers a request to join, so that people find their username again after closing the page. It opens nothing. */
+/** Remembers a request to join, so that people find their username again after closing the page. Nothing stored here gives access. */
 const key = "lyceum-join-request";
 
 export interface JoinRequest {
@@ -9,7 +9,7 @@ export interface JoinRequest {
   readonly hasPasskey: boolean;
 }
 
-/** Null forgets it. */
+/** Saves the request in the browser. Passing null deletes the saved request. */
 export function keepRequest(request: JoinRequest | null): void {
   if (request === null) localStorage.removeItem(key);
   else localStorage.setItem(key, JSON.stringify(request));

@@ -1,5 +1,6 @@
 /** The recovery codes, which are only shown once. People must save or print them to continue. */
 import { useState } from "react";
+import { saveFile } from "../../../shared/files/save-file.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { text } from "../../../ui/text.ts";
@@ -16,11 +17,7 @@ export function RecoveryCodes({ codes, onDone }: RecoveryCodesProps) {
 
   function save() {
     const file = new Blob([`${text("recovery.fileTitle")}\n\n${codes.join("\n")}\n`], { type: "text/plain" });
-    const link = document.createElement("a");
-    link.href = URL.createObjectURL(file);
-    link.download = "recovery-codes.txt";
-    link.click();
-    URL.revokeObjectURL(link.href);
+    saveFile(file, "recovery-codes.txt");
   }
 
   return (

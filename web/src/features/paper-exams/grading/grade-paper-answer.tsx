@@ -41,7 +41,7 @@ const form = formFor("paper-exams.gradePaperAnswer", ["points", "comment"]);
 interface GradeAnswerProps {
   readonly examId: string;
   readonly answer: Answer;
-  /** Of homework. Null for an exam, which students can't change. */
+  /** The due date of homework. Null for an exam, which students can't change. */
   readonly dueAt: number | null;
   readonly onSaved: () => Promise<void>;
 }

@@ -58,7 +58,7 @@ export function QuestionQueues(props: StaffProps) {
   );
 }
 
-/** Returns a function that opens a question's first answer that no other grader has. If it `isDone`, that is simply its first. */
+/** Returns a function that opens a question's first answer that no other grader has claimed, or its very first answer if all are graded. */
 export function useOpenGrader() {
   const { examId, path } = useExam();
   const { history } = useRouter();
@@ -68,7 +68,7 @@ export function useOpenGrader() {
       : (await command("paper-exams.claimPaperAnswers", { examId, questionId }, crypto.randomUUID()))
           .answerIds[0];
     if (claimed !== undefined) return history.push(`${path}/answers/${claimed}`);
-    // The other grader may have left, so the last of theirs opens all the same.
+    // If other graders have claimed all ungraded answers, open the last of these anyway, because its grader may have left.
     const { answers } = await read("paper-exams.listPaperAnswers", { examId, questionId });
     if (!isDone) toast(text("paper.withOthers"));
     history.push(

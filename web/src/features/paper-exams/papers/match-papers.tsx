@@ -1,4 +1,4 @@
-/** Says whose paper is whose: proposals are confirmed in a list, and the others one at a time from the keyboard. */
+/** Matches scanned papers to students. Staff confirm proposed matches in a list, and match the other papers one at a time by typing a name. */
 
 import { type KeyboardEvent, useId, useState } from "react";
 import { foldText } from "../../../../../src/base/folding.ts";
@@ -95,7 +95,7 @@ function NamePicture({ paper: { file, number } }: { readonly paper: Item }) {
   );
 }
 
-/** Then the list has neither the numbers nor the ids that graders see. */
+/** Whether the exam is graded anonymously. If it is, this list has neither the paper numbers nor the ids that graders see. */
 function useHidesNames(): boolean {
   return useExam().found.data?.progress?.hidesNames !== false;
 }

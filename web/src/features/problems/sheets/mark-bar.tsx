@@ -29,7 +29,7 @@ interface MarkBarProps extends Editing {
   readonly targets: readonly Target[];
   /** The strips that it can move to. */
   readonly room: Readonly<Record<"from" | "to", number>>;
-  /** Of a solution, from 1. */
+  /** The number of the step in a solution, from 1. */
   readonly step: number;
   readonly warning: "noSolution" | "answerInside" | undefined;
   readonly onDivide: (() => void) | null;

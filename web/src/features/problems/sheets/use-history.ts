@@ -3,11 +3,11 @@ import { useEffect, useState } from "react";
 import { draftOf, forgetDraft, keepField } from "../../../client/drafts.ts";
 import { type Direction, directionOf, type History, stepped } from "./history.ts";
 
-/** A field undoes its own typing, and a dialog covers the sheet. */
+/** Elements in which we ignore the Undo and Redo shortcuts: text fields have their own undo, and a dialog hides the sheet. */
 const takesKeys =
   "textarea, input:not([type=checkbox]), [contenteditable], [role=dialog], [role=alertdialog]";
 
-/** The last state outlives the page, under the name `draft`. After a reload it's `kept`, and the only one. */
+/** The latest state is saved in the browser under the name `draft`. After a reload it's restored as `kept`, the only step in the history. */
 export function useHistory<State extends object>(draft: string, saved: State) {
   const [kept] = useState((): State | undefined => {
     const edited = draftOf(draft).edited as Partial<State> | undefined;

@@ -34,7 +34,7 @@ export interface ItemEditorProps {
   readonly item: NewItem;
   /** Shown until the editor has loaded its own. */
   readonly images?: readonly ItemImage[];
-  /** Of an item in the bank. Its type can't be changed. */
+  /** The version, if the item is already in the question bank. Its type can't be changed. */
   readonly version?: number;
   /** Puts the cursor in the question's text. */
   readonly autoFocus?: boolean;

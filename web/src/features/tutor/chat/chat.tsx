@@ -42,11 +42,9 @@ export function Chat({ courseId, about, opening }: ChatProps) {
   const isStoring = liveTurns.some((turn) => !turn.hasEnded);
   // While private data is locked, the tutor answers, but its conversations can't be read back.
   const { isLocked } = useMe();
-  const stored = useRead(
-    "tutor.getConversation",
-    { conversationId: conversationId ?? "" },
-    { enabled: conversationId !== null && !isStoring && !isLocked },
-  );
+  const stored = useRead("tutor.getConversation", conversationId === null ? null : { conversationId }, {
+    enabled: !isStoring && !isLocked,
+  });
   // After a reload, the first answer may not be stored yet. A refused read isn't live, but the list is.
   const isMissing = isNotFound(stored.error);
   const latest = usePages("tutor.listConversations", { courseId }, { enabled: isMissing }).data?.pages[0]

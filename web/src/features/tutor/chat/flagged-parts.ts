@@ -1,7 +1,7 @@
-import type { WholeAnswer } from "../../../../../src/shared/whole-answer.ts";
+import type { ShownTurn } from "./shown-turns.ts";
 
 /** Splits an explanation around its flagged paragraphs, so that each is marked in its place. One that isn't found comes last. */
-export function partsOf({ explanation, flags }: Pick<WholeAnswer, "explanation" | "flags">) {
+export function partsOf({ explanation, flags }: Pick<ShownTurn["answer"], "explanation" | "flags">) {
   const parts = [{ markdown: explanation, isFlagged: false }];
   for (const { claim } of flags) {
     const flagged = { markdown: claim.trim(), isFlagged: true };

@@ -13,7 +13,7 @@ interface MistakeHelpProps {
   /** The quiz or game. */
   readonly subjectId: string;
   readonly answerId: string;
-  /** Of the question, from 1. */
+  /** The number of the question, from 1. */
   readonly number: number;
   /** In Markdown. The tutor only gets this, and no options or answers. */
   readonly question: string;

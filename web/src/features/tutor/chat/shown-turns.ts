@@ -1,10 +1,10 @@
 /** Combines the stored turns of a conversation with those from this visit. */
-import { type WholeAnswer, wholeAnswer } from "../../../../../src/shared/whole-answer.ts";
+import { type WholeAnswerOf, wholeAnswer } from "../../../../../src/shared/whole-answer.ts";
 import type { LiveTurn, Question, StoredTurn } from "./session.ts";
 
 export interface ShownTurn extends Question {
   readonly key: string;
-  readonly answer: WholeAnswer;
+  readonly answer: WholeAnswerOf<LiveTurn["chunks"][number]>;
   readonly stored: StoredTurn | undefined;
   readonly live: LiveTurn | undefined;
 }

@@ -21,8 +21,7 @@ export function Welcome({
 }) {
   const passages = useRead(
     "search.readPassages",
-    { courseId, sourceId: materialId ?? "" },
-    { enabled: materialId !== undefined },
+    materialId === undefined ? null : { courseId, sourceId: materialId },
   );
   function starters(): string[] {
     if (problemId !== undefined) return [text("chat.starter.problem"), text("chat.starter.begin")];

@@ -35,11 +35,7 @@ export function WebPagePage() {
 
 function Reader({ article, courseId }: { readonly article: Article; readonly courseId: string | null }) {
   const { pageId, websiteId, title, url, fetchedAt, language } = article.page;
-  const course = useRead(
-    "courses.getCourse",
-    { courseId: courseId ?? "" },
-    { enabled: courseId !== null },
-  ).data;
+  const course = useRead("courses.getCourse", courseId === null ? null : { courseId }).data;
   const reader = useRef<HTMLElement>(null);
   useShownDestination(reader, useDestination());
   const isRecorded = useMe().view === null && course?.myRole === "student" && isOpen(course);
