@@ -1,5 +1,7 @@
 /** The time, as a port that tests and the simulator can control. */
 
+import { watchPauses } from "./pauses.ts";
+
 export interface Clock {
   /** Milliseconds since the Unix epoch, UTC. Can jump when the machine's clock is set. */
   now(): number;
@@ -9,7 +11,12 @@ export interface Clock {
   after(delayMs: number, action: () => void): () => void;
   /** The CPU time that this thread has used, in milliseconds. Missing if time is simulated. */
   threadCpuMs?(): number;
+  /** When a request that was read at `readAt` can have arrived, which is earlier if the process was paused. Missing if time is simulated. */
+  earliestArrival?(readAt: number): number;
 }
+
+/** Only processes that answer requests need its timer. */
+let pauses: ReturnType<typeof watchPauses> | undefined;
 
 export const systemClock: Clock = {
   now: () => Date.now(),
@@ -22,6 +29,10 @@ export const systemClock: Clock = {
   threadCpuMs() {
     const { user, system } = process.threadCpuUsage();
     return (user + system) / 1_000;
+  },
+  earliestArrival(readAt) {
+    pauses ??= watchPauses(systemClock);
+    return pauses(readAt);
   },
 };
 

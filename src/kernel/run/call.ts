@@ -357,8 +357,12 @@ export async function command(
   const { membership, mainProcess } = dependencies;
   const operation = operationOf(kernel, sent.request);
   const request = { receivedAt: dependencies.clock.now(), ...sent.request };
-  // A submission or answer that has arrived counts, so hanging up neither loses it nor takes it back.
-  if (operation.priority === "high") delete request.signal;
+  const earliest = dependencies.clock.earliestArrival?.(request.receivedAt);
+  // A submission or answer that has arrived counts. Hanging up doesn't lose it or withdraw it, and a pause of ours doesn't make it late.
+  if (operation.priority === "high") {
+    delete request.signal;
+    request.receivedAt = earliest ?? request.receivedAt;
+  }
   const asked = { ...sent, request };
   if (mainProcess !== undefined) return mainProcess.command(asked);
   if (membership === null) return callHere(kernel, dependencies, asked);
