@@ -181,10 +181,16 @@ for (const attemptsMax of [1, 2])
     await demo.call("mira", "assignments.submitDraft", { assignmentId, text: "From the bus.", version: 0 });
     await page.getByText(say(attemptsMax === 1 ? "submit.unsubmitted" : "submit.emptiedHint")).waitFor();
     assert.match(String(await answer.textContent()), /From the library/);
-    const asked = page.waitForEvent("dialog");
-    await page.close({ runBeforeUnload: true });
-    assert.equal((await asked).type(), "beforeunload");
-    await (await asked).dismiss();
+    if (attemptsMax > 1) {
+      const asked = page.waitForEvent("dialog");
+      await page.close({ runBeforeUnload: true });
+      assert.equal((await asked).type(), "beforeunload");
+      await (await asked).dismiss();
+    }
+    await page.locator(`a[href="/courses/${demo.courseId}/work"]`).first().click();
+    await answer.waitFor({ state: "detached" });
+    await page.goBack();
+    await soon(async () => assert.match(String(await answer.textContent()), /From the library/));
   });
 
 test("a text that wasn't saved before the assignment closed can still be copied after a reload", async () => {
@@ -195,6 +201,15 @@ test("a text that wasn't saved before the assignment closed can still be copied 
   await page.reload();
   await page.getByText(say("submit.unsubmitted")).waitFor();
   assert.match(await answer.inputValue(), /From the library/);
+});
+
+test("a saved draft can be copied once the assignment has closed", async () => {
+  const { page, assignmentId, answer } = await openDesk();
+  await Promise.all([page.waitForResponse("**/save-draft"), answer.fill("From the library.")]);
+  await close(assignmentId);
+  await page.reload();
+  await page.getByText(say("submit.draftKept")).waitFor();
+  assert.equal(await answer.inputValue(), "From the library.");
 });
 
 test("only students who haven't submitted are told that the assignment is closed", async () => {

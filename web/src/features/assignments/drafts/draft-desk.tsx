@@ -201,7 +201,8 @@ function Answer({ written, isReadOnly }: AnswerProps) {
         isReadOnly={isReadOnly}
       />
       <p className="faint" role="status">
-        {state === "saved" ? savedText : text(state === "waiting" ? "submit.saving" : `submit.${state}`)}
+        {theirs === null &&
+          (state === "saved" ? savedText : text(state === "waiting" ? "submit.saving" : `submit.${state}`))}
       </p>
       {state === "refused" && <ErrorNotice error={written.error} />}
     </div>

@@ -13,7 +13,9 @@ interface NotArrivedProps {
 }
 
 export function NotArrived({ entry, terms, timeZone }: NotArrivedProps) {
-  const { dueAt } = terms;
+  const { dueAt, untilAt } = terms;
+  // Without a network, the terms may be from before it closed.
+  const hasClosed = (untilAt ?? Infinity) < Date.now();
   const notice = useRef<HTMLDivElement>(null);
   // It replaces a form that was much taller.
   useEffect(() => {
@@ -23,7 +25,8 @@ export function NotArrived({ entry, terms, timeZone }: NotArrivedProps) {
     <div ref={notice}>
       <Notice tone={entry.problem === null ? "warm" : "danger"} title={text("submit.notArrived")}>
         <p>{text(entry.problem === null ? "submit.notArrivedHint" : "submit.notArrivedRefused")}</p>
-        {dueAt !== null && terms.window !== "closed" && (
+        {hasClosed && <p>{text("submit.notArrivedClosed")}</p>}
+        {dueAt !== null && !hasClosed && (
           <p>
             {text(dueAt < Date.now() ? "submit.notArrivedLate" : "submit.notArrivedDue", {
               when: dateTimeIn(dueAt, timeZone),

@@ -117,7 +117,7 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
               )
             ) : (
               <>
-                <Closed mine={found} />
+                <Closed mine={found} hasNewerText={unsubmitted !== null} />
                 {unsubmitted !== null && (
                   <Notice tone="warm" title={text("submit.unsubmitted")}>
                     <TextToCopy value={unsubmitted} />
@@ -212,9 +212,10 @@ function Terms(props: { readonly terms: MySubmission["terms"]; readonly assignme
 }
 
 /** Says why nothing can be submitted. */
-function Closed({ mine }: { readonly mine: MySubmission }) {
+function Closed({ mine, hasNewerText }: { readonly mine: MySubmission; readonly hasNewerText: boolean }) {
   const { draft, submission, terms } = mine;
-  const hasDraft = draft.files.length > 0 || draft.text !== "";
+  const hasText = draft.text !== "" && !hasNewerText;
+  const hasDraft = draft.files.length > 0 || hasText;
   const isDone = submission?.grade || (submission?.isSubmitted && terms.window === "closed");
   if (isDone && !hasDraft) return null;
   // No reason means that the course is archived, and the banner already says so.
@@ -224,6 +225,7 @@ function Closed({ mine }: { readonly mine: MySubmission }) {
     <Notice>
       {terms.whyNot !== null && <p>{terms.whyNot}</p>}
       {hasDraft && <p className="soft">{text("submit.draftKept")}</p>}
+      {hasText && <TextToCopy value={draft.text} />}
     </Notice>
   );
 }
