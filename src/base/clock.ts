@@ -1,6 +1,6 @@
 /** The time, as a port that tests and the simulator can control. */
 
-import { watchPauses } from "./pauses.ts";
+import { type EarliestArrival, watchPauses } from "./pauses.ts";
 
 export interface Clock {
   /** Milliseconds since the Unix epoch, UTC. Can jump when the machine's clock is set. */
@@ -11,12 +11,12 @@ export interface Clock {
   after(delayMs: number, action: () => void): () => void;
   /** The CPU time that this thread has used, in milliseconds. Missing if time is simulated. */
   threadCpuMs?(): number;
-  /** When a request that was read at `readAt` can have arrived, which is earlier if the process was paused. Missing if time is simulated. */
-  earliestArrival?(readAt: number): number;
+  /** Starts to notice when this process is frozen. Missing if time is simulated. */
+  watchPauses?(): EarliestArrival;
 }
 
 /** Only processes that answer requests need its timer. */
-let pauses: ReturnType<typeof watchPauses> | undefined;
+let earliestArrival: EarliestArrival | undefined;
 
 export const systemClock: Clock = {
   now: () => Date.now(),
@@ -30,9 +30,9 @@ export const systemClock: Clock = {
     const { user, system } = process.threadCpuUsage();
     return (user + system) / 1_000;
   },
-  earliestArrival(readAt) {
-    pauses ??= watchPauses(systemClock);
-    return pauses(readAt);
+  watchPauses() {
+    earliestArrival ??= watchPauses(systemClock);
+    return earliestArrival;
   },
 };
 

@@ -11,6 +11,8 @@ test("a request that is read right after a pause counts from its start, and a la
   assert.equal(waitedMs(), 0, "an idle process hasn't paused");
   clock.skipTo(clock.now() + 5_000);
   assert.deepEqual([waitedMs(), waitedMs()], [5_000, 5_000]);
+  clock.skipTo(clock.now() + 2_000);
+  assert.equal(waitedMs(), 7_000, "two pauses in a row are one");
   clock.advance(1_000);
   assert.equal(waitedMs(), 0);
   clock.skipTo(clock.now() + 3_600_000);

@@ -11,16 +11,21 @@ const catchUpMs = 500;
 /** After this long, a page has given up its request and sent it again. */
 export const pauseMsMax = 20_000;
 
-/** Starts watching. Returns a function from the time at which a request was read to the earliest at which it can have arrived. */
+/** Turns the time at which a request was read into the earliest at which it can have arrived. Both are milliseconds UTC. */
+export type EarliestArrival = (readAt: number) => number;
+
+/** Its timer runs for as long as the process. */
 export function watchPauses(clock: {
   now(): number;
   after(delayMs: number, action: () => void): unknown;
-}): (readAt: number) => number {
+}): EarliestArrival {
   let awakeAt = clock.now();
   let pause = { from: 0, until: 0 };
   function noteAwake(): void {
     const now = clock.now();
-    if (now - awakeAt > pauseMsMin) pause = { from: awakeAt, until: now };
+    // A pause that begins before the process has caught up with the last one continues that one.
+    if (now - awakeAt > pauseMsMin)
+      pause = { from: awakeAt <= pause.until + catchUpMs ? pause.from : awakeAt, until: now };
     awakeAt = now;
   }
   function tick(): void {

@@ -390,6 +390,7 @@ export async function openKernel(given: KernelDependencies): Promise<Kernel> {
     callQueue,
     readCache,
     turns,
+    earliestArrival: clock.watchPauses?.() ?? ((readAt) => readAt),
     knownCallers: createKnownCallers(),
     restoredCopy,
     authenticator: notingUse(dependencies.authenticator, lastUse),

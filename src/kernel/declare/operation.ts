@@ -230,6 +230,11 @@ export interface CommandSpec<
    * the same name here take turns, instead of conflicting. A function can leave out the calls that add no row.
    */
   readonly queue?: string | ((input: z.output<Input>) => string | null);
+  /**
+   * For a submission or answer. If the process was frozen when it came in, it counts from the start of that pause. Not for a command
+   * that must come after something, such as the start of a quiz after its opening.
+   */
+  readonly hasDeadline?: true;
   /** False if strangers could fill the audit trail with refused calls that say nothing about any account. */
   readonly auditsRefusals?: false;
   /** For a frequent command that changes no setting of graded work. For assistants, only its own activity's grades are then compared. */
@@ -320,6 +325,7 @@ export interface Operation {
   readonly forAssistants: boolean;
   readonly strong: (input: never) => boolean;
   readonly queue: (input: never) => string | null;
+  readonly hasDeadline: boolean;
   readonly auditsRefusals: boolean;
   readonly leavesWorkAlone: boolean;
   readonly assistantsMay: AssistantTask | null;
@@ -435,6 +441,7 @@ export function operationFor<Tables>() {
       changesGrades: spec.kind === "command" ? (spec.changesGrades ?? null) : null,
       announcesGrades: spec.kind === "command" ? (spec.announcesGrades ?? null) : null,
       queue: typeof queue === "function" ? queue : () => queue,
+      hasDeadline: spec.kind === "command" && spec.hasDeadline === true,
       auditsRefusals: spec.kind === "command" && spec.auditsRefusals !== false,
       audience: spec.kind === "command" ? (spec.audience ?? null) : null,
       isPrivate: spec.kind === "command" && spec.isPrivate === true,

@@ -5,6 +5,7 @@
  * leader (`router.ts`) and run there (`run-command.ts`).
  */
 
+import type { EarliestArrival } from "#base/pauses.ts";
 import { assert, present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import { asCaller } from "#engines/caller.ts";
@@ -100,6 +101,7 @@ export interface CallDependencies extends KernelDependencies {
   readonly fairShare: FairShare;
   readonly callQueue: CallQueue;
   readonly turns: Turns;
+  readonly earliestArrival: EarliestArrival;
   readonly readCache: ReadCache;
   readonly knownCallers: KnownCallers;
 }
@@ -357,12 +359,9 @@ export async function command(
   const { membership, mainProcess } = dependencies;
   const operation = operationOf(kernel, sent.request);
   const request = { receivedAt: dependencies.clock.now(), ...sent.request };
-  const earliest = dependencies.clock.earliestArrival?.(request.receivedAt);
-  // A submission or answer that has arrived counts. Hanging up doesn't lose it or withdraw it, and a pause of ours doesn't make it late.
-  if (operation.priority === "high") {
-    delete request.signal;
-    request.receivedAt = earliest ?? request.receivedAt;
-  }
+  if (operation.hasDeadline) request.receivedAt = dependencies.earliestArrival(request.receivedAt);
+  // A submission or answer that has arrived counts, so hanging up neither loses it nor takes it back.
+  if (operation.priority === "high") delete request.signal;
   const asked = { ...sent, request };
   if (mainProcess !== undefined) return mainProcess.command(asked);
   if (membership === null) return callHere(kernel, dependencies, asked);

@@ -1,6 +1,7 @@
 /** The short form of `npm run prove -- offline`, and one of the few tests with a service worker. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { hourMs } from "../../../src/base/time-units.ts";
 import { say } from "../app-text.ts";
 import { type Demo, openDemo } from "../demo.ts";
 
@@ -51,4 +52,52 @@ test("a kept module opens without a network, and a question asked there arrives 
     courseId,
   });
   assert.equal(items.filter((each) => each.title === title).length, 1);
+});
+
+test("once an assignment has closed, nothing promises that its text will be sent", async () => {
+  const { courseId } = demo;
+  const untilAt = Date.now() + hourMs;
+  const fields = {
+    courseId,
+    title: "Week 11",
+    pointsMax: 20,
+    acceptsText: true,
+    published: true,
+    dueAt: untilAt,
+    untilAt,
+  };
+  await using profile = await demo.profileOf("mira", { hasServiceWorker: true });
+  async function typeOffline() {
+    const { assignmentId, version } = await demo.call<{ assignmentId: string; version: number }>(
+      "ines",
+      "assignments.createAssignment",
+      fields,
+    );
+    const page = await profile.newPage();
+    await page.goto(`/courses/${courseId}/assignments/${assignmentId}`);
+    const answer = page.getByRole("textbox", { name: say("submit.answer") });
+    await answer.fill("From the bus.");
+    await page.waitForResponse("**/save-draft");
+    await profile.setOffline(true);
+    await answer.fill("From the tunnel.");
+    const banner = page.getByText(say("outbox.waitingCount", { count: 1 }));
+    await banner.waitFor();
+    return { page, banner, assignmentId, version };
+  }
+
+  const { page, banner, assignmentId, version } = await typeOffline();
+  await demo.call("ines", "assignments.updateAssignment", {
+    assignmentId,
+    version,
+    dueAt: null,
+    untilAt: Date.now(),
+  });
+  await profile.setOffline(false);
+  await page.getByText(say("submit.unsubmitted")).waitFor();
+  await banner.waitFor({ state: "detached" });
+
+  const { page: second } = await typeOffline();
+  await second.clock.setFixedTime(untilAt + 1);
+  await second.getByRole("button", { name: say("submit.submit"), exact: true }).click();
+  await second.getByText(say("submit.notArrivedClosed")).waitFor();
 });

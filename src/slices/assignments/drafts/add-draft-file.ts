@@ -17,6 +17,7 @@ export const addDraftFile = operation({
   summary: "Adds a file to your draft.",
   kind: "command",
   priority: "high",
+  hasDeadline: true,
   queue: "submissions",
   accepts: "blob",
   input: z.strictObject({ assignmentId: assignmentIdField, uploadId: uploadIdField }),

@@ -14,6 +14,7 @@ export const saveDraft = operation({
   summary: "Saves the text of your draft.",
   kind: "command",
   priority: "high",
+  hasDeadline: true,
   // Later saves only change the draft's own row, and a class sends too many of them for one queue.
   queue: ({ version }) => (version === 0 ? "submissions" : null),
   input: z.strictObject({

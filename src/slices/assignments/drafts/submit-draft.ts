@@ -24,6 +24,7 @@ export const submitDraft = operation({
   summary: "Submits your draft, and returns a signed receipt with hashes of the files and text.",
   kind: "command",
   priority: "high",
+  hasDeadline: true,
   queue: "submissions",
   input: z.strictObject({
     assignmentId: assignmentIdField,

@@ -22,6 +22,7 @@ export const submitAssignment = operation({
   summary: "Submits a file for an assignment, and returns a receipt with the file's hash.",
   kind: "command",
   priority: "high",
+  hasDeadline: true,
   queue: "submissions",
   accepts: "blob",
   input: z.strictObject({ assignmentId: assignmentIdField, uploadId: uploadIdField }),

@@ -24,6 +24,7 @@ export const addAnswerFile = operation({
   summary: "Uploads a file for a question. Then save an answer with its id.",
   kind: "command",
   priority: "high",
+  hasDeadline: true,
   accepts: "blob",
   input: z.strictObject({ ...heldFields, position: positionField, uploadId: uploadIdField }),
   output: AnswerFile,

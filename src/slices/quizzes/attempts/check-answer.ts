@@ -31,6 +31,7 @@ export const checkAnswer = operation({
   summary: "Checks your saved answer, in a quiz that gives feedback right away.",
   kind: "command",
   priority: "high",
+  hasDeadline: true,
   input: z.strictObject({
     ...heldFields,
     position: positionField,

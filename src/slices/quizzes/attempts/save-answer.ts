@@ -43,6 +43,7 @@ export const saveAnswer = operation({
   summary: "Saves your answer to one question. It's safe to send again.",
   kind: "command",
   priority: "high",
+  hasDeadline: true,
   input: z.strictObject({
     ...heldFields,
     position: positionField,

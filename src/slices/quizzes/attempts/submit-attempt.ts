@@ -14,6 +14,7 @@ export const submitAttempt = operation({
   summary: "Submits your attempt with its saved answers.",
   kind: "command",
   priority: "high",
+  hasDeadline: true,
   queue: "attempts",
   input: z.strictObject(heldFields),
   output: z.object({ submittedAt: z.int().meta({ description: "Milliseconds UTC." }) }),

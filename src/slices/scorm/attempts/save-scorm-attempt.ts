@@ -26,6 +26,7 @@ export const saveScormAttempt = operation({
   summary: "Saves what a part of a SCORM package reports: where you are, and your score.",
   kind: "command",
   priority: "high",
+  hasDeadline: true,
   input: z.strictObject({
     packageId: packageIdField,
     part: partField,

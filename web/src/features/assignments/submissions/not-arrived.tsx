@@ -24,8 +24,15 @@ export function NotArrived({ entry, terms, timeZone }: NotArrivedProps) {
   return (
     <div ref={notice}>
       <Notice tone={entry.problem === null ? "warm" : "danger"} title={text("submit.notArrived")}>
-        <p>{text(entry.problem === null ? "submit.notArrivedHint" : "submit.notArrivedRefused")}</p>
-        {hasClosed && <p>{text("submit.notArrivedClosed")}</p>}
+        <p>
+          {text(
+            entry.problem !== null
+              ? "submit.notArrivedRefused"
+              : hasClosed
+                ? "submit.notArrivedClosed"
+                : "submit.notArrivedHint",
+          )}
+        </p>
         {dueAt !== null && !hasClosed && (
           <p>
             {text(dueAt < Date.now() ? "submit.notArrivedLate" : "submit.notArrivedDue", {

@@ -26,7 +26,7 @@ import { toast } from "../../../ui/toast.tsx";
 import { AttemptResults, MyResults, useTestTerms } from "../../autograders/tests-on-page.ts";
 import { DraftDesk } from "../drafts/draft-desk.tsx";
 import { TextToCopy } from "../drafts/leftovers.tsx";
-import { assignmentPath, useQueuedWork } from "../drafts/queued-work.ts";
+import { assignmentPath, unqueueText, useQueuedWork } from "../drafts/queued-work.ts";
 import { GradebookGrade, MyGrade } from "../grading/my-grade.tsx";
 import { NotArrived } from "./not-arrived.tsx";
 import { Receipt, SignedReceipt } from "./receipt.tsx";
@@ -50,6 +50,11 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
   const unsubmitted = mine.data === undefined || isKept(mine.data, unsaved) ? null : unsaved;
   // A browser's windows share one stored copy of the text, and another window can replace it.
   useAskBeforeLeaving(() => unsubmitted !== null && findUnsavedText(assignmentId)?.text !== unsubmitted);
+  // The outbox leaves a draft's text to its editor. Without one, this page shows the text, and nothing waits to be sent.
+  const hasEditor = mine.data?.terms.maySubmit !== false;
+  useEffect(() => {
+    if (!hasEditor) unqueueText(assignmentId).catch(() => {});
+  }, [hasEditor, assignmentId]);
   const section = useRef<HTMLElement>(null);
   // The receipt appears far above the button.
   useEffect(() => {
