@@ -5,9 +5,9 @@
  * leader (`router.ts`) and run there (`run-command.ts`).
  */
 
-import type { EarliestArrival } from "#base/pauses.ts";
 import { assert, present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
+import type { EarliestArrival } from "#base/pauses.ts";
 import { asCaller } from "#engines/caller.ts";
 import { OutcomeUnknown } from "#engines/errors.ts";
 import type { Database, ReadOptions } from "#engines/store/port.ts";

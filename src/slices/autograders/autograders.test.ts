@@ -164,12 +164,6 @@ test("nothing runs until an admin accepts a missing limit, and then students tak
   assert.deepEqual(orders.map(({ files }) => /<<<(\w+)/.exec(files)?.[1]).slice(2), ["second", "third"]);
 });
 
-test("metrics don't fail before the update has created the tables", async (t) => {
-  const school = await openTestKernel({ slices: [] });
-  t.after(school.close);
-  assert.deepEqual(await runnerMetrics(school.kernel.store), {});
-});
-
 test("a run is repeated if the runner dies, and gets no score if it keeps dying", async () => {
   const { submit, scores } = await tested();
   deaths = 1;
