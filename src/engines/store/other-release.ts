@@ -10,8 +10,8 @@ export function earlierRelease(what: string): OtherRelease {
   );
 }
 
-/** The last migration that 0.4 runs. Data that has it has finished the update from 0.3. */
-const lastMigrationOf04 = "assignments/0005-add-seen-work";
+/** 0.3 has the first of these migrations. The second is the last that 0.4 runs, so data that has it has finished the update from 0.3. */
+const [migrationOf03, lastMigrationOf04] = ["assignments/0001-initial", "assignments/0005-add-seen-work"];
 
 /** `sign` is what this version doesn't know. */
 export function laterRelease(what: string, sign: string): OtherRelease {
@@ -49,8 +49,7 @@ export function requireKnownMigrations(
 }
 
 function isFrom03(applied: readonly string[], known: readonly { readonly name: string }[]): boolean {
-  const isPending =
-    known.some(({ name }) => name === lastMigrationOf04) && !applied.includes(lastMigrationOf04);
+  const isPending = applied.includes(migrationOf03) && !applied.includes(lastMigrationOf04);
   // A new school whose first start was interrupted also lacks that migration, but has run the others in this version's order.
   return isPending && !known.slice(0, applied.length).every(({ name }) => applied.includes(name));
 }

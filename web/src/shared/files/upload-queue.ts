@@ -9,7 +9,6 @@ import { CallError, isRefusal, sessionHeaders } from "../../client/client.ts";
 import { Listeners } from "../../client/listeners.ts";
 import { atNode, findNode, hasMoved, originInUse } from "../../client/nodes.ts";
 import { callPausesMs, spread } from "../../client/patience.ts";
-import { useAskBeforeLeaving } from "../../ui/before-leaving.ts";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { isAtNode } from "./upload-address.ts";
@@ -248,7 +247,13 @@ export function useUploads(finish: Finish): Uploads {
   });
   useEffect(() => () => abandon(queue), [queue]);
   const items = useSyncExternalStore(queue.subscribe, queue.items);
-  useAskBeforeLeaving(() => items.some(isBusy));
+  const isUploading = items.some(isBusy);
+  useEffect(() => {
+    if (!isUploading) return;
+    const ask = (event: BeforeUnloadEvent) => event.preventDefault();
+    addEventListener("beforeunload", ask);
+    return () => removeEventListener("beforeunload", ask);
+  }, [isUploading]);
   const pending = items.filter(({ state }) => state !== "done" && state !== "failed").length;
   return { queue, items, pending };
 }
