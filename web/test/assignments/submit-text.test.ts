@@ -181,16 +181,14 @@ for (const attemptsMax of [1, 2])
     await demo.call("mira", "assignments.submitDraft", { assignmentId, text: "From the bus.", version: 0 });
     await page.getByText(say(attemptsMax === 1 ? "submit.unsubmitted" : "submit.emptiedHint")).waitFor();
     assert.match(String(await answer.textContent()), /From the library/);
-    if (attemptsMax > 1) {
-      const asked = page.waitForEvent("dialog");
-      await page.close({ runBeforeUnload: true });
-      assert.equal((await asked).type(), "beforeunload");
-      await (await asked).dismiss();
+    const link = page.locator(`a[href="/courses/${demo.courseId}/work"]`).first();
+    const ways = { confirm: () => link.click(), beforeunload: () => page.close({ runBeforeUnload: true }) };
+    for (const [type, leave] of Object.entries(ways)) {
+      const asked = page.waitForEvent("dialog").then((dialog) => dialog.dismiss().then(() => dialog.type()));
+      await leave();
+      assert.equal(await asked, type);
+      assert.match(String(await answer.textContent()), /From the library/);
     }
-    await page.locator(`a[href="/courses/${demo.courseId}/work"]`).first().click();
-    await answer.waitFor({ state: "detached" });
-    await page.goBack();
-    await soon(async () => assert.match(String(await answer.textContent()), /From the library/));
   });
 
 test("a text that wasn't saved before the assignment closed can still be copied after a reload", async () => {

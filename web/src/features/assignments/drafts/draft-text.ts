@@ -199,14 +199,12 @@ export function useDraftText(assignment: Assignment, mine: MySubmission): DraftT
     const timer = setTimeout(() => void saveRef.current(), state === "offline" ? retryMs : pauseMs);
     return () => clearTimeout(timer);
   }, [text, state, theirs, isWithoutNetwork]);
-  // Save when people leave the page before the pause is over. Another window may have replaced the browser's copy of the text.
+  // Save when people leave the page before the pause is over.
   useEffect(
     () => () => {
-      if (latest.current === server.current.text) return;
-      keepUnsavedText(assignmentId, latest.current);
-      void saveRef.current();
+      if (latest.current !== server.current.text) void saveRef.current();
     },
-    [assignmentId],
+    [],
   );
 
   return {

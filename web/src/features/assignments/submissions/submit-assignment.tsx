@@ -1,6 +1,7 @@
 /** A student's own work: the draft, the attempts, the receipt and the grade. */
 
 import type { UseQueryResult } from "@tanstack/react-query";
+import { useRouter } from "@tanstack/react-router";
 import { useEffect, useRef, useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useMe } from "../../../app/frame/me.ts";
@@ -14,8 +15,8 @@ import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { lateAmountText } from "../../../shared/grading/late-rule.ts";
 import { adjustedPoints } from "../../../shared/grading/overrides.ts";
+import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
-import { useAskBeforeLeaving } from "../../../ui/before-leaving.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Badge, bytesText } from "../../../ui/elements.tsx";
@@ -30,9 +31,10 @@ import { assignmentPath, unqueueText, useQueuedWork } from "../drafts/queued-wor
 import { GradebookGrade, MyGrade } from "../grading/my-grade.tsx";
 import { NotArrived } from "./not-arrived.tsx";
 import { Receipt, SignedReceipt } from "./receipt.tsx";
-import { StaffSubmission } from "./staff-submission.tsx";
 import "../messages.ts";
 import "../assignments.css";
+
+const StaffSubmission = lazyPart(async () => (await import("./staff-submission.tsx")).StaffSubmission);
 
 const waitMsMax = 24 * 3_600_000;
 const justAfterMs = 100;
@@ -48,13 +50,20 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
   const [isAgain, setAgain] = useState(false);
   const [unsaved, setUnsaved] = useState(() => findUnsavedText(assignmentId)?.text ?? "");
   const unsubmitted = mine.data === undefined || isKept(mine.data, unsaved) ? null : unsaved;
-  // A browser's windows share one stored copy of the text, and another window can replace it.
-  useAskBeforeLeaving(() => unsubmitted !== null && findUnsavedText(assignmentId)?.text !== unsubmitted);
-  // The outbox leaves a draft's text to its editor. Without one, this page shows the text, and nothing waits to be sent.
-  const hasEditor = mine.data?.terms.maySubmit !== false;
+  const { history } = useRouter();
   useEffect(() => {
-    if (!hasEditor) unqueueText(assignmentId).catch(() => {});
-  }, [hasEditor, assignmentId]);
+    if (unsubmitted === null) return;
+    // A browser's windows share one stored copy of the text, and another window can replace it. Then only this page has it.
+    const isOnlyCopy = () => findUnsavedText(assignmentId)?.text !== unsubmitted;
+    return history.block({
+      blockerFn: () => isOnlyCopy() && !confirm(text("submit.leave")),
+      enableBeforeUnload: isOnlyCopy,
+    });
+  }, [history, assignmentId, unsubmitted]);
+  // The outbox leaves a draft's text to its editor. Without one, this page shows the text, and nothing waits to be sent.
+  useEffect(() => {
+    if (mine.data?.terms.maySubmit === false) unqueueText(assignmentId).catch(() => {});
+  });
   const section = useRef<HTMLElement>(null);
   // The receipt appears far above the button.
   useEffect(() => {
