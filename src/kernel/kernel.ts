@@ -199,6 +199,8 @@ export interface Kernel {
   close(): Promise<void>;
 }
 
+const asRead = (readAt: number) => readAt;
+
 /** Updates the schema and returns the kernel. Nothing runs yet. */
 export async function openKernel(given: KernelDependencies): Promise<Kernel> {
   const waiting = waitForTables(given.slices);
@@ -347,7 +349,8 @@ export async function openKernel(given: KernelDependencies): Promise<Kernel> {
       ),
     callForEndpoint: (asked) => callForEndpoint(kernel, callDependencies, asked),
     forHelpers: {
-      command: (asked) => command(kernel, callDependencies, asked),
+      // The helper has read the request, so a pause of this process says nothing about when it arrived.
+      command: (asked) => command(kernel, { ...callDependencies, earliestArrival: asRead }, asked),
       replicateFile: async (file) => services.replicateFile?.(file),
       nodeReports,
     },
@@ -390,7 +393,7 @@ export async function openKernel(given: KernelDependencies): Promise<Kernel> {
     callQueue,
     readCache,
     turns,
-    earliestArrival: clock.watchPauses?.() ?? ((readAt) => readAt),
+    earliestArrival: clock.watchPauses?.() ?? asRead,
     knownCallers: createKnownCallers(),
     restoredCopy,
     authenticator: notingUse(dependencies.authenticator, lastUse),

@@ -38,4 +38,16 @@ test("a submission counts from the start of the pause, even as the first command
   clock.skipTo(frozenAt + 5_000);
   assert.deepEqual(await school.must(null, "work.submit", {}), { at: frozenAt });
   assert.deepEqual(await school.must(null, "work.start", {}), { at: frozenAt + 5_000 });
+  const request = {
+    operation: "work.submit",
+    input: {},
+    token: null,
+    idempotencyKey: null,
+    atLeast: null,
+    requestId: "read",
+    origin: { transport: "http", address: null, agent: null },
+    receivedAt: frozenAt + 4_000,
+  } as const;
+  const { output } = await school.kernel.forHelpers.command({ request, system: null, upload: null });
+  assert.deepEqual(output, { at: frozenAt + 4_000 }, "a helper process has its own pauses");
 });
