@@ -147,6 +147,12 @@ test("no one has missed work whose deadline passed in the trash", async (t) => {
   });
   const work = doing(course);
   for (const title of Object.keys(dueDays)) {
+    const { terms } = await term.act<OutputOf<"assignments.getMySubmission">>(
+      "ben",
+      "assignments.getMySubmission",
+      { assignmentId: course.idOf(title) },
+    );
+    assert.equal(terms.lateCost?.latePercent, title === "During" ? 0 : 50, "students are told the same");
     await work.submit("ben", title);
     await work.grade(title, { ben: 80 });
     await work.release(title);
@@ -158,7 +164,7 @@ test("no one has missed work whose deadline passed in the trash", async (t) => {
   );
 });
 
-test("when accounts from two teams are merged, a grade that was released counts, and of two the better one", async (t) => {
+test("when accounts from two teams are merged, a grade that was released counts, and of two the kept account's", async (t) => {
   const term = await termFor(t);
   const course = await addCourse(term, {
     code: "BIO",
@@ -187,7 +193,7 @@ test("when accounts from two teams are merged, a grade that was released counts,
       (title) => cells.find(({ columnId }) => columnId === course.idOf(title))?.points,
     );
   };
-  assert.deepEqual(await pointsOf("ada"), [70, 80, 90]);
+  assert.deepEqual(await pointsOf("ada"), [70, 60, 90]);
   assert.deepEqual(await pointsOf("fay"), [null, 60, 90]);
   assert.deepEqual(await pointsOf("cleo"), [70, 80, 50]);
   await requireFactsRecorded(course);

@@ -9,7 +9,7 @@ import { changedBy, courseTimeZone } from "#slices/courses/api.ts";
 import { latePointsField, shownDeduction } from "../activity/late-settings.ts";
 import type { ActivityRow, Facts } from "../tables.ts";
 import { coursesWithLateDays } from "./late-days.ts";
-import { latePolicyOf, startedDaysLate } from "./lateness.ts";
+import { latePolicyOf, passedInTrash, startedDaysLate } from "./lateness.ts";
 import { loadStandings, ownReader } from "./load-standings.ts";
 
 const OtherLateWork = z
@@ -78,6 +78,7 @@ export async function lateCostOf(
   const timeZone = await courseTimeZone(asking.database, activity.course_id);
   const daysLate = startedDaysLate({ dueAt, receivedAt: asking.now, timeZone });
   if (dueAt === null || daysLate === 0) return null;
+  if (passedInTrash(activity, dueAt)) return { ...shownDeduction(undefined), lateDays: 0, otherWork: [] };
   const costWith = (lateDays: number) => ({
     ...shownDeduction(deductionForDays(latePolicyOf(activity), daysLate - lateDays)),
     lateDays,

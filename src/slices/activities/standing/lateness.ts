@@ -15,6 +15,13 @@ export function latePolicyOf(row: ActivityRow): LatePolicy {
   return { ...policy, ofHundredths, percent: Math.min(100, (100 * row.late_hundredths) / ofHundredths) };
 }
 
+/** Whether a deadline fell into a time when the activity was in the trash. No one could submit then, so it costs no one anything. */
+export function passedInTrash({ trash_periods }: ActivityRow, deadline: number | null): boolean {
+  return (
+    deadline !== null && (trash_periods ?? []).some(({ from, until }) => from <= deadline && deadline < until)
+  );
+}
+
 export interface Lateness {
   readonly dueAt: number | null;
   readonly receivedAt: Time;

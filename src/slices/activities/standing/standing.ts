@@ -20,7 +20,7 @@ import { acceptsLateWork, isDue } from "../kind.ts";
 import type { WorkState } from "../schema.ts";
 import type { ActivityRow, Facts, KeptGrade } from "../tables.ts";
 import { shownDates } from "./dates.ts";
-import { workOf } from "./lateness.ts";
+import { passedInTrash, workOf } from "./lateness.ts";
 
 /**
  * Who is looking. `own` is the student or their observer, who see released grades only. `staff` see all grades, but
@@ -153,12 +153,7 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   // A due date includes its last millisecond. A window that only closes doesn't.
   const isAfter = (at: Time, limit: number | null) =>
     limit !== null && (acceptsLate ? hasPassed(limit, at) : hasCome(limit, at));
-  // No one could submit while it was in the trash, so a deadline in that time costs no one anything.
-  const passedInTrash = (limit: number | null) =>
-    !kind.isInPerson &&
-    activity.trash_periods?.some(({ from, until }) => !isAfter(from, limit) && isAfter(until, limit)) ===
-      true;
-  const isWaived = passedInTrash(deadline);
+  const isWaived = !kind.isInPerson && passedInTrash(activity, deadline);
   const isOverdue =
     !isWaived && (stoppedAt === null || isAfter(stoppedAt, deadline)) && isAfter(now, deadline);
   const facts = isOverdue ? countedAsItIs(activity, recorded, deadline) : recorded;
@@ -191,13 +186,10 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   const isLate = acceptsLate && facts.submitted_at !== null && isAfter(facts.submitted_at, dueAt);
   // Most cells of a gradebook need none of this.
   const isPlain = activity.late_policy === "none" && facts.attempts === null && kept === null;
+  const lateAfter = passedInTrash(activity, dueAt) ? null : dueAt;
   const work = isPlain
     ? null
-    : workOf(activity, facts, {
-        dueAt: passedInTrash(dueAt) ? null : dueAt,
-        timeZone: situation.timeZone,
-        seesGrade,
-      });
+    : workOf(activity, facts, { dueAt: lateAfter, timeZone: situation.timeZone, seesGrade });
   const steps = work && stepsOf(work, 0, kept);
 
   // The order of the checks matters.
@@ -227,7 +219,7 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
     isSubmitted: facts.is_submitted,
     submittedAt: facts.submitted_at,
     isLate,
-    lateAfter: dueAt,
+    lateAfter,
     usualDueAt: held.usualDueAt,
     work,
     steps,

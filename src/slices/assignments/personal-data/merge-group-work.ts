@@ -4,16 +4,15 @@ import type { Kysely } from "kysely";
 import { gradeKey } from "#contributions/grades.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import type { AccountMerge } from "#kernel/declare/person-life.ts";
-import { scoredAttempts, scoresOfWork } from "#slices/grading/api.ts";
+import { dropScores, scoredAttempts, scoresOfWork } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { type CountedWork, workThatCounts } from "../submissions/belonging.ts";
 import { countFor } from "../submissions/take-part.ts";
 import type { AssignmentsTables } from "../tables.ts";
-import { gradeThatCounts } from "./merge-grading.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
-/** The assignments in which the accounts have different groups' work. What counts follows the rule for a student's own work. */
+/** The assignments in which the accounts have different groups' work. The work that has got further counts, or else the kept account's. */
 export async function inDifferentGroups(db: Db, { from, into }: AccountMerge, limit: number) {
   const rows = await db
     .selectFrom("counted_submissions as theirs")
@@ -33,18 +32,10 @@ export async function inDifferentGroups(db: Db, { from, into }: AccountMerge, li
     const works = await workThatCounts(db, { assignments: [assignmentId], studentIds: [from, into] });
     async function sideOf(studentId: string, submissionId: string) {
       const work = works.get(gradeKey(assignmentId, studentId));
-      return {
-        studentId,
-        submissionId,
-        isSubmitted: work?.isWithdrawn === false,
-        grade: await gradeOf(db, work),
-      };
+      return { studentId, submissionId, stage: stageOf(work), grade: await gradeOf(db, work) };
     }
     const [theirs, kept] = [await sideOf(from, fromId), await sideOf(into, intoId)];
-    const grade = gradeThatCounts(theirs.grade, kept.grade);
-    // Without any grade, the kept account's work counts, unless it was withdrawn.
-    const isKept = grade === undefined ? kept.isSubmitted : grade === kept.grade;
-    return [{ assignmentId, theirs, kept, counting: isKept ? kept : theirs }];
+    return [{ assignmentId, theirs, kept, counting: theirs.stage > kept.stage ? theirs : kept }];
   });
 }
 
@@ -56,19 +47,27 @@ export async function mergeGroupWork(tx: Db, merge: AccountMerge): Promise<boole
   const { studentId, submissionId: leftId } = counting === kept ? theirs : kept;
   await countFor(tx, { assignmentId, studentId, submissionId: counting.submissionId }, leftId);
   // If this account was once in that group too, its old grade must not take the place of the one that counts.
-  if (counting.grade !== undefined)
+  if (counting.grade !== undefined) {
     await tx
       .deleteFrom("grades")
       .where("submission_id", "=", counting.submissionId)
       .where("student_id", "=", studentId)
       .execute();
+    await dropScores(tx, counting.submissionId, studentId);
+  }
   return true;
 }
 
+/** Submitted is further than withdrawn, graded is further than that, and released is furthest. */
+function stageOf(work: CountedWork | undefined): number {
+  if (work?.grade) return work.grade.released_at === null ? 2 : 3;
+  return work?.isWithdrawn === false ? 1 : 0;
+}
+
+/** The points that were last given, for the preview. */
 async function gradeOf(db: Db, work: CountedWork | undefined) {
   if (!work?.grade) return undefined;
   const scores = await scoresOfWork(db, [work.submissionId], [work.studentId]);
   const { points_max_hundredths } = await assignmentRow(db, work.assignmentId);
-  const latest = scoredAttempts(scores, points_max_hundredths).at(-1);
-  return latest && { hundredths: latest.hundredths, released_at: work.grade.released_at };
+  return scoredAttempts(scores, points_max_hundredths).at(-1);
 }

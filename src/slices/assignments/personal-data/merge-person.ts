@@ -81,21 +81,23 @@ export async function conflictsInAssignments(db: Db, merge: AccountMerge): Promi
       from: String(from.attempt),
       result: String(into.attempt + from.attempt),
     };
-    return [work, ...bothGraded(about, await givenFor(db, into), await givenFor(db, from))];
+    const [kept, other] = [await givenFor(db, into), await givenFor(db, from)];
+    return [work, ...bothGraded(about, kept, other, gradeThatCounts(kept, other))];
   });
   return [
     ...ofOwnWork,
-    ...groupWork.flatMap(({ assignmentId, kept, theirs }) =>
-      bothGraded(titleOf(assignmentId), kept.grade, theirs.grade),
+    ...groupWork.flatMap(({ assignmentId, kept, theirs, counting }) =>
+      bothGraded(titleOf(assignmentId), kept.grade, theirs.grade, counting.grade),
     ),
   ];
 }
 
-type Grade = Parameters<typeof gradeThatCounts>[0];
+type Grade = { readonly hundredths: number } | undefined;
 
-function bothGraded(about: string, kept: Grade, other: Grade): MergeConflict[] {
+function bothGraded(about: string, kept: Grade, other: Grade, counting: Grade): MergeConflict[] {
   if (kept === undefined || other === undefined) return [];
   const points = ({ hundredths }: typeof kept) => String(hundredths / 100);
-  const result = points(gradeThatCounts(kept, other) ?? kept);
-  return [{ code: "both_graded", about, into: points(kept), from: points(other), result }];
+  return [
+    { code: "both_graded", about, into: points(kept), from: points(other), result: points(counting ?? kept) },
+  ];
 }
