@@ -164,6 +164,21 @@ test("no one has missed work whose deadline passed in the trash", async (t) => {
   );
 });
 
+test("no one has missed a peer review that was in the trash until it was set up again", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada", "ben"]] });
+  const add = adding(course);
+  await add.assignment("Essay", { dueAt: day(1) });
+  await add.review("Review", "Essay");
+  for (const who of ["ada", "ben"] as const) await doing(course).submit(who, "Essay");
+  await term.skipTo(day(2));
+  await term.teach("activities.deleteActivity", { activityId: course.idOf("Review") });
+  await term.skipTo(day(12));
+  await add.review("Review", "Essay");
+  const { cells } = await ask(course, "ada", "grades.getStudentGrades");
+  assert.equal(cells.find(({ columnId }) => columnId === course.idOf("Review"))?.isMissing, false);
+});
+
 test("when accounts from two teams are merged, a grade that was released counts, and of two the kept account's", async (t) => {
   const term = await termFor(t);
   const course = await addCourse(term, {

@@ -150,6 +150,7 @@ for (const button of ["Submit", "no button"])
     await refused;
     await page.getByText(say("submit.otherWindow")).waitFor();
     await answer.getByText("From the library.").waitFor();
+    assert.equal(await page.getByText(say("submit.saving")).count(), 0);
     assert.partialDeepStrictEqual(await mine(), { draft: { text: "From the bus." }, submission: null });
   });
 
