@@ -248,7 +248,7 @@ eachCourse(
       assert.deepEqual([await gradeOf(quizId), await notificationsOf(quizId)], [7, ["quiz_results"]]);
     });
 
-    test("a copy has its own questions and later dates, and a material that waits for a deleted quiz becomes a draft", async () => {
+    test("a copy has its own questions and later dates, and a material that waits for a quiz in the trash stays locked", async () => {
       const { courseId } = built().course;
       const closesAt = built().test.clock.now() + 3 * dayMs;
       const quizId = await buildQuiz(built(), [await slotOf(planet)], { title: "Comets", closesAt });
@@ -282,7 +282,7 @@ eachCourse(
       await assert.rejects(call("materials.getPage", { materialId }, "student"));
       await call("quizzes.deleteQuiz", { quizId });
       await settle();
-      await assert.rejects(call("materials.getPage", { materialId }, "student"), { code: "not_found" });
+      await assert.rejects(call("materials.getPage", { materialId }, "student"), { code: "forbidden" });
     });
   },
 );
