@@ -7,8 +7,8 @@ import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { DeductionList } from "../../../shared/grading/deduction-list.tsx";
 import { lateAmountText } from "../../../shared/grading/late-rule.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
-import { MyRegradeRequests } from "../../../shared/grading/regrade-requests.tsx";
 import { RubricResult } from "../../../shared/grading/rubric-result.tsx";
+import { lazyPart } from "../../../shared/lazy-part.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { text } from "../../../ui/text.ts";
@@ -20,6 +20,10 @@ import "../messages.ts";
 import "../assignments.css";
 import "../../../shared/grading/grading.css";
 import "../../../shared/messages.ts";
+
+const MyRegradeRequests = lazyPart(
+  async () => (await import("../../../shared/grading/regrade-requests.tsx")).MyRegradeRequests,
+);
 
 /** The points that count, in large type. */
 function Points({ points, pointsMax }: { readonly points: number; readonly pointsMax: number }) {

@@ -15,7 +15,6 @@ import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { lateAmountText } from "../../../shared/grading/late-rule.ts";
 import { adjustedPoints } from "../../../shared/grading/overrides.ts";
-import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
@@ -31,10 +30,9 @@ import { assignmentPath, unqueueText, useQueuedWork } from "../drafts/queued-wor
 import { GradebookGrade, MyGrade } from "../grading/my-grade.tsx";
 import { NotArrived } from "./not-arrived.tsx";
 import { Receipt, SignedReceipt } from "./receipt.tsx";
+import { StaffSubmission } from "./staff-submission.tsx";
 import "../messages.ts";
 import "../assignments.css";
-
-const StaffSubmission = lazyPart(async () => (await import("./staff-submission.tsx")).StaffSubmission);
 
 const waitMsMax = 24 * 3_600_000;
 const justAfterMs = 100;
