@@ -199,6 +199,7 @@ export interface Kernel {
   close(): Promise<void>;
 }
 
+/** Counts a request from when it was read, without looking for a pause. */
 const asRead = (readAt: number) => readAt;
 
 /** Updates the schema and returns the kernel. Nothing runs yet. */

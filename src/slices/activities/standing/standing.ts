@@ -78,7 +78,7 @@ export interface Standing extends Dates {
   readonly isSubmitted: boolean;
   readonly submittedAt: number | null;
   readonly isLate: boolean;
-  /** The due date that their submission is held to. For group work, it's that of the group that submitted. */
+  /** The due date that their submission is held to. For group work, it's that of the group that submitted. Null if it passed in the trash. */
   readonly lateAfter: number | null;
   /** That due date without extensions. */
   readonly usualDueAt: number | null;
