@@ -20,7 +20,9 @@ set_up_kafka() {
   set_variables "KAFKA_HOME=$tools/kafka_2.13-4.4.0"
 }
 set_up_keycloak() {
-  mvn -q dependency:unpack -Dartifact=org.keycloak:keycloak-quarkus-dist:26.7.3:tar.gz "-DoutputDirectory=$tools"
+  # Maven's own unpacking cuts off long file names.
+  mvn -q dependency:copy -Dartifact=org.keycloak:keycloak-quarkus-dist:26.7.3:tar.gz "-DoutputDirectory=$tools"
+  tar -xzf "$tools/keycloak-quarkus-dist-26.7.3.tar.gz" -C "$tools"
   add_path "$tools/keycloak-26.7.3/bin"
   set_variables "JAVA_HOME=$JAVA_HOME_21_X64"
   # Ubuntu's profile keeps OpenLDAP out of temporary folders.

@@ -15,7 +15,7 @@ spec:
     repoURL: registry.example/charts
     chart: lyceum
     # To update, change this and commit.
-    targetRevision: 0.4.0
+    targetRevision: 0.5.0
     helm:
       valuesObject:
         size: fleet

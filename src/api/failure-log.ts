@@ -22,13 +22,14 @@ export function logFailure(
     const err = error instanceof Error ? { message: error.message, stack: error.stack } : String(error);
     log("error", "a request failed because of a bug", { ...request, err });
   } else if (kind === "unavailable") log("warn", refused, { ...request, code, err: message });
-  // The message of a refusal can name people.
-  else log("info", refused, { ...request, code });
+  // A refusal's message isn't logged, because it can name people. Requests that match no route aren't logged at all: anyone can
+  // send them, and the line would say nothing useful.
+  else if (request.path !== undefined) log("info", refused, { ...request, code });
 }
 
 /**
  * An overloaded node can't afford a line for each refusal. After the first few in a second, those that are alike share a
- * line, with a list of ids. Only rate-limited ones are then left out.
+ * line, with a list of ids. Past those first few, refusals because of a rate limit aren't logged.
  */
 export function groupingRefusals(log: Log, clock: Clock): Log {
   const groups = new Map<string, unknown[]>();

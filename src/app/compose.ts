@@ -337,7 +337,8 @@ export async function openNode(dependencies: NodeDependencies): Promise<Node> {
           limits,
           hostName,
           tls: tls(),
-          // Many schools never use gRPC. But in a cluster, a pause at the first call could cause an election.
+          // A single node loads gRPC at the first call, because many schools never use it. In a cluster, that pause could cause
+          // an election.
           isGrpcLazy: membership === null,
           async figures() {
             const predictions = await unlessUnavailable(

@@ -40,7 +40,10 @@ export function openOwnBus(cluster: Cluster | null, peers: Peers | null): Bus {
   return createPeerBus(cluster.view().selfId, peers, () => cluster.view().nodes.map(({ id }) => id));
 }
 
-/** The limits against guessing. In a Raft cluster they need no sharing, because the leader runs every command. */
+/**
+ * Opens the limiter for attempts to guess a secret, such as a password. Only nodes on PostgreSQL share its counts, because in a
+ * Raft cluster the leader runs every command.
+ */
 export function openLimiter({ databaseUrl }: Config, bus: Bus, clock: Clock): AttemptLimiter {
   return databaseUrl === null ? createAttemptLimiter() : shareAttempts(createAttemptLimiter(), bus, clock);
 }

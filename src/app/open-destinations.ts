@@ -1,4 +1,4 @@
-/** Opens the ways to outside servers, from the settings. */
+/** Opens the clients for outside servers, from the settings. */
 import { createDocumentReader } from "#engines/documents/document-reader.ts";
 import { libreOffice } from "#engines/documents/slide-converter.ts";
 import { parseKafkaUrl } from "#engines/kafka/address.ts";

@@ -32,7 +32,7 @@ export function modelsOn(
   { config, clock, log, nodeFiles }: { config: Config; clock: Clock; log: Log; nodeFiles: LocalModelFiles },
 ): Models {
   const { tutorUrl, modelFile, modelName, modelUrl } = config;
-  // Students can see the name, so it isn't an address.
+  // The fallback name for the model. Students can see it, so it must not be the server's address.
   const unnamed = tutorUrl !== null ? "Tutoring server" : modelUrl !== null ? "Local model" : null;
   return createModels(host, {
     clock,

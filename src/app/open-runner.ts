@@ -42,7 +42,10 @@ async function openEngine(config: Config): Promise<ContainerEngine> {
   throw new Unavailable(problems.join(" "));
 }
 
-/** Otherwise only instructors would learn why runs fail, and it's often the operator who can fix that. */
+/**
+ * Logs the runner's failures. Otherwise only instructors would learn why runs fail, although it's often the operator who can fix
+ * that.
+ */
 function withLog(runner: Runner, log: Log): Runner {
   function logged<Outcome>(outcome: Promise<Outcome>): Promise<Outcome> {
     return outcome.catch((error: unknown) => {

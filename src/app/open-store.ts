@@ -75,7 +75,7 @@ function memberOptions(config: Config, { stored, about, transport }: Membership)
   };
 }
 
-/** Two ticks per heartbeat, to distinguish late ones from missing ones. */
+/** Raft's timing in ticks. There are two ticks per heartbeat, so that a late heartbeat can be told from a missing one. */
 function timingOf({ electionMs, heartbeatMs }: Config): GroupTiming {
   const heartbeatTicks = 2;
   const tickMs = heartbeatMs / heartbeatTicks;

@@ -6,7 +6,7 @@ import { join } from "node:path";
 const root = join(import.meta.dirname, "../..");
 const manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as {
   readonly version: string;
-  /** Only a release has it, because it comes without the sources. */
+  /** Only a release stores its fingerprint, because it comes without the sources to compute it from. */
   readonly fingerprint?: string;
 };
 const programFiles = ["package.json", "package-lock.json"];

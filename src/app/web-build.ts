@@ -25,7 +25,7 @@ export const sharedWithWeb = globSync(["src/shared/**/*.ts", "src/base/{batches,
 /** What the build uses in addition to `web`. */
 const alsoInputs = ["package-lock.json", ...sharedWithWeb];
 const compressible = /\.(js|mjs|css|html|svg|json|webmanifest|wasm|txt|map)$/;
-/** Smaller files don't get smaller on the network. */
+/** Files below this size aren't compressed, because that would save nothing on the network. */
 const compressBytesMin = 1_024;
 
 /** The build failed. The bundler has already printed the error. */
@@ -75,7 +75,10 @@ async function isCurrent(): Promise<boolean> {
   return builtFrom === (await readInputs()).stamp;
 }
 
-/** The stamp covers the rules that pages take from schemas, so other changes to the server need no new build. */
+/**
+ * Returns a hash of the build's inputs (the stamp). It covers the rules that pages take from schemas, so other changes to the
+ * server need no new build.
+ */
 async function readInputs(): Promise<{ readonly stamp: string; readonly calls: string }> {
   // It loads all slices, which not every user of this file needs.
   const { filledCalls } = await import("./input-rules.ts");

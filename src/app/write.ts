@@ -22,7 +22,10 @@ import { slices } from "./slices.ts";
 const root = join(import.meta.dirname, "../..");
 export const protoFolder = join(root, "proto");
 
-/** A script for Node, because on Windows npm's command for it can't be started as a program. */
+/**
+ * The path of buf's script, which is run with Node, because on Windows the command that npm installs for it can't be started as a
+ * program.
+ */
 export const buf = join(root, "node_modules/@bufbuild/buf/bin/buf");
 
 /** The contract of the last release, compiled by `buf`. */

@@ -15,7 +15,7 @@ export interface Clock {
   watchPauses?(): EarliestArrival;
 }
 
-/** Only processes that answer requests need its timer. */
+/** Created on first use, because it starts a timer that only processes that answer requests need. */
 let earliestArrival: EarliestArrival | undefined;
 
 export const systemClock: Clock = {

@@ -1,6 +1,9 @@
 const escapeCharacter = "\u001b";
 const bell = "\u0007";
-/** Such as the address of a link. It can't run past the next escape character, which keeps the search linear. */
+/**
+ * Matches an operating system command (OSC), such as the address of a link. A match ends at the next escape character, which
+ * keeps the search linear.
+ */
 const systemCommand = `\\][^${bell}${escapeCharacter}]*(${bell}|${escapeCharacter}\\\\)`;
 const terminalCode = new RegExp(`${escapeCharacter}(\\[[0-?]*[ -/]*[@-~]|\\(B|${systemCommand})?`, "g");
 

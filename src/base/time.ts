@@ -1,5 +1,6 @@
 /**
- * The time, for code that reads share. A read never gets it as a number. It asks with these functions, and each question
+ * The current time, for code that read operations use too. A read never gets the time as a number. It asks with these functions,
+ * and each question
  * notes when its answer will change. So the kernel knows how long the read's answer is right, and no date can be forgotten.
  */
 import { Temporal } from "temporal-polyfill";
@@ -36,14 +37,14 @@ export class ReadClock {
     return start;
   }
 
-  /** JavaScript calls this too, if a cast has let the clock pass for a number. */
+  /** Returns the exact time, and records that it was used. JavaScript also calls this if a cast lets the clock be used as a number. */
   valueOf(): number {
     this.#isExact = true;
     return this.#now;
   }
 }
 
-/** Commands, policies and jobs have milliseconds UTC, because nothing that they find is kept. */
+/** Reads get a `ReadClock`. Commands, policies and jobs get milliseconds UTC, because their results aren't cached. */
 export type Time = number | ReadClock;
 
 /** Whether it's `instant` or later. */
@@ -61,7 +62,7 @@ export function startOfToday(now: Time, timeZone = "UTC"): number {
   return typeof now === "number" ? dayAround(now, timeZone).start : now.startOfToday(timeZone);
 }
 
-/** Milliseconds UTC. A read that asks this runs again for every request, and its watch doesn't know when to look. */
+/** The exact time in milliseconds UTC. A read that uses it can't be cached, and its live updates can't know when its answer changes. */
 export function exactTime(now: Time): number {
   return now.valueOf();
 }

@@ -11,14 +11,14 @@ export interface Dates {
 export interface Assigned {
   /** The activities that have assignees. */
   readonly ids: ReadonlySet<string>;
-  /** The owners who may not count as everyone else. */
+  /** The owners whose activities or dates may differ from those of "everyone else", such as students in sections or assigned by name. */
   ownerIds(): string[];
   isFor(id: string, ownerId: string): boolean;
   /** The activities that aren't for this student. */
   hiddenFrom(studentId: string): string[];
   /** What the owner was assigned, for `decideDates`. Empty if it isn't for them. */
   of(id: string, ownerId: string): readonly Dates[];
-  /** The same for all assignees or the wanted ones, and everyone else. */
+  /** Like `of`, but lists the dates of all assignees (or those that `isWanted` accepts), and those for everyone else. */
   all(id: string, isWanted?: (assignee: { readonly id: string }) => boolean): readonly Dates[];
   /** The owner's dates without extensions, given the activity's. */
   datesOf(id: string, ownerId: string, activity: Partial<Dates>): Dates;
@@ -26,6 +26,6 @@ export interface Assigned {
   allDates(id: string, activity: Partial<Dates>): Dates[];
   /** The assignees that cover a student. */
   assigneeIds(id: string, studentId: string): string[];
-  /** When a change of sections gave it to the student, or 0. What was due before then isn't missing. */
+  /** When the student got the activity through a change of sections, or 0. Work that was due before then doesn't count as missing. */
   since(id: string, studentId: string): number;
 }

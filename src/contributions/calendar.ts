@@ -21,7 +21,7 @@ export interface CalendarQuestion extends Asking {
   /** The actor's courses. Never empty. */
   readonly courses: readonly AttendedCourse[];
   readonly from: number;
-  /** Not included. */
+  /** The end of the period, which isn't included in it. */
   readonly to: number;
   readonly limit: number;
 }

@@ -63,7 +63,10 @@ export interface ProblemLookup {
   readonly moduleId: string;
   /** What to search for. */
   readonly question: string;
-  /** A sheet can be a material too, which doesn't teach its own problems. */
+  /**
+   * The file hashes of problem sheets. A sheet can also be a material, but must not count as the material that teaches its own
+   * problems.
+   */
   readonly sheetHashes: readonly string[];
 }
 

@@ -2,10 +2,13 @@
 import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { CallRead } from "#kernel/declare/stream.ts";
 
-/** It gets no database, only the reads of the student's own page, so it can't tell more than that page does. */
+/**
+ * Describes returned work for the tutor. A contribution gets no database, only the reads of the student's own page, so it can't
+ * reveal more than that page does.
+ */
 export const workFeedback = contributionPoint<{
   readonly kinds: readonly string[];
-  /** For a model, most important first, without names or keys. Empty lines are dropped. */
+  /** Lines of text for a chat model, most important first, without names or answer keys. Empty lines are dropped. */
   lines(callRead: CallRead, workId: string): Promise<string[]>;
 }>();
 

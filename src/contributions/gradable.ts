@@ -7,7 +7,7 @@ import type { FileReference } from "#kernel/files/held-blobs.ts";
 import type { CourseAccess } from "./membership.ts";
 import type { Viewing } from "./subject.ts";
 
-/** Some of the work has another author now, or has lost or gained a page. It doesn't say which, because names can be hidden. */
+/** Emitted when some of the work gets another author, or loses or gains a page. It doesn't say which one, because names can be hidden. */
 export const workRearranged = eventType<{ courseId: string; workId: string }>("work.rearranged");
 
 /** An assignment, or one question of a quiz or on paper. */
@@ -38,7 +38,10 @@ export interface GivenGrade {
     readonly points?: number | undefined;
   }[];
   readonly feedback: string;
-  /** Only if it has deductions or points between levels. A group can share it, but unless it's handwritten, only its owner's page can change it. */
+  /**
+   * Only set if the grade has deductions, or points between two levels. Such a grade can be copied to similar answers. It can only
+   * be edited on the assignment's or quiz's own grading page, unless the answer is handwritten.
+   */
   readonly details?: { readonly startPoints: number; readonly deductionIds: string[] } | undefined;
 }
 

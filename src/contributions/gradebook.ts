@@ -33,7 +33,7 @@ export interface GradeStanding {
   readonly total: number | null;
   /** Where the lowest letter grade ends, or null if the course has no letters. */
   readonly passingGrade: number | null;
-  /** Without what the student is excused from, anonymous work, and points for taking part. */
+  /** The student's work, except excused work, anonymous work, and points for participation. */
   readonly work: readonly WorkRecord[];
 }
 
@@ -63,7 +63,7 @@ export type AfterCurve = (
   points: number,
 ) => number | null;
 
-/** Without a gradebook, no one is excused, and there are no categories and no totals. */
+/** What the gradebook tells other slices. If no slice contributes this, no one is excused, and there are no categories and no totals. */
 export const gradebookFacts = contributionPoint<{
   /** The cells of these students, or of everyone for null. Neither list is empty. */
   cells(
@@ -74,7 +74,7 @@ export const gradebookFacts = contributionPoint<{
       readonly columnId?: string;
     },
   ): Promise<readonly GradebookCell[]>;
-  /** By course. Leaves out those without late days. */
+  /** The rules for late days, by course id. Courses without late days are left out. */
   lateDayRules(database: Database, courseIds: readonly string[]): Promise<ReadonlyMap<string, LateDayRule>>;
   /** Whether any grade was entered in this column, even if it was cleared since. */
   hasGrades(database: Database, columnId: string): Promise<boolean>;
@@ -88,6 +88,6 @@ export const gradebookFacts = contributionPoint<{
    * one are left out, and so are excused students.
    */
   shownGrades(database: Database, question: ColumnQuestion): Promise<ReadonlyMap<string, number>>;
-  /** After which those may have changed, without an event of the activity's kind. */
+  /** The events after which `shownGrades` may have changed, in addition to the events of the activity's own kind. */
   readonly gradeEvents: readonly EventType<{ courseId: string }>[];
 }>();

@@ -8,6 +8,6 @@ export const launchable = contributionPoint<{
   readonly about: Subject;
   /** The ids of all in the course. `about.seenBy` decides who sees which. */
   readonly idsIn: (viewing: Viewing, courseId: string) => Promise<readonly string[]>;
-  /** After which a grade may have changed. Changes without an event are found a few minutes later. */
+  /** The events after which a grade may have changed. Changes without an event are found a few minutes later. */
   readonly gradeEvents: readonly EventType<{ courseId: string }>[];
 }>();

@@ -4,7 +4,10 @@ import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { AttendedCourse } from "./membership.ts";
 import type { Subject } from "./subject.ts";
 
-/** Everyone opens the home page and keeps watching it. So use one query, on rows that rarely change. */
+/**
+ * Lists what someone can join right now. Everyone opens the home page and keeps watching it, so use one query, on rows that
+ * rarely change.
+ */
 export const liveNow = contributionPoint<{
   readonly about: Subject;
   /** What someone with these courses can join. */

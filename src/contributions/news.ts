@@ -10,7 +10,7 @@ export interface NewsQuestion extends Viewing {
   readonly actor: Person;
   /** Courses that the actor takes. Never empty. */
   readonly courses: readonly AttendedCourse[];
-  /** Not included. */
+  /** Only things after this time count as new. */
   readonly since: number;
   readonly limit: number;
 }

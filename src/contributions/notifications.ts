@@ -10,7 +10,7 @@ import type { Looking, Subject } from "./subject.ts";
 export type Recipients =
   | { readonly personId: string }
   | { readonly people: (database: Database) => Promise<readonly string[]> }
-  | { readonly roles: readonly CourseRole[]; readonly except?: string };
+  | { readonly roles: readonly CourseRole[]; readonly except?: string | null };
 
 /** Something to notify people about. */
 export interface Occasion {
@@ -18,9 +18,12 @@ export interface Occasion {
   /** The id of the subject. */
   readonly id: string;
   readonly to: Recipients;
-  /** People get one notification of a kind per subject. With this, they get one for each value. */
+  /** People normally get one notification of a kind per subject. If this is set, they get one for each different value. */
   readonly oncePer?: string | number;
-  /** Someone who has seen it happen. Theirs arrives as read, so it's neither mailed nor pushed. Only for a few recipients. */
+  /**
+   * A person who has already seen the event. Their notification arrives as read, so it's neither emailed nor pushed. Only works
+   * if the recipients are a few named people.
+   */
   readonly seenBy?: string;
 }
 
@@ -43,12 +46,12 @@ export interface Reminder {
 }
 
 export interface NotificationKind {
-  /** Stored and on the wire, so it never changes: `grade_released`. */
+  /** The name of the kind, such as `grade_released`. It's stored and part of the API, so it must never change. */
   readonly kind: string;
   readonly about: Subject;
   /** After an event, or before a due date. */
   readonly when: EventRule<Occasion> | Reminder;
-  /** After more events, which other slices declare. */
+  /** More events that send this notification, which other slices declare. */
   alsoWhen?(slices: Contributors): readonly EventRule<Occasion>[];
   /** Those of `personIds` that it's meant for, if roles alone can't say that. */
   meantFor?(database: Database, courseId: string, personIds: readonly string[]): Promise<readonly string[]>;
@@ -56,7 +59,7 @@ export interface NotificationKind {
   readonly mail: "at_once" | "digest";
   /** Only the reader may know that they got one. It's left out of an admin's export, and of a view as the reader. */
   readonly isPrivate?: true;
-  /** It's private, but can't wait, so a locked session shows it too. */
+  /** For a private notification that can't wait: it's shown even in a locked session. */
   readonly showsWhileLocked?: true;
   /** It can go to people who aren't in the course, such as admins. They must still be able to see the subject. */
   readonly reachesNonMembers?: true;

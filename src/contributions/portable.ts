@@ -26,7 +26,8 @@ export const portableKinds = [
   "tool_link",
   "scorm_package",
   "grade_category",
-  // Only Lyceum's own exports have the rest. They are the rows of a copy's parts: see `kernel/imports/portable-part.ts`.
+  // The kinds below only occur in Lyceum's own exports. They hold the same rows that a copy of a course would: see
+  // `kernel/imports/portable-part.ts`.
   "heading",
   "section",
   "group_set",

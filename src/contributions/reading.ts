@@ -3,7 +3,7 @@
 import { z } from "zod";
 import type { Time } from "#base/time.ts";
 import type { Database } from "#engines/store/port.ts";
-import { contributionPoint } from "#kernel/contributions/point.ts";
+import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
 import type { Person } from "#kernel/declare/actor.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import type { ContentsPosition } from "./contents.ts";
@@ -64,6 +64,8 @@ export interface ReaderQuestion {
   /** Whether the answer is for people who grade this student. Then it must not reveal anonymous work. */
   readonly isForGraders: boolean;
   readonly now: Time;
+  /** They say when the work that a solution waits for is over. */
+  readonly slices: Contributors;
 }
 
 export interface StartedQuestion {
@@ -72,6 +74,7 @@ export interface StartedQuestion {
   readonly courseIds: readonly string[];
   readonly limit: number;
   readonly now: Time;
+  readonly slices: Contributors;
 }
 
 /** Makes reading a kind of thing count as progress. */

@@ -15,7 +15,7 @@ export type StudyMedium = z.output<typeof StudyMedium>;
 export interface StudyItem {
   readonly id: string;
   readonly medium: StudyMedium;
-  /** Null for an activity, whose row has its place. */
+  /** Where the item is in the course's contents. Null for an activity, whose position is stored in its own row. */
   readonly position: ContentsPosition | null;
 }
 

@@ -11,7 +11,7 @@ export interface Viewing {
   readonly database: Database;
   readonly actor: Actor;
   readonly now: Time;
-  /** Policies and notifications have them. A rule that needs them refuses without. */
+  /** The slices that contribute. Policies and notifications pass them. A rule that needs them refuses access if they're missing. */
   readonly slices?: Contributors;
 }
 
@@ -36,7 +36,7 @@ export interface SubjectAddress {
 
 export interface SeenSubject {
   readonly title: string;
-  /** The thing that it is part of, if it is shown on a page of that. */
+  /** The id of the thing that this one is part of, if it's shown on that thing's page. */
   readonly parentId?: string;
   /** What it is and its page, if the subject stands for several kinds of things. */
   readonly as?: { readonly kind: string; readonly path: string };

@@ -10,7 +10,10 @@ export interface ClosedBook {
   readonly courseId: string;
   /** The work that closes it. */
   readonly activityIds: readonly string[];
-  /** Then only the tutor and search are paused, because the student may never use the attempt that is left. */
+  /**
+   * Whether the student is between two attempts. Then only the tutor and search are paused, because the student may never use the
+   * remaining attempt.
+   */
   readonly isBetweenAttempts: boolean;
   /** Tells them why, and until when. */
   readonly message: string;
@@ -44,16 +47,18 @@ export const staffMessages =
     ) => Promise<readonly { readonly at: number; readonly text: string; readonly isReply?: boolean }[]>
   >();
 
-/** What the courses slice has to know about activities, which come after it. */
+/** What the courses slice has to know about activities. Their slices come after it, so it can't import them. */
 export const workProgress = contributionPoint<{
-  /** What these students have begun of these activities, and until when they have, by `gradeKey`. */
+  /** For each of these students and activities, by `gradeKey`: whether the student has started it, and their deadline. */
   ofStudents(
     looking: Looking,
     courseId: string,
     question: { readonly ids: ReadonlySet<string>; readonly studentIds: readonly string[] },
   ): Promise<Iterable<readonly [string, { readonly isStarted: boolean; readonly deadline: number | null }]>>;
+  /** Whether the activity is graded anonymously and anyone has started it. Staff must then not learn who has. */
+  hidesWhoStarted(school: School, id: string): Promise<boolean>;
   /** The dates for everyone, if the id is an activity of the course. */
   mainDates(school: School, courseId: string, id: string): Promise<Dates | undefined>;
-  /** Only those that its kind lets staff set. */
+  /** The activity's dates, but only those that staff can set for its kind. */
   settableDates(school: School, id: string): Promise<Partial<Dates> | undefined>;
 }>();

@@ -21,8 +21,8 @@ export function currentCaller(): string {
 }
 
 /**
- * What a job remembers of its caller, and then runs as. It's enough to tell people apart, while their id would show who did
- * something private. A tag is its own tag, so a person's calls and jobs have one share.
+ * A short hash of the caller, which a job stores and then runs as. It's enough to tell people apart, while their id would show who did
+ * something private. The tag of a tag is the same tag, so a person's calls and jobs count toward one share.
  */
 export function tagOf(caller: string): string {
   return caller.startsWith("#") ? caller : `#${hash("sha1", caller).slice(0, 4)}`;

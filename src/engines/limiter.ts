@@ -29,7 +29,10 @@ export function createLimiter({
   readonly ownMax?: number;
   /** By default, a task waits as long as it takes. */
   readonly waitMsMax?: number;
-  /** For an owner that is many people, such as an address: then no one waits for what another has piled up. */
+  /**
+   * Runs an owner's newest task first. Use it if an owner is many people, such as an IP address, so that no one waits behind
+   * another person's backlog.
+   */
   readonly newestFirst?: boolean;
   readonly clock?: Clock;
 }): Limiter {
@@ -60,7 +63,8 @@ export function createLimiter({
 
   function release(owner: string): void {
     running.splice(running.indexOf(owner), 1);
-    // Two can start: one who has waited for a second free place, and this owner, who may hold none now.
+    // A loop, because one release can start two tasks: that of an owner who needed two free places, and that of this owner, who
+    // may now hold none.
     while (running.length < atOnceMax) {
       const next = waiting.shift(mayStart);
       if (next === null) return;

@@ -82,7 +82,7 @@ export interface KernelDependencies {
   readonly blobs: BlobStore;
   readonly documents: DocumentReader;
   readonly mailer: Mailer;
-  /** Default: one that only calls the public internet. */
+  /** Makes requests to other servers. By default, it only calls the public internet. */
   readonly outbound?: Services["outbound"];
   readonly websiteOutbound?: Services["websiteOutbound"];
   readonly kafka?: Services["kafka"] | undefined;
@@ -90,13 +90,13 @@ export interface KernelDependencies {
   readonly mediaServer?: Services["mediaServer"] | undefined;
   readonly runner?: Services["runner"] | undefined;
   readonly textIndex: TextIndex;
-  /** Without one, search only knows words. */
+  /** The embedding model. Without it, search only matches keywords. */
   readonly embedder?: Embedder | undefined;
   readonly reranker?: Reranker | undefined;
   readonly slices: readonly Slice[];
   readonly authenticator: Authenticator;
   readonly tokens: TokenSealer;
-  /** For the columns that are encrypted. */
+  /** The keys for the columns that are encrypted. */
   readonly textKeys: Keys;
   readonly limiter: AttemptLimiter;
   readonly clock: Clock;
@@ -108,7 +108,7 @@ export interface KernelDependencies {
   readonly heavyReader: HeavyReader | null;
   /** What a node of a cluster adds. Missing for a single node and with PostgreSQL. */
   readonly group?: Group | null;
-  /** Default: one that reaches no other process. */
+  /** The message bus between processes. By default, it reaches no other process. */
   readonly bus?: Bus;
   readonly languageModels: Models;
   /** Free disk space, to show to people. */
@@ -165,7 +165,7 @@ export interface Kernel {
   authenticate(token: string | null): Promise<Actor>;
   /** The same, but refuses people who can only read. For transports that accept files before a call. */
   identify(token: string | null): Promise<Actor>;
-  /** A read, as answered at `position`, that links to its files can carry. */
+  /** Describes a read that was answered at `position`, so that links to its files can repeat it without the token. */
   ticketedRead(
     request: Pick<CallRequest, "operation" | "input" | "token">,
     position: number,
@@ -199,7 +199,7 @@ export interface Kernel {
   close(): Promise<void>;
 }
 
-/** Counts a request from when it was read, without looking for a pause. */
+/** Takes the time when a request was read as its arrival, without correcting for a pause of this process. */
 const asRead = (readAt: number) => readAt;
 
 /** Updates the schema and returns the kernel. Nothing runs yet. */

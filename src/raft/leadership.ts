@@ -252,7 +252,10 @@ export class Leadership {
     else this.#reads.add(question, { index: commitIndex(), round: this.#nextRound() });
   }
 
-  /** A round that is sent after this moment. One that has not been sent yet serves every question. */
+  /**
+   * Returns the number of a round of heartbeats that will be sent after this moment. A round that is due but not sent yet serves
+   * all reads.
+   */
   #nextRound(): number {
     if (this.#isHeartbeatDue) return this.#round;
     this.#isHeartbeatDue = true;

@@ -103,7 +103,8 @@ export class Progress {
   alive(lastIndex: number): void {
     this.#isProbeSent = false;
     if (this.matchIndex < lastIndex) this.isPoked = true;
-    // An empty round. Otherwise a slow one would count until the next write, which an idle cluster may never make.
+    // Counts as a round of catching up that took no time. Otherwise a slow round would count until the next write, which an idle
+    // cluster may never make.
     else this.catchUpTicks = 0;
   }
 

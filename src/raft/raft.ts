@@ -275,7 +275,7 @@ class Node implements Raft {
     this.#commitIndex = index;
     this.#membership.committed(index);
     this.#leadership?.committed();
-    // A leader that no longer votes has led until the others can do without it (thesis, §4.2.2).
+    // A leader that is no longer a voter steps down once that change is committed (thesis, §4.2.2).
     const isOut = this.#membership.index <= index && !this.#membership.isVoter(this.#options.id);
     if (this.#leadership !== null && isOut) this.#giveUpLeadership();
   }

@@ -1,5 +1,5 @@
 /** Where clients send several reads as one request. */
 export const batchPath = "/api/v1/reads";
 
-/** More than any page starts with. */
+/** The most reads in one batch. No page needs this many when it opens. */
 export const readsPerBatchMax = 20;

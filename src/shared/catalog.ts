@@ -41,7 +41,7 @@ export function defectOf(english: Forms, key: string, translation: unknown): str
   const known = [...ofForms.flat(), ...(isPlural ? ["count"] : [])];
   const unknown = used.find((name) => !known.includes(name));
   if (unknown !== undefined) return `has the unknown placeholder {{${unknown}}}`;
-  // Languages have words for "one file" or "two files".
+  // Plural forms other than `_other` may leave out the count, because languages can say "one file" or "two files" in words.
   const mayOmitCount = isPlural && !key.endsWith("_other");
   const lacking = known
     .filter((name) => ofForms.every((names) => names.includes(name)))

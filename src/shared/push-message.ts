@@ -8,6 +8,6 @@ export interface PushMessage {
   readonly tag: string;
   /** The notification that a click marks as read. Null if it's about several. */
   readonly notificationId: string | null;
-  /** What it's about. It's closed once none of these has an unread notification. */
+  /** The ids of what the message is about. The message is closed once none of them has an unread notification. */
   readonly subjectIds: readonly string[];
 }

@@ -23,7 +23,7 @@ export interface Coverage {
   readonly webhooks: Cell;
 }
 
-/** An honest gap: no rule speaks against it. */
+/** For a feature that is simply missing, not left out on purpose. */
 const notYet = "No one has added this yet.";
 const onlyColumn = "It's only a column of the gradebook.";
 const onlyForStaff = "Only staff see it, until they publish it as a material.";

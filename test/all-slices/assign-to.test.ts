@@ -310,6 +310,21 @@ test("a copy of the course shifts the dates of sections, and drops named student
   );
 });
 
+test("leaving students out of anonymous work doesn't reveal who has started it", async () => {
+  const assignmentId = await assign({ isAnonymous: true });
+  await submit("student", assignmentId);
+  for (const kept of [early, late])
+    await assert.rejects(
+      call("instructor", "assignments.updateAssignment", {
+        assignmentId,
+        version: 1,
+        ...onlyFor(section(kept)),
+      }),
+      /until names are shown/,
+    );
+  await call("instructor", "assignments.updateAssignment", { assignmentId, version: 1, ...staggered() });
+});
+
 test("bad assignees and dates are refused, and change nothing", async () => {
   const assignmentId = await assign(staggered());
   await submit("student", assignmentId);
@@ -349,6 +364,32 @@ test("an assistant can give their section more time for started work, but not le
   await assert.rejects(change(also(section(early, { dueAt: day(8) }))), /isn't in the course/);
   await change({ ...also(section(late, { dueAt: day(10) })), seenGradeChanges: "none" });
   assert.deepEqual(await dueDates(assignmentId), [day(2), day(10), day(5)]);
+});
+
+test("a limited assistant's message in a shared exam only reaches their sections", async () => {
+  const { enrollmentId } = await enroll("assistant", "teaching_assistant");
+  await call("instructor", "courses.limitAssistant", { enrollmentId, isLimited: true });
+  const quizId = await quizFor({ timeLimitMinutes: 30 });
+  await assert.rejects(call("assistant", "quizzes.sendExamMessage", { quizId, text: "Hi" }), /no section/);
+  await move("assistant", late);
+  await call("instructor", "quizzes.sendExamMessage", { quizId, text: "Skip 2" });
+  await call("assistant", "quizzes.sendExamMessage", { quizId, text: "Stay seated" });
+  type Messages = { messages: { text: string; isForSomeSections: boolean }[] };
+  async function seenBy(as: Persona) {
+    const { attemptId } = await call<{ attemptId: string }>(as, "quizzes.startAttempt", { quizId });
+    const { messages } = await call<Messages>(as, "quizzes.getAttemptStatus", { attemptId });
+    await call(as, "quizzes.submitAttempt", { attemptId });
+    return messages.map(({ text }) => text);
+  }
+  assert.deepEqual(
+    [await seenBy("student"), await seenBy("classmate")],
+    [["Skip 2"], ["Skip 2", "Stay seated"]],
+  );
+  const { messages } = await call<Messages>("instructor", "quizzes.monitorExam", { quizId });
+  assert.deepEqual(
+    messages.map(({ isForSomeSections }) => isForSomeSections),
+    [false, true],
+  );
 });
 
 test("a limited assistant's count of grades to release doesn't follow another section's closing date", async () => {

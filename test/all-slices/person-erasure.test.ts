@@ -12,6 +12,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { eachEngine, onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { Archive } from "#kernel/files/archive.ts";
+import { mentionsOneOf } from "#kernel/person/person-words.ts";
 import { kernelTables, migrationsOf } from "#kernel/tables.ts";
 import { openTestKernel, type TestKernel } from "#kernel/testing.ts";
 import { createAuthenticator } from "#slices/identity/api.ts";
@@ -46,6 +47,13 @@ test("every table with personal columns says what goes of a person and what stay
       }
     }
   assert.deepEqual(problems, []);
+});
+
+test("a one-letter name is only found in the stored answers that have it as a word", () => {
+  const mentions = mentionsOneOf(["e", "e@school.example"]);
+  assert.equal(mentions({ e: null, items: [{ name: "Grace", email: "grace@school.example" }] }), false);
+  for (const text of ["e", "Added:\ne", "To <e@school.example>"])
+    assert(mentions({ items: [{ text }] }), text);
 });
 
 const erased = [

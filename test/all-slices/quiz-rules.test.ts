@@ -60,6 +60,13 @@ eachCourse("rules of quizzes", others, (built) => {
       );
     assert.deepEqual(await counted(), ["4: 1", "5: 0"]);
 
+    const findings = async () =>
+      (await call("grades.checkFinalGrades", inCourse())).findings.map(
+        ({ kind, path }) => `${kind} ${path.split(quizId)[1]}`,
+      );
+    assert.partialDeepStrictEqual(await findings(), ["not_regraded /grading", "in_progress /submissions"]);
+    assert.equal((await call("quizzes.listAskedItems", { quizId })).items[0]?.isEdited, true);
+
     const regrade = { quizId, itemId, action: "current_key" } as const;
     assert.partialDeepStrictEqual(await call("quizzes.previewRegrade", regrade), {
       raised: 1,
@@ -84,6 +91,7 @@ eachCourse("rules of quizzes", others, (built) => {
     assert.deepEqual(await counted(), ["4: 2", "5: 0"]);
     assert.equal((await call("quizzes.exportResults", { quizId })).text.match(/,4,1\r?\n/g)?.length, 2);
     assert.equal((await call("quizzes.listAskedItems", { quizId })).items[0]?.isEdited, false);
+    assert.doesNotMatch((await findings()).join(), /not_regraded|in_progress/);
   });
 
   onSqlite().test("saving and publishing warn if selecting every option earns full points", async () => {

@@ -40,7 +40,7 @@ const featureMayUse: Readonly<Record<string, readonly string[]>> = {
   problems: ["practice", "tutor", "language-models"],
   "paper-exams": ["activities", "ai-grading", "tutor"],
   surveys: ["activities", "question-bank"],
-  quizzes: ["activities", "games", "question-bank", "ai-grading", "tutor", "materials"],
+  quizzes: ["activities", "games", "question-bank", "ai-grading", "tutor", "materials", "forum"],
 };
 
 /** These files put the app together, so they know every feature. */

@@ -14,6 +14,7 @@ const runsOf = (file: string) =>
 
 const withLongForms = [
   "src/engines/documents/cutting/scanned-text.test.ts",
+  "src/engines/documents/scans/open-pages.test.ts",
   "src/engines/reranker/reranker.test.ts",
   "test/all-slices/anonymous-grading.test.ts",
   "test/all-slices/who-reads-what.test.ts",

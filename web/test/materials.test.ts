@@ -45,8 +45,10 @@ test("a teacher sends each kind, sets rules, places an assignment, moves and tak
     fileOf("04-orion.png", "image/png", "Hunter.png"),
     fileOf("08-a-shadow-through-the-day.webm", "video/webm", "Shadow film.webm"),
     fileOf("02-light-as-a-messenger.pdf", "application/pdf", "Light again.pdf"),
+    fileOf("06-five-questions-to-a-star.pptx", "", "Star slides.pptx"),
   ]);
   await teacher.locator('input[type="file"]').first().setInputFiles(files);
+  await teacher.getByText(say("document.slidesUploaded")).waitFor();
   for (const title of ["Report guide", "Old lengths", "Hunter", "Shadow film", "Light again"]) {
     await rowOf(teacher, title).getByText(say("materials.draft")).first().waitFor();
     await rowOf(teacher, title).getByRole("switch").press("Space");

@@ -155,6 +155,7 @@ test("groups: a set is made, students are moved, one chooses and leaves; what ha
     .getByRole("button", { name: say("groups.signUpFor", { name: "Group 2" }) })
     .click();
   await mira.getByRole("region", { name: "Projects" }).getByText("Jonas Weber, Mira Osei").waitFor();
+  await mira.getByRole("region", { name: "Projects" }).getByText(say("groups.beforeSwitching")).waitFor();
   await mira
     .getByRole("region", { name: "Projects" })
     .getByRole("button", { name: say("groups.leave", { name: "Group 2" }) })
@@ -216,6 +217,20 @@ test("an instructor fills a section and limits its assistant, whose pages then s
     assert.equal(await assistant.getByText(people.jonas.name).count(), 0, path);
   }
   assert.deepEqual(refused, []);
+
+  // With a second section, they start with both.
+  await assistant.getByRole("button", { name: "Tuesday lab" }).waitFor();
+  await demo.call("ines", "courses.createSection", { courseId, name: "Friday lab" });
+  const sections = await demo.call<{ items: { sectionId: string }[] }>("ines", "courses.listSections", {
+    courseId,
+  });
+  const { person } = await demo.call<{ person: { id: string } }>("tomas", "identity.whoAmI", {});
+  await demo.call("ines", "courses.setSectionsOfPeople", {
+    courseId,
+    people: [{ personId: person.id, sectionIds: sections.items.map(({ sectionId }) => sectionId) }],
+  });
+  await assistant.reload();
+  await assistant.getByRole("button", { name: say("sections.all") }).waitFor();
 });
 
 test("an import counts the people that it has invited as added", async () => {

@@ -66,7 +66,12 @@ test("an admin corrects a name and makes a link, by which the person chooses a n
   await page.getByRole("button", { name: say("person.makeLink") }).click();
   const link = await page.getByRole("textbox", { name: say("person.resetLink") }).inputValue();
   const hers = await demo.openAs(null, link);
-  await hers.getByLabel(say("password.new")).fill("nine loud herons");
+  await hers.getByLabel(say("password.new")).fill("password");
+  await hers.getByText(say("password.fair")).waitFor();
+  await hers.getByRole("button", { name: say("reset.submit") }).click();
+  await hers.getByText("too common").waitFor();
+  assert.equal(await hers.getByText(say("password.fair")).count(), 0);
+  await hers.locator("[name=password]").fill("nine loud herons");
   await hers.getByRole("button", { name: say("reset.submit") }).click();
   await hers.getByText(say("reset.doneTitle")).waitFor();
   await hers.goto("/sign-in");

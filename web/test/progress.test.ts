@@ -206,6 +206,9 @@ test("a grade changed in the gradebook is the same on the assignment's page", as
   await book.keyboard.press("Space");
   await book.getByText(say("cell.overriddenWith", { points: "3.25" })).waitFor();
   await book.getByText(say("cell.seenRightAway")).waitFor();
+  // An attempt's first score stands alone, without "no grade" before it.
+  const scores = book.getByRole("listitem").filter({ hasText: say("cell.source.work") });
+  assert.match(await scores.last().locator("p").first().innerText(), /^[\d.]+$/);
 
   for (const posted of [false, true]) {
     await demo.call("ines", "grades.updateGradeColumn", { courseId, columnId, posted });
@@ -274,13 +277,22 @@ test("an edit stays with its student and its version when the table changes unde
   await failure.getByRole("button", { name: say("retry") }).click();
   await failure.waitFor({ state: "detached" });
   await cell(page, /^Jonas Weber, Oral exam: 12/).waitFor();
+
+  await cell(page, /^Jonas Weber, Oral exam/).click();
+  await page.keyboard.type("28");
+  await page.keyboard.press("Enter");
+  const above = page.locator(".toast").filter({ hasText: say("grid.aboveMax", { count: 1 }) });
+  await above.getByRole("button", { name: say("draft.undo") }).click();
+  await cell(page, /^Jonas Weber, Oral exam: 12/).waitFor();
 });
 
 test("an instructor sees what is open, curves, overrides and finalizes, and a later change shows", async () => {
   const page = await demo.openAs("ines", `${at}/grades/final`);
   const dialog = page.getByRole("dialog");
   const save = () => dialog.getByRole("button", { name: say("save"), exact: true }).click();
-  await page.getByText(say("final.effect.unreleased")).waitFor();
+  const toneOf = (key: string) => page.locator(".notice", { hasText: say(key) }).getAttribute("data-tone");
+  assert.equal(await toneOf("final.effect.unreleased"), "warm");
+  assert.equal(await toneOf("final.effect.no_letters"), "accent");
   await page.getByRole("button", { name: say("override.title", { student: "Lena Fischer" }) }).click();
   await page.keyboard.type("I");
   await dialog.getByLabel(say("reason")).fill("Finishes in spring");
@@ -308,6 +320,32 @@ test("an instructor sees what is open, curves, overrides and finalizes, and a la
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: say("final.export") }).click();
   assert.match(await readFile(await (await download).path(), "utf8"), /Lena.*,I\r\n/);
+  await page.getByText(/Students aren't notified/).waitFor();
+  const own = await demo.openAs("lena", `${at}/grades`);
+  assert.equal(await own.locator(".total-figure .badge").first().getAttribute("data-tone"), null);
+});
+
+test("the grade calculation names the categories without work, before and after saving", async () => {
+  const page = await demo.openAs("ines", `${at}/grades/scheme`);
+  await page.getByRole("button", { name: say("scheme.method") }).click();
+  await page.getByRole("option", { name: say("scheme.method.weighted") }).click();
+  const categories = page.getByRole("region", { name: say("scheme.categories") });
+  for (const title of ["Verantwortungsbewusstsein", "Labs"]) {
+    await categories.getByRole("button", { name: say("scheme.addCategory") }).click();
+    await categories.getByLabel(say("scheme.category")).last().fill(title);
+    await categories.getByLabel(say("scheme.weight")).last().fill("50");
+  }
+  const notice = categories.getByRole("status").filter({ hasText: beginningOf("scheme.empty") });
+  await notice.getByText("Labs").waitFor();
+  await page.getByRole("button", { name: say("save"), exact: true }).click();
+  const accept = page.getByRole("button", { name: say("gradeChanges.accept") });
+  await accept.or(page.getByText(say("scheme.saved"))).waitFor();
+  if (await accept.isVisible()) await accept.click();
+  await page.getByText(say("scheme.saved")).waitFor();
+  await notice.getByText("Labs").waitFor();
+  await page.getByRole("link", { name: say("gradebook.title") }).click();
+  const band = page.locator(".gradebook-bands span").first();
+  assert.equal(await band.evaluate((span) => getComputedStyle(span).overflowWrap), "normal");
 });
 
 async function chooseInColumn(page: Page, column: string, key: string) {

@@ -229,6 +229,8 @@ tests:
         values: 3x19 6x19 9x19
       - series: lyceum_model_call_duration_seconds_count{namespace="quiet",outcome="unauthorized"}
         values: 3x19 6x19 9x19
+      - series: lyceum_provider_calls_total{namespace="first",service="transcription",outcome="failed"}
+        values: _x10 5x48
       - series: lyceum_migrations_pending{namespace="unfinished"}
         values: 33x59
       - series: lyceum_background_failures_total{namespace="unfinished"}
@@ -244,5 +246,6 @@ tests:
           - { labels: '{alertname="LyceumRunnerFailing",namespace="burst"}', value: 1 }
           - { labels: '{alertname="LyceumRunnerFailing",namespace="quiet"}', value: 1 }
           - { labels: '{alertname="LyceumChatModelFailing",namespace="quiet"}', value: 1 }
+          - { labels: '{alertname="LyceumProviderFailing",namespace="first"}', value: 1 }
           - { labels: '{alertname="LyceumUpdateUnfinished",namespace="unfinished"}', value: 1 }
           - { labels: '{alertname="LyceumBackgroundWorkFailing",namespace="unfinished"}', value: 1 }

@@ -20,7 +20,7 @@ const TokenResponse = z.union([
   z.object({ error_description: z.string() }),
 ]);
 
-/** Saves the session like `operation` would, which signs in with a password. Returns the exit status. */
+/** Signs in through the browser, and saves the session as the password sign-in (`operation`) does. Returns the exit status. */
 export async function signInByBrowser(
   dependencies: RunDependencies,
   operation: RegisteredOperation,

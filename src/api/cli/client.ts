@@ -209,7 +209,7 @@ export function problemOf(status: number, body: JsonValue): CliFailure {
     isFinal: isFinalRefusal({ status, code: problem.code ?? "unknown" }),
     message: `${problem.detail ?? `The server answered with the status ${status}.`}${id}`,
     problems: problem.problems ?? [],
-    // If the server is unavailable, the earlier attempts have already waited.
+    // Only a rate limit gets advice to wait. For an unavailable server, the client has already waited and retried.
     remedy:
       kind === "rate_limited" && problem.retryAfterMs !== undefined
         ? `Try again in ${durationText(problem.retryAfterMs)}.`

@@ -40,7 +40,7 @@ export class CommandKeys {
     this.#given = given;
   }
 
-  /** Does the whole run, and then forgets its keys, unless it may be repeated. */
+  /** Runs `work`, then deletes the saved idempotency keys. After an error that isn't final, they're kept for the next try. */
   async during(work: () => Promise<number>): Promise<number> {
     const forget = () => Promise.allSettled([...this.#paths].map((path) => rm(path)));
     try {
@@ -66,7 +66,7 @@ export class CommandKeys {
     const key = earlier ?? randomUUID();
     this.latest = key;
     this.#paths.add(path);
-    // The home folder may be read-only. Errors name the key.
+    // Saving can fail in a read-only home folder. That's acceptable, because error messages tell the user the key.
     await writePrivately(path, JSON.stringify({ key, pid: process.pid })).catch(() => {});
     const result = await send(key);
     if (earlier !== null && result.isReplayed)
@@ -86,10 +86,13 @@ export class CommandKeys {
   }
 }
 
-/** Null if its run is still going: two equal commands at the same time are both meant. */
+/**
+ * The key that an interrupted run saved at `path`, or null. A run that is still going keeps its key to itself, because two
+ * identical commands at the same time should both be carried out.
+ */
 async function abandonedKey(path: string): Promise<string | null> {
   const saved = SavedKey.safeParse(readJson(await readFile(path, "utf8").catch(() => ""))).data;
-  // In containers, each run has the same id.
+  // In containers, every run has the same process id, so our own id in the file doesn't mean that its run is still going.
   return saved === undefined || (saved.pid !== process.pid && isRunning(saved.pid)) ? null : saved.key;
 }
 

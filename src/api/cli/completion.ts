@@ -4,7 +4,7 @@ import type { Command } from "commander";
 export const shells = ["bash", "zsh", "fish"] as const;
 
 interface Entry {
-  /** The words before it: `courses create-course`. */
+  /** The words that are typed before these choices, such as `courses create-course`. */
   readonly path: string;
   readonly choices: readonly { readonly word: string; readonly about: string }[];
 }

@@ -32,7 +32,7 @@ export interface ComposedCommand {
 
 export interface Given {
   readonly operand: string | undefined;
-  /** The same word by word, as file names with spaces need it. */
+  /** The argument as separate words, so that file names with spaces stay intact. */
   readonly operands: readonly string[];
   readonly options: Readonly<Record<string, unknown>>;
 }

@@ -17,7 +17,7 @@ export class CliFailure extends Error {
   readonly problems: readonly Problem[];
   /** For programs that use `--json`: the error code. */
   readonly code: string;
-  /** False if the same command may succeed later, or has been done without an answer. */
+  /** False if the same command may succeed later, or may have been carried out although no response arrived. */
   readonly isFinal: boolean;
 
   constructor(

@@ -51,7 +51,7 @@ function flagOf(field: string, schema: z.ZodType): Flag {
   const element = list ? (bare as z.ZodArray<z.ZodType>).element : bare;
   return {
     field,
-    // Every command has options with these names.
+    // Every command already has --input, --server and --profile, so a field with one of these names gets a prefix.
     name: ["input", "server", "profile"].includes(field) ? `the-${field}` : kebabCase(field),
     kind: kindOf(field, element),
     list,

@@ -144,7 +144,7 @@ export function callOnce(run: Run, keys: CommandKeys, request: Request): Promise
   );
 }
 
-/** The same, where the file can be `-`. */
+/** Like `callOnce`, but also accepts `-` as the file, which means standard input. */
 async function callWithStandardInput(
   { terminal }: RunDependencies,
   run: Run,

@@ -54,7 +54,7 @@ function filesIn(
     typeof bytes === "number"
   )
     return [{ keys, file: value as unknown as LinkedFile }];
-  // Ids distinguish files, field names don't.
+  // A map key that is an id becomes part of the file's folder path. A plain field name doesn't.
   return Object.entries(value).flatMap(([name, each]) =>
     filesIn(each, /^[a-z][A-Za-z]*$/.test(name) ? keys : [...keys, name]),
   );

@@ -109,7 +109,7 @@ async function otherNodes(
     const { output } = await callOperation(client, session, operation, { input: {}, idempotencyKey: "" });
     return sisters(server, addressesIn(output));
   } catch (error) {
-    // The command was successful, so this can wait.
+    // The user's command has succeeded, so keep the known addresses instead of failing over this update.
     if (error instanceof CliFailure) return known;
     throw error;
   }

@@ -217,7 +217,8 @@ class Derivation {
     if (defOf(inner).type === "object") {
       const id = nounIdOf(inner);
       const output = id === null ? this.#object(name, inner, false, "") : this.#noun(id, inner);
-      // A noun gets the field itself, because a method's response must keep its type.
+      // Adds the field for grade changes to the output message, even to a shared one (a noun). Wrapping that message instead
+      // would change the method's response type.
       if (
         operation.changesGrades !== null &&
         !output.fields.some(({ jsonName }) => jsonName in gradeChangesOutput)

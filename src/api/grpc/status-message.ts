@@ -21,7 +21,7 @@ function messageTrailer(text: string): string {
   return text.replaceAll(/[^ -~]+|%/gu, encodeURIComponent);
 }
 
-/** A response with this encoding. */
+/** An HTTP/2 response whose `grpc-message` trailer is encoded by `withPlainMessage`. */
 export class GrpcResponse extends Http2ServerResponse {
   override addTrailers(trailers: OutgoingHttpHeaders): void {
     super.addTrailers(withPlainMessage(trailers));

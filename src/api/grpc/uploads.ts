@@ -57,7 +57,7 @@ export async function callWithUpload(
   const announced = { ...request, input: { ...start.input, uploadId: pendingUploadId } };
   const actor = await kernel.admit(announced).catch((error: unknown) => {
     if (asRefusal(error) === null) throw error;
-    // Refused like any call, so that it's in the audit trail.
+    // The operation is still called below, without the file, so that its refusal is recorded in the audit trail.
     return null;
   });
   if (actor === null) return kernel.call(announced);

@@ -68,7 +68,7 @@ function endpointRequest(
         if (error instanceof Refusal) return anonymous;
         throw error;
       });
-      // An access token in a cookie would escape its limits here.
+      // Only a person's own session counts. An access token that was put in a cookie would bypass its restrictions here.
       return actor.kind === "person" && !actor.isProgram && actor.view === undefined ? actor.personId : null;
     },
     now: clock.now(),

@@ -15,7 +15,7 @@ import type { SessionCookies } from "./session-cookie.ts";
 /** The SDK validates a tool's input before its policy is asked, so a message must be cheap to validate. */
 const inputLimits: InputLimits = { bytesMax: 256 * 1024, depthMax: 16, valuesMax: 3_000 };
 
-/** Their answers can take minutes. */
+/** Matches the MCP requests whose responses can take minutes. */
 const LongRequest = z.object({ method: z.enum(["tools/call", "subscriptions/listen"]) });
 
 interface McpDependencies {
@@ -67,7 +67,8 @@ export function addMcp(app: FastifyInstance, dependencies: McpDependencies): voi
     const asked = new Request(new URL(mcpPath, tools.publicUrl), { method: "POST", headers, signal: left });
     const response = await kernel.inShareOf(actor, async () => {
       const begun = await handler.fetch(asked, { parsedBody: request.body });
-      // The SDK can go on working after the headers. A tool's operation is charged by itself.
+      // The SDK can keep working after it returns the headers, so wait for the body to count that work toward the caller's share.
+      // Long requests aren't awaited: a tool's operation is counted separately.
       if (!LongRequest.safeParse(request.body).success) await begun.clone().arrayBuffer();
       return begun;
     });

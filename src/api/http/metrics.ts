@@ -19,7 +19,7 @@ export function openMetricsPage(store: Store, figures: () => Promise<Figures>): 
   const measured = new Map<string, Counter<string> | Histogram<string>>();
   const close = onMeasurement((measurement) => {
     const { instrument, labels, value } = measurement;
-    // The library would throw, and end the process.
+    // Skip negative and non-finite values. The metrics library would throw on them, which would end the process.
     if (!(Number.isFinite(value) && value >= 0)) return;
     const metric = measured.get(instrument.name) ?? metricFor(measurement);
     measured.set(instrument.name, metric);
@@ -74,7 +74,7 @@ function storeFigures(store: Store): Figures {
   };
 }
 
-/** The library's own metrics of the process would wake an idle node a hundred times a second. */
+/** The memory and CPU use of this process. The library's default metrics would wake an idle node a hundred times a second. */
 function processFigures(): Figures {
   const { rss, heapUsed } = process.memoryUsage();
   const { user, system } = process.cpuUsage();

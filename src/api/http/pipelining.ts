@@ -17,7 +17,7 @@ export function takeRequestsInTurn(app: FastifyInstance): void {
     const count = (waiting.get(socket) ?? 0) + 1;
     waiting.set(socket, count);
     if (count > waitingMax) socket.destroy();
-    // The event comes from the request before, whose trace this one must not continue.
+    // The "socket" event is fired by the previous request. Binding keeps this request out of that request's trace.
     const start = AsyncResource.bind(done);
     response.once("socket", () => {
       waiting.set(socket, (waiting.get(socket) ?? 1) - 1);

@@ -1,6 +1,6 @@
 /**
  * Several reads in one request, because a request costs more than a small read. Each is authorized, limited, counted and
- * answered as if it had come alone. On a busy node, they wait together, because half of its reads are of no use to a page.
+ * answered as if it had come alone. On a busy node, the reads of a batch wait together, because a page can't use just half of them.
  */
 import { parse } from "node:querystring";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
@@ -90,7 +90,7 @@ function joined(answers: readonly Answer[]): Body {
   };
 }
 
-/** Downloads have responses of their own. */
+/** Whether an operation can be part of a batch. Commands can't, and neither can downloads, which need a response of their own. */
 function isBatchable({ kind, returns }: RegisteredOperation): boolean {
   return kind === "read" && returns !== "blob" && returns !== "archive" && returns !== "text";
 }

@@ -31,7 +31,7 @@ export function createRequestCounts(clock: Clock, bus: Bus | null = null): Reque
   const windows = new LRUCache<string, { current: number; own: number; readonly endsAt: number }>({
     max: callersMax,
   });
-  /** Null until someone takes it, so that it doesn't grow in a single process. */
+  /** The counts since the last `take`. Null until the first `take`, so that the map doesn't grow on a node with only one process. */
   let fresh: Map<string, number> | null = null;
 
   function raise(caller: string, by: number) {

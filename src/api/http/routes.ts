@@ -35,7 +35,10 @@ const recordRequest = histogram<"operation">(
   "From the request's arrival to the end of the answer.",
 );
 
-/** They last as long as the kernel keeps the answer. That belongs to one session, so one language is enough. */
+/**
+ * Caches the translation of each answer for as long as the kernel keeps that answer. An answer belongs to one session, so one
+ * language is enough.
+ */
 const translations = new WeakMap<Serialized, { readonly language: string; readonly body: Body }>();
 
 export interface RouteDependencies {
@@ -47,7 +50,7 @@ export interface RouteDependencies {
   readonly log: Log;
   /** Creates a short-lived signed address for a file from a read. */
   readonly fileUrl: (file: FileReference, read: TicketedRead) => Promise<string>;
-  /** Set for the reads of one batch. */
+  /** The reads of one batch share these places in the queue of calls, so that a page gets all of them or none. */
   readonly places?: SharedPlaces;
 }
 

@@ -45,7 +45,7 @@ export async function securityHeaders(options: {
   const upgrade = options.tls ? [] : null;
   const none = "'none'";
   const self = "'self'";
-  // Its client asks over HTTP why a socket was refused.
+  // The media server's client library also uses HTTP, to ask why a WebSocket was refused, so both addresses are allowed.
   const mediaServer =
     options.mediaServerUrl === null
       ? []

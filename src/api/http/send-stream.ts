@@ -56,7 +56,7 @@ export async function sendStream(
   } catch (err) {
     const { id: requestId, routeOptions } = reply.request;
     const failure = toFailure(err);
-    // A client that has left gets no id to ask about.
+    // If the client has left, only bugs are logged, because it never gets a request id that someone could look up.
     if (failure.kind === "bug" || !reply.raw.destroyed)
       logFailure(log, { requestId, path: routeOptions.url }, err);
     const { http: status, title } = failureTable[failure.kind];

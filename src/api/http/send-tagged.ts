@@ -24,7 +24,10 @@ const compressors = {
     text.length <= syncBytesMax ? brotliCompressSync(text, brotli) : promisify(brotliCompress)(text, brotli),
   gzip: (text: string) => (text.length <= syncBytesMax ? gzipSync(text) : promisify(gzip)(text)),
 };
-/** By encoding and hash. So they can't be outdated, and only someone who was given the same answer gets one. */
+/**
+ * Caches compressed responses by encoding and content hash. So an entry can't be outdated, and only goes to someone whose
+ * response is identical.
+ */
 const compressed = new LRUCache<string, Uint8Array>({
   maxSize: 4 << 20,
   maxEntrySize: 256 << 10,
@@ -63,7 +66,7 @@ export async function sendTagged(
   return reply.header("vary", `${vary}, accept-encoding`).header("content-encoding", encoding).send(bytes);
 }
 
-/** For a plain list, as browsers send it. `@fastify/compress` sees to those with weights. */
+/** Picks the compression from a plain Accept-Encoding list, as browsers send it. `@fastify/compress` handles lists with weights. */
 function encodingOf(accepted: string): keyof typeof compressors | undefined {
   const names = accepted.includes(";") ? [] : accepted.split(",").map((each) => each.trim());
   return (["br", "gzip"] as const).find((name) => names.includes(name));

@@ -127,6 +127,8 @@ describe("the HTTP transport", () => {
     const { requestId } = problemOf(await transport.get("/api/v1/notes/echo?count=three"));
     const line = transport.logged.find(({ facts }) => facts.requestId === requestId);
     assert.deepEqual(line?.facts, { requestId, path: "/api/v1/notes/echo", code: "invalid_input" });
+    const unknown = problemOf(await transport.get("/api/v1/wp-login"));
+    assert(!transport.logged.some(({ facts }) => facts.requestId === unknown.requestId));
   });
 
   test("a fault in serving a file does not put its signed address into the log", async () => {

@@ -165,7 +165,8 @@ export async function createHttpTransport(options: HttpTransportOptions): Promis
   app.addHook("onRequest", (request, reply, done) => {
     for (const [name, value] of dataHeaders) reply.header(name, value);
     reply.header("x-request-id", request.id);
-    // A Kubernetes Service only moves new connections. One that we closed later could be carrying a request by then.
+    // While draining, tell clients to reconnect, because a Kubernetes Service only sends new connections elsewhere. If we closed
+    // the connection later instead, it could be in the middle of a request.
     if (kernel.isDraining() && request.headers.upgrade === undefined) reply.header("connection", "close");
     done();
   });
@@ -230,7 +231,7 @@ export async function createHttpTransport(options: HttpTransportOptions): Promis
       sweep();
       try {
         await app.close();
-        // It only waits for the connections that it has accepted itself, not for those that another process passed on.
+        // `app.close` only waits for connections that this process accepted, so also wait for those that another process passed on.
         await Promise.all(
           [...sockets].map((socket) => new Promise((resolve) => socket.once("close", resolve))),
         );

@@ -33,7 +33,7 @@ type RequestHead = Pick<FastifyRequest, "headers" | "protocol" | "host">;
 export interface SessionCookies {
   /** None if a page has signed out, even though the browser still sends the session's cookie. */
   readonly credentialsOf: (request: RequestHead) => Credentials;
-  /** Also those of a session that a page has signed out of. Only for ending it. */
+  /** Like `credentialsOf`, but includes a session that a page has signed out of. Only use this to end that session. */
   readonly credentialsToEnd: (request: RequestHead) => Credentials;
   /** Refuses commands that another site may have caused. */
   readonly refuseForgery: (request: FastifyRequest, credentials: Credentials) => void;

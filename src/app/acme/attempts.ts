@@ -21,7 +21,7 @@ const Attempts = z.object({
   since: z.number(),
   /** Why the last one failed. Null while the first is under way. */
   problem: z.string().nullable(),
-  /** How many went as far as an order, and when the last of them did. */
+  /** How many attempts got as far as ordering a certificate. `orderedAt` is the time of the last order. */
   orders: z.int(),
   orderedAt: z.number(),
 });
@@ -33,7 +33,7 @@ const pauseMinutesMax = 360;
 
 /** When the authority may get the next order. */
 export function nextOrderAt({ orders, orderedAt }: Attempts, now: number): number {
-  // The clock was wrong then, perhaps by years.
+  // A last order in the future means that the clock was wrong at the time, perhaps by years, so don't wait for it.
   if (orderedAt > now) return now;
   return orderedAt + (pausesMinutes[orders] ?? pauseMinutesMax) * minuteMs;
 }

@@ -27,7 +27,7 @@ export interface Order {
   readonly directoryUrl: string;
   readonly accountKey: string;
   readonly names: readonly string[];
-  /** Served on port 80. */
+  /** The answers to the authority's challenges, by token. The server on port 80 serves them. */
   readonly answers: Map<string, string>;
 }
 

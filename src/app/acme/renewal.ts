@@ -6,7 +6,7 @@ import { minuteMs } from "#base/time-units.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import { CertificateUnavailable, nextOrderAt, readAttempts, savePrivately } from "./attempts.ts";
 
-/** Also the pause after a failure that cost no order. */
+/** How often to check whether a renewal is due. It's also the pause after an attempt that failed before it placed an order. */
 const lookEveryMs = 10 * minuteMs;
 
 export interface Renewal {
@@ -62,7 +62,7 @@ export function keepRenewed(renewal: Renewal, use: () => Promise<void>, log: Log
     const now = clock.now();
     if (attempts === null) return due - now;
     if (due <= now) return nextOrderAt(attempts, now) - now;
-    // The problem has gone by itself, such as with a name that is no longer needed.
+    // No renewal is due anymore, for example because a failing name was removed, so forget the failed attempts.
     await rm(paths.attempts, { force: true });
     return due - now;
   }
@@ -84,7 +84,10 @@ export function keepRenewed(renewal: Renewal, use: () => Promise<void>, log: Log
   };
 }
 
-/** When a third of its time is left, as Let's Encrypt recommends. 0 if it's damaged or lacks one of the names. */
+/**
+ * When to renew the certificate: with a third of its lifetime left, as Let's Encrypt recommends. 0 if it's damaged or lacks one
+ * of the names.
+ */
 function dueAt(pem: string, names: readonly string[]): number {
   try {
     const certificate = new X509Certificate(pem);

@@ -12,7 +12,10 @@ import type { DataPaths } from "../settings/data-paths.ts";
 
 export type BackupNote = "lastBackup" | "lastBackupFailure";
 
-/** Like `trimmedMark`, these rows are among the subscribers. So a backup before an update needs no new table. */
+/**
+ * The names of the rows that hold the notes. Like `trimmedMark`, they're stored with the subscribers' positions, so that a backup
+ * before an update works without a new table.
+ */
 const marks = { lastBackup: "(backup)", lastBackupFailure: "(backup failure)" } as const;
 
 export function noteInFolder(paths: DataPaths, note: BackupNote, at: number): Promise<void> {

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { existsSync, mkdirSync, mkdtempDisposableSync, readdirSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempDisposableSync, readdirSync, utimesSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -26,4 +26,12 @@ test("a node removes the copy that a killed backup left, but not an admin's own 
   mkdirSync(own);
   await (await open(data.path)).close();
   assert.deepEqual([left, own].map(existsSync), [false, true]);
+});
+
+test("a backup removes the copy that one left long ago, but not that of one that is running", async () => {
+  using data = mkdtempDisposableSync(join(tmpdir(), "lyceum-leftovers-"));
+  const [left, running] = [await scratchFolderIn(data.path), await scratchFolderIn(data.path)];
+  utimesSync(left, 0, 0);
+  await scratchFolderIn(data.path);
+  assert.deepEqual([left, running].map(existsSync), [false, true]);
 });

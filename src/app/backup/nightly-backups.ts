@@ -20,7 +20,7 @@ import { backUp } from "./back-up.ts";
 import { noteInFolder } from "./last-backup.ts";
 import { saveBackup } from "./save-backup.ts";
 
-/** No other file in the folder is ever deleted. */
+/** Matches the names of nightly backups and their partial files. No other file in the folder is ever deleted. */
 const ownName = /^auto-\d{4}-\d\d-\d\d\.backup(\.part)?$/;
 const pauseMs = hourMs;
 
@@ -61,7 +61,7 @@ export function openNightlyBackups({ config, store, blobs, clock, log }: BackupD
     await saveBackup({ archive: whileThereIsRoom(archive, folder), key, target: join(folder, name), signal });
     await noteInFolder(paths, "lastBackup", now);
     await rm(paths.nightlyBackupProblem, { force: true });
-    // Only now, so that failed nights never cost a good backup.
+    // Old backups are only deleted after the new one has succeeded, so that a failed night never loses a good backup.
     for (const old of newestFirst.slice(config.backupsKept - 1)) await rm(join(folder, old));
     log("info", "created a nightly backup", { file: join(folder, name) });
   }

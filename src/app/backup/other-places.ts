@@ -84,7 +84,7 @@ export async function fillDatabase(
   await openTarget(rowSource(restored), target, arrival);
 }
 
-/** For a school that was just restored into the data folder, and has shared storage in its settings. */
+/** Moves the files of a school that was just restored from the data folder to the shared storage in its settings. */
 export async function moveFilesToStorage(config: Config, progress: Progress): Promise<void> {
   const { store: folder, blobs } = dataPathsOf(config);
   try {
@@ -101,7 +101,7 @@ export async function moveFilesToStorage(config: Config, progress: Progress): Pr
   }
 }
 
-/** A restored school has its files with it, and hasn't moved away, whatever its original did. */
+/** Clears a restored school's records of shared storage and of having moved away. Both describe the original, not this copy. */
 export async function forgetOldPlace(config: Config, { rows }: Manifest): Promise<void> {
   const reader = openSqliteReader({ folder: dataPathsOf(config).store });
   const move = await readMove({ ...reader, engine: "sqlite" }).finally(() => reader.close());
@@ -120,7 +120,7 @@ async function copyRows(source: RowSource, target: Store, progress: Progress): P
   await rows.finish();
 }
 
-/** The restore has already reported files that are missing. */
+/** Copies the restored files to shared storage. Missing ones aren't reported here, because the restore has already done that. */
 async function copyFiles(
   unpacked: Config,
   store: Store,

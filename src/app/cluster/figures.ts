@@ -5,7 +5,7 @@ import type { ClusterState } from "./status.ts";
 
 const actor = { kind: "system", name: "metrics" } as const;
 
-/** Null while this node can't read, because the other metrics are then needed most. */
+/** Returns null instead of failing while this node can't read its store, because that is when the other metrics are needed most. */
 export function unlessUnavailable<Value>(reading: Promise<Value>): Promise<Value | null> {
   return reading.catch((error: unknown) => {
     if (error instanceof Unavailable) return null;

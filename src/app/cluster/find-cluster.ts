@@ -107,7 +107,7 @@ async function membersAmong(addresses: readonly string[]): Promise<Member[]> {
   return found.flat();
 }
 
-/** Null if every one of `others` has the same master key and no data. */
+/** Why this node may not create the cluster yet. Null if every one of `others` has the same master key and no data. */
 async function objectionToCreating(others: readonly string[], masterKey: Uint8Array): Promise<string | null> {
   const problems = await Promise.all(
     others.map(async (address) => {

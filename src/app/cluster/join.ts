@@ -96,7 +96,7 @@ export async function joinCluster(config: Config, tokenText: string): Promise<No
   return identity;
 }
 
-/** Uses the same key, because the token works for no other machine. */
+/** Creates another join request with the node's existing private key, because a used token doesn't work for any other key. */
 async function askAgain({ privateKey }: NodeCredentials): Promise<Pending> {
   return { privateKey, certificateRequest: await createRequestForKey(privateKey) };
 }

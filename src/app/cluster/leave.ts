@@ -55,7 +55,7 @@ export async function leaveCluster({ kernel, cluster, clock }: LeaveDependencies
   const looking = new AbortController();
   await Promise.race([removal, removed(cluster, clock, looking.signal)]).finally(() => looking.abort());
   removal.catch(() => {
-    // At this point, errors only say that no one answers.
+    // The node is already out of the cluster, so a late error only means that the others no longer answer it.
   });
 }
 

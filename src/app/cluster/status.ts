@@ -79,7 +79,10 @@ export function versionsOf({ nodes }: ClusterState): ReadonlyMap<string | null, 
   );
 }
 
-/** An update isn't one of the problems, because admins and scripts wait for those to end before the next node. */
+/**
+ * Describes an update that is under way. It isn't listed as a problem, because admins and scripts wait until there are no
+ * problems before they update the next node.
+ */
 function updateText(versions: ReturnType<typeof versionsOf>, problems: readonly string[]): string {
   const where = [...versions].map(
     ([version, nodes]) => `${version} on ${nodes.map(({ name }) => name).join(", ")}`,

@@ -32,7 +32,10 @@ export const askCommand: ComposedCommand = {
       input.attachmentId = (added as OutputOf<"tutor.attachFile">).attachmentId;
     }
     const chunks: Chunk[] = [];
-    /** The text since a restart, or since a model began to write. A strong model's passages arrive between its paragraphs, and are printed after them. */
+    /**
+     * Answer text that is held back after a restart, or once a model begins to write. Null while text is printed as it arrives. A
+     * strong model's source passages arrive between its paragraphs, but must be printed after them.
+     */
     let held: string | null = null;
     function release(): string {
       const text = held ? `\n\n${held}` : "";

@@ -26,13 +26,18 @@ import { buildVersion } from "../version.ts";
 import { databaseState } from "./database-state.ts";
 import { progressLine, sizeText } from "./progress.ts";
 
-/** Notes how it ended, but only where there is a school that this release can read. */
+/** Runs the backup, and records its success or failure for monitoring, unless the settings don't point to a school. */
 export async function backup(config: Config, file: string, say: (text: string) => void): Promise<number> {
-  await requireSchool(config);
   const note = (what: BackupNote, at: number) =>
     saveNote(config, what, at).catch((error: unknown) =>
       say(`Warning: monitoring won't know about this backup. ${error}\n`),
     );
+  await requireSchool(config).catch(async (error: unknown) => {
+    // If SQLite can't be opened, its folder can still take the note. On PostgreSQL, the note would need the database.
+    if (config.databaseUrl === null && !(error instanceof ConfigError))
+      await note("lastBackupFailure", systemClock.now());
+    throw error;
+  });
   try {
     await note("lastBackup", await writeBackup(config, resolve(file), say));
     return exits.ok;
@@ -128,7 +133,7 @@ async function* ownBackup(
   await using cleanUp = new AsyncDisposableStack();
   const school = await openOwnStore(config, cleanUp);
   const state = await databaseState(school);
-  // It's still allowed, as the way back if the new database is lost.
+  // Backing up a database that the school has left is still allowed, as a fallback in case the new database is lost.
   if (state.kind === "moved")
     say(
       "Warning: the school has moved away from this database, so this backup has no work from after the move.\n",

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -96,4 +96,12 @@ for (const engine of ["sqlite", "postgres"] as const)
 
     await setMove("moved");
     await assertOnlyProblem(/has moved to elsewhere/);
+
+    if (engine !== "sqlite") return;
+    const { store, lastBackupFailure } = dataPathsOf(config);
+    assert.equal(existsSync(lastBackupFailure), false);
+    for (const entry of await readdir(store, { withFileTypes: true }))
+      if (entry.isFile()) await writeFile(join(store, entry.name), "A damaged disk left this.");
+    await assert.rejects(backup(config, file, () => {}));
+    assert(existsSync(lastBackupFailure));
   });

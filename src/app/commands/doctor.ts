@@ -92,7 +92,7 @@ async function stateOf(config: Config): Promise<State> {
     // A node of a cluster has no tables until the leader has sent them.
     return engine === "sqlite" && state.kind === "empty" ? { kind: "school" } : state;
   } catch (error) {
-    // Checking the folder finds out more.
+    // For SQLite, carry on: the checks of the data folder give a more precise reason.
     if (engine === "sqlite") return { kind: "school" };
     const advice = `Check the address, and that this machine can reach ${placeOf(config)}.`;
     return { kind: "unreachable", problem: `${(error as Error).message} ${advice}` };

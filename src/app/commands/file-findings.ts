@@ -25,9 +25,12 @@ import type { Config } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 
 const sampleMax = 50;
-/** Larger files in shared storage are only looked up, so that the answer comes in seconds. */
+/** In shared storage, files up to this size are read. Larger ones are only checked to exist, so that `doctor` finishes in seconds. */
 const readBytesMax = 8 * 1024 ** 2;
-/** S3 refuses requests from 15 minutes on. The client corrects for that, but people should know. */
+/**
+ * Warn if our clock and the storage's differ by more. S3 refuses requests at a difference of 15 minutes. The client corrects for
+ * that, but operators should know.
+ */
 const clockGapMsMax = 5 * minuteMs;
 
 export async function fileFindings(
@@ -36,7 +39,7 @@ export async function fileFindings(
 ): Promise<Finding[]> {
   const { blobs, masterKey } = dataPathsOf(config);
   const address = storageAddressOf(config);
-  // Another finding is about a key file that can't be read.
+  // A key file that can't be read is ignored here, because another check reports it.
   const encryption = await Promise.try(masterKeysAt, masterKey).then(
     ({ files }) => ({ ...noEncryption, keys: files }),
     () => noEncryption,

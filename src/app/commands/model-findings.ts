@@ -16,7 +16,7 @@ const greeting: Completion = {
   tokensMax: 1,
 };
 
-/** Only warnings, because the tutor still quotes without a model. */
+/** Checks the chat model. Problems are only warnings, because without a model the tutor can still quote the materials. */
 export async function chatModelFindings(config: Config): Promise<Finding[]> {
   const { tutorUrl, modelFile, modelUrl } = config;
   const host = await openModelHost(config, systemClock, modelFilesIn(config, systemClock));
@@ -39,7 +39,7 @@ async function tutoringServerFinding(host: ModelHost): Promise<Finding> {
     : { level: "ok", message: "The tutoring server answers." };
 }
 
-/** It isn't loaded: next to a running node, a second copy could use up the memory. */
+/** Only checks the model file's first bytes. Loading a second copy of the model next to a running node could use up the memory. */
 async function fileFinding(path: string): Promise<Finding> {
   const start = await text(createReadStream(path, { end: 3 })).catch(() => null);
   if (start === "GGUF") return { level: "ok", message: `The chat model ${path} is a GGUF file.` };

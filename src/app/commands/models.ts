@@ -82,7 +82,7 @@ function modelText(model: OpenModel): string {
     .join("");
 }
 
-/** Until every machine has the file. */
+/** Shows the progress of a model's download until every machine has the file. */
 async function followDownload(hands: Hands, name: string) {
   const line = progressLine(hands.say);
   try {

@@ -58,7 +58,7 @@ export async function restore(
   await using cleanUp = new AsyncDisposableStack();
   cleanUp.defer(progress.end);
   const database = config.databaseUrl === null ? null : await openRestoreTarget(config, cleanUp);
-  // Every backup is a SQLite database, so one for PostgreSQL takes a detour.
+  // Every backup holds a SQLite database. For PostgreSQL, it's restored into a temporary folder first, and copied from there.
   const unpacked = database === null ? config : await scratchSchool(config, cleanUp);
   const restored = await restoreBackup(
     file,

@@ -64,7 +64,7 @@ export class DemoCaller {
     return this.#session(email).person.id;
   }
 
-  /** Null calls it signed out. */
+  /** Calls an operation as the person with this email address, or signed out if `email` is null. */
   async call<Output = unknown>(email: string | null, operation: string, input: JsonObject): Promise<Output> {
     const request = {
       operation,

@@ -1,4 +1,5 @@
 /** Three kinds of live classes: one from last week, one that is live when the demo starts, and weekly ones to come. */
+import { present } from "#base/assert.ts";
 import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
 import { playRoom } from "./play-room.ts";
 import { type PersonKey, people } from "./school.ts";
@@ -35,7 +36,7 @@ export async function seedClasses(calls: DemoCalls, code: string, courseId: stri
   async function create(title: string, description: string, startsAt: number, { hours = 1, weeks = 1 } = {}) {
     const input = { courseId, title, description, startsAt, endsAt: startsAt + hours * hourMs, weeks };
     const { items } = await call<{ items: { classId: string }[] }>("ines", "live-classes.createClass", input);
-    return items[0]?.classId ?? "";
+    return present(items[0], "a class was created").classId;
   }
 
   const heldAt = thisHour - 3 * dayMs;

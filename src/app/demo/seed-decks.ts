@@ -56,7 +56,7 @@ Color and temperature
 - Hot stars look blue
 - Cool stars look red`;
 
-/** Adds the slides by hand. Writing them would make the first start wait until every file is read. */
+/** Adds ready-made slides. Generating them from the materials would make the first start wait until every file is read. */
 export async function seedDecks(
   { call }: DemoCalls,
   { code, instructor }: DemoCourse,

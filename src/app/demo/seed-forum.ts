@@ -1,4 +1,5 @@
 /** The demo school's forum: categories, a pinned poll, a discussion, and a report that waits for a moderator. */
+import { present } from "#base/assert.ts";
 import type { PersonKey } from "./school.ts";
 import type { DemoCalls } from "./seed-talk.ts";
 
@@ -39,7 +40,7 @@ export async function seedForum({ call }: DemoCalls, code: string, courseId: str
       body,
       ...more,
     });
-    return thread.replies.at(-1)?.replyId ?? "";
+    return present(thread.replies.at(-1), "the reply was added").replyId;
   }
   const tip = await reply("mira", "The last stop of bus 12 is by the lake. Bring a warm jacket.");
   await call("lena", "forum.voteForPost", { threadId, replyId: tip });

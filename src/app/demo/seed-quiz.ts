@@ -1,5 +1,6 @@
 /** A quiz that two students have taken, with one essay left to grade. Mira can still take it, with double time. */
 
+import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
 import type { StoredItem } from "#slices/question-bank/api.ts";
@@ -91,7 +92,7 @@ export async function seedQuiz(
     parts: [{ slots: [...items.map(({ itemId, points }) => ({ itemId, points })), draw] }],
     published: true,
   });
-  // With its time limit, it would be closed book.
+  // A quiz with a time limit is closed book by default, so allow the tutor's hints explicitly.
   await call("ines", "tutor.setWorkMode", { courseId, workId: quizId, mode: "hints" });
   await call("ines", "quizzes.setAccommodation", { courseId, studentId: idOf("mira"), timeFactor: 2 });
   const [choice, , explanation] = items;
@@ -99,7 +100,7 @@ export async function seedQuiz(
     const { attemptId } = await call<{ attemptId: string }>(by, "quizzes.startAttempt", { quizId });
     // The drawn question stays blank, so that the grades are the same in every demo.
     const responses = [
-      { optionIds: [choice?.content.options[option]?.id ?? ""] },
+      { optionIds: [present(choice?.content.options[option], "the first question has this option").id] },
       { text: distance },
       { text: essay },
     ];
@@ -109,11 +110,11 @@ export async function seedQuiz(
   }
   const { answerId } = await call<{ answerId: string }>("ines", "quizzes.getAnswerToGrade", {
     quizId,
-    itemId: explanation?.itemId ?? "",
+    itemId: present(explanation, "the essay was added").itemId,
   });
   const levels = (explanation?.content.rubric ?? []).map(({ criterionId = "", levels }, at) => ({
     criterionId,
-    levelId: levels[at]?.levelId ?? "",
+    levelId: present(levels[at]?.levelId, "a saved level has an id"),
   }));
   await call("ines", "quizzes.gradeAnswer", {
     answerId,

@@ -1,6 +1,7 @@
 /** Creates the demo school's announcements and class questions. */
 
 import { basename } from "node:path";
+import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
 import type { Kernel } from "#kernel/kernel.ts";
@@ -55,7 +56,7 @@ export async function seedClassThreads({ call }: DemoCalls, code: string, course
         threadId,
         body: answer.body,
       });
-      const replyId = replies.at(-1)?.replyId ?? "";
+      const { replyId } = present(replies.at(-1), "the reply was added");
       if (answer.endorsedBy !== undefined) await call(answer.endorsedBy, "forum.endorseReply", { replyId });
     }
     if (thread.followUp !== undefined)

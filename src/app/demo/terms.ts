@@ -1,7 +1,7 @@
 /** The demo's terms. It always starts in the middle of one, so that its past and its due dates fit in. */
 import { dayMs } from "#base/time-units.ts";
 
-/** The timetable reaches further ahead than the history reaches back. */
+/** The term's middle is this many days from now, because the demo's timetable reaches further ahead than its history reaches back. */
 const middleInDays = 14;
 
 /** The current term of five months, and the next one. */

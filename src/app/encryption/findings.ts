@@ -24,7 +24,7 @@ export async function encryptionFindings(
 ): Promise<Finding[]> {
   const conversion = await readSchool()
     .then((store) => conversionFindings(config, store).finally(() => store.close()))
-    // Other findings are about a wrong key, and about a database or storage that can't be read.
+    // Errors are ignored here, because other checks report a wrong key, and a database or storage that can't be read.
     .catch(() => []);
   return [...conversion, ...(await volumeFindings(config))];
 }

@@ -43,7 +43,7 @@ export async function fleetFindings(
 /** Whether this machine reaches the bus with its settings. */
 export async function busFinding(config: Config): Promise<Finding> {
   try {
-    // With a key of its own, so that the school's nodes hear nothing of it.
+    // Connects with a random key, so that the school's nodes don't receive the messages of this test.
     const opened = await openSharedBus({ config, masterKey: random.bytes(32), clock, random, log: () => {} });
     const bus = present(opened, "a school on PostgreSQL has a bus");
     const { product, address, problem } = busCheck(config, bus);

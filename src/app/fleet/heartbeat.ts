@@ -27,7 +27,7 @@ export interface HeartbeatOptions extends CheckedEngines {
   readonly store: Store;
   readonly log: Log;
   readonly diskSpace: DiskSpace;
-  /** What only the rest of the node knows. */
+  /** Returns the parts of the report that the heartbeat can't find out itself. */
   readonly state: () => Pick<
     NodeReport,
     "isStopping" | "hasIndex" | "sockets" | "memoryBytes" | "masterKeyIds"
@@ -57,7 +57,7 @@ export function startHeartbeat(options: HeartbeatOptions): Heartbeat {
   function heardNodes(): string[] | null {
     const now = clock.monotonic();
     if (bus.status().problem !== null || now - connectedAt < silentAfterMs) return null;
-    // Longer than a crashed node counts as running, so that the bus isn't blamed for it.
+    // A node counts as heard for twice as long as a crashed node counts as running. Otherwise a crash would look like a bus failure.
     return [...heardAt].flatMap(([node, at]) => (now - at < 2 * silentAfterMs ? [node] : []));
   }
 
@@ -118,7 +118,7 @@ export function startHeartbeat(options: HeartbeatOptions): Heartbeat {
   };
 }
 
-/** The store reports its own outages, and the next heartbeat must come as soon as it's back. */
+/** Ignores an outage of the store. The store logs it itself, and heartbeats must resume as soon as it's back. */
 function unlessDown(error: unknown): void {
   if (!(error instanceof Unavailable)) throw error;
 }

@@ -8,12 +8,12 @@ import type { Bus } from "#engines/bus/port.ts";
 import { installSnapshot, openSnapshot } from "#engines/text-index/snapshot.ts";
 import type { Log } from "#kernel/declare/log.ts";
 
-/** One at a time, so that games and live updates get their turn on the bus. */
+/** The index is sent in chunks of this size, one at a time, so that games and live updates get their turn on the bus. */
 const chunkBytes = 512 * 1_024;
 const answerMsMax = 2_000;
 const attemptsMax = 3;
 const waitMs = 50;
-/** Each needs as much disk space as the index. */
+/** How many snapshots of the index a node keeps at the same time. Each needs as much disk space as the index. */
 const snapshotsMax = 2;
 /** A snapshot that isn't asked for any longer is deleted. */
 const idleMsMax = 15_000;
@@ -114,7 +114,7 @@ export function serveIndexCopies({ folder, bus, clock }: IndexCopyOptions): () =
     const snapshot = snapshots.get(asker);
     snapshots.delete(asker);
     snapshot?.cancelTimer();
-    // The asker is told if it couldn't be made.
+    // If the snapshot couldn't be made, the node that asked for it is told elsewhere, so the error is ignored here.
     await snapshot?.opening.then((file) => file.close()).catch(() => {});
   }
 

@@ -1,4 +1,7 @@
-/** What a node on PostgreSQL does because there are others: it gets a search index, reports, and hands over its notes. */
+/**
+ * What a node on PostgreSQL does to work with the others: it copies a search index, sends heartbeats, and reports when sessions
+ * were used.
+ */
 
 import { hostname } from "node:os";
 import { minuteMs } from "#base/time-units.ts";
@@ -92,7 +95,10 @@ export async function joinFleet(options: FleetOptions): Promise<FleetMember> {
   };
 }
 
-/** They come from this database, so never from a restored copy of the school. The oldest has the most vectors. */
+/**
+ * The nodes to copy the search index from, oldest first, because the oldest has the most vectors. They're listed in this
+ * database, so none belongs to a restored copy of the school.
+ */
 async function indexSources({ store }: Kernel): Promise<string[]> {
   const { value: nodes } = await store.read(knownNodes);
   return nodes

@@ -218,7 +218,7 @@ export function createHeavyReaders(options: HeavyReaderOptions): HeavyReaders {
       const going = [...readers];
       for (const reader of going) {
         reader.job?.failed(stopping());
-        // The answer below must keep the node running until it arrives.
+        // Keeps the node running until this process has ended, which the `await` below waits for.
         reader.process.ref();
         end(reader);
       }

@@ -1,4 +1,7 @@
-/** The first thing that a command does, before it creates a key, takes a lock or replays a log. */
+/**
+ * Checks that the data is from a supported release. A command does this first, before it creates a key, takes a lock or replays a
+ * log.
+ */
 import { OtherRelease, requireKnownMigrations } from "#engines/store/other-release.ts";
 import { currentGeneration, pathsOf } from "#engines/store/sqlite/folder.ts";
 import { migrationsInFile } from "#engines/store/sqlite/schema/peek.ts";

@@ -11,7 +11,7 @@ export async function serveRunner(config: Config): Promise<number> {
   if (token === null)
     throw new ConfigError("A runner needs LYCEUM_RUNNER_TOKEN. Create one with: openssl rand -hex 32");
   return serveAlone(config, "http", (tls, log) => {
-    // Both machines can have the same settings.
+    // Ignore `runnerUrl`, because the school and its runner may share their settings, and this machine is the runner.
     const runner = openRunner({ ...config, runnerUrl: null }, log);
     if (runner === null)
       throw new ConfigError("A runner needs an engine. Leave out LYCEUM_RUNNER_ENGINE=off.");

@@ -6,7 +6,7 @@ import { modelFilesIn } from "../open-models.ts";
 import { type Config, ConfigError } from "../settings/config.ts";
 import { serveAlone } from "./serve-alone.ts";
 
-/** A node that is behind the others must not delete the model that they use. */
+/** A grace period before model files are deleted, so that a node with outdated settings can't delete a model that the others use. */
 const graceMs = 20_000;
 
 /** Runs until a signal arrives. Returns the exit status. */

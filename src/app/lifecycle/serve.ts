@@ -60,7 +60,7 @@ export async function serve(config: Config): Promise<number> {
 
 type OpenNode = Awaited<ReturnType<typeof openNode>>;
 
-/** Otherwise the pages of an interrupted demo would say forever that its courses are being added. */
+/** Finishes creating a demo school that was interrupted. Otherwise its pages would say forever that courses are being added. */
 async function finishDemo(node: OpenNode, config: Config, log: Log): Promise<void> {
   if (!existsSync(dataPathsOf(config).demoUnfinished)) return;
   const { resumeDemo } = await import("../demo/first-start.ts");

@@ -7,7 +7,7 @@ import { isRunning } from "#base/workers/is-running.ts";
 /** A second signal within this time is the same one again. Impatient people take longer. */
 const sameSignalMs = 2_000;
 const lookMs = 1_000;
-/** From `bin/pinned-node.js`: its process id, or those of npm if this process has replaced it. */
+/** The ids of the processes that launched this one, set by `bin/pinned-node.js`: its own id, or npm's if this process has replaced it. */
 const launchers = (process.env.LYCEUM_LAUNCHER_PID ?? "")
   .split(",")
   .map(Number)

@@ -43,7 +43,7 @@ export async function move(from: Config, flags: Flags, say: (text: string) => vo
 
   const moved = await moveSchool(options).catch(async (error: unknown) => {
     await stayIfSafe(options);
-    // Such as a missing permission.
+    // Errors from PostgreSQL, such as a missing permission, are shown as a refusal instead of as a bug.
     const isFromPostgres = error instanceof Error && "severity" in error;
     throw isFromPostgres ? new MoveRefused(`PostgreSQL refused: ${error.message}.`) : error;
   });
@@ -96,7 +96,7 @@ async function targetOf(from: Config, flags: Flags): Promise<Config> {
   return to;
 }
 
-/** After an error, the school goes on where it was, unless the new database may be open. */
+/** After an error, cancels the move and reopens the old database, unless the new one may already accept writes. */
 async function stayIfSafe(options: MoveOptions): Promise<void> {
   const { old, from, report } = options;
   try {
@@ -111,7 +111,7 @@ async function stayIfSafe(options: MoveOptions): Promise<void> {
   }
 }
 
-/** Every row was compared when it was copied. This also proves that no change was missed, and no one waits for it. */
+/** Hashes the old database again, to prove that the move missed no change. The school is already open, so no one waits for this. */
 async function compareAgain({ rows, files, oldCopy }: Moved, report: MoveReporter): Promise<number> {
   const old = await rows.hashSource((count) =>
     report.progress(`Reading the old database once more: ${count} rows`),

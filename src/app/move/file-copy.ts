@@ -25,7 +25,7 @@ export interface FilePlace {
 export interface FileCopyEnds {
   readonly source: FilePlace;
   readonly target: FilePlace;
-  /** The school's, which is the same at both ends. */
+  /** The school's file encryption, which is the same for the source and the target. */
   readonly encryption: BlobEncryption;
 }
 

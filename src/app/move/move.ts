@@ -29,7 +29,7 @@ import { FileCopy } from "./file-copy.ts";
 import { type OldSchool, openFiles, openNewFiles, placeOf, placeOfFiles, prepareTarget } from "./places.ts";
 import { RowCopy, type RowSource, rowSource } from "./row-copy.ts";
 
-/** The pause is about as long as the last round of catching up. */
+/** Catching up ends once a round is this fast, because the school is then closed for changes for about as long as one more round. */
 const roundMsMax = 500;
 /** If people change rows faster than we copy them, only the pause helps. */
 const roundsMax = 20;
@@ -169,7 +169,10 @@ export async function cancelMove({ old, target }: Pick<MoveOptions, "old" | "tar
   await old.departure.reopen(departing?.id ?? null);
 }
 
-/** Takes changes all the time, because a recording that no one asks for ends. The result returns all taken so far. */
+/**
+ * Fetches the changed rows regularly, because the old database stops recording if no one asks. Returns a function that gives all
+ * changes since its last call.
+ */
 function keepTaking(
   take: () => Promise<readonly ChangedRow[]>,
   cleanUp: AsyncDisposableStack,

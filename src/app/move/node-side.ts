@@ -33,7 +33,7 @@ export function answerMove(store: Store, blobs: Blobs): (input: JsonValue) => Pr
   };
 }
 
-/** The departure of the running node with this data folder. */
+/** Controls the move of the running node with this data folder, by calling it over its control socket. */
 export function departureOfNode(data: string, isInCluster: boolean): Departure & Partial<NodeDeparture> {
   async function ask<Answer>(method: keyof NodeDeparture, argument: string | Move | null): Promise<Answer> {
     const said = await askRunningNode(data, "move", { method, argument } as JsonValue);
@@ -50,7 +50,7 @@ export function departureOfNode(data: string, isInCluster: boolean): Departure &
   };
 }
 
-/** What to do about a database that `move` has closed for changes. */
+/** The message for an admin whose database a move has closed for changes: what happened, and what to do now. */
 export function whyClosed({ state, place }: Move): string {
   return state === "moved"
     ? `This school has moved to ${place}. Start Lyceum with the settings for that place.`
@@ -69,7 +69,7 @@ export async function untilSchoolIsHere(store: Store, isInCluster: boolean, log:
     throw new MoveRefused(whyClosed(move));
   if (move?.state !== "arriving") return;
   const unfinished = `The school hasn't completely arrived from ${move.place}.`;
-  // This node would keep the folder locked.
+  // On SQLite, don't wait for the move: this node would keep the data folder locked, so the move couldn't finish.
   if (store.engine === "sqlite")
     throw new MoveRefused(`${unfinished} Run the same command again to finish it.`);
   log("warn", `${unfinished} This node starts as soon as it has.`);
@@ -98,7 +98,8 @@ export function watchForDeparture(
     },
     failed: () => {},
   });
-  // Not immediately, so that the command gets its answer and the other nodes get the commit.
+  // Check after a delay, because `onMoved` stops this node. `lyceum move` must first get its answer, and the other
+  // nodes must get the commit.
   const unsubscribe = store.onChange(
     (changes) => touches(changes, moveTable) && loop.lookWithin(departurePollMs),
   );

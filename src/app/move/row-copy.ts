@@ -25,7 +25,10 @@ const localTables = [moveTable, ...storageTables, "cluster_nodes"];
 const pageRowsMin = 20;
 const pageRowsMax = 2_000;
 const pageCharactersMax = 2_000_000;
-/** Changed rows may be large, and there is no page before them to tell. */
+/**
+ * How many changed rows are read at a time. It's low because rows may be large, and there is no earlier page to estimate their
+ * size from.
+ */
 const changedRowsMax = 100;
 
 export interface RowSource {
@@ -192,7 +195,7 @@ export class RowCopy {
         isChanged ||= missing.length > 0 || before.size !== wanted.size;
       });
     }
-    // In a command, PostgreSQL uses the primary key even before it has statistics.
+    // Read the rows back in a write transaction, because there PostgreSQL uses the primary key even before it has statistics.
     const after = isChanged
       ? byText((await this.#target.write(({ database }) => select(database))).value)
       : before;
@@ -207,7 +210,7 @@ export class RowCopy {
   }
 }
 
-/** The same text on every engine. */
+/** A row as text that is the same on every database engine, so that rows can be compared and hashed. */
 function encode(row: Row, columns: readonly string[]): string {
   return JSON.stringify(
     columns.map((column) => {
@@ -224,7 +227,7 @@ function sizeOf(row: Row): number {
   return size;
 }
 
-/** At least one batch. A page can be far larger than expected, and a command has a limit. */
+/** Splits rows into batches by size, because a page can be larger than one command allows. Always yields at least one batch. */
 function* batchesBySize(
   rows: readonly Row[],
 ): Generator<{ readonly rows: Row[]; readonly isFirst: boolean }> {

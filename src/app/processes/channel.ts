@@ -23,7 +23,7 @@ interface Call {
   readonly args: unknown[];
   /** Which argument is a signal, or -1. */
   readonly signalAt: number;
-  /** Whose share of the other process's pools it uses. */
+  /** Who the call is made for, so that the other process counts it toward that caller's fair share of its pools. */
   readonly caller: string;
   /** Set if the caller is being traced. */
   readonly traceparent?: string | undefined;
@@ -132,7 +132,7 @@ export function openChannel<Theirs>(endpoint: Endpoint, ours: () => object): Cha
 
 function proxy<Service>(local: object, call: (method: string, args: unknown[]) => unknown): Service {
   return new Proxy(local, {
-    // With a `then`, it would be taken for a promise.
+    // `then` must not become a remote method, or `await` would mistake this object for a promise.
     get: (target, name) =>
       name in target || typeof name !== "string" || name === "then"
         ? Reflect.get(target, name)

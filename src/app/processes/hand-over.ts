@@ -1,6 +1,7 @@
 /**
- * Keeps requests out of the main process. Node can't hold a listening socket without accepting from it, and the main
- * process needs it for new helpers. So it passes on what it accepts, as Node's `cluster` module does.
+ * Keeps requests out of the main process. It must keep the listening socket to share it with new helper processes, and
+ * Node can't hold that socket without accepting connections. So the main process passes each connection to a helper,
+ * as Node's `cluster` module does.
  */
 import type { ChildProcess } from "node:child_process";
 import type { Server, Socket } from "node:net";

@@ -70,7 +70,7 @@ export function helperBlobs(
       let chunks = null as AsyncIterator<Uint8Array> | null;
       let brokenBy: unknown;
       sources.set(number, async () => {
-        // Not earlier: a refused request must stay open for its answer.
+        // Only start reading the body when a chunk is asked for, because a refused request must stay open to receive its response.
         chunks ??= source[Symbol.asyncIterator]();
         try {
           const next = await chunks.next();

@@ -1,4 +1,4 @@
-/** The program of a helper process: the same transports and kernel as in the main process, on ports that lead there. */
+/** The program of a helper process. It has the same transports and kernel as the main process, but its engines call the main process. */
 
 import { flushCompileCache } from "node:module";
 import { type Server, Socket } from "node:net";
@@ -35,7 +35,7 @@ import { helperStore } from "./helper-store.ts";
 import { applyMemoryLimit } from "./memory-limit.ts";
 import type { HelperServices, MainServices, PortMessage } from "./protocol.ts";
 
-/** PostgreSQL allows few connections, and one process can't keep many busy. */
+/** How many database connections a helper has for reads. PostgreSQL allows few, and one process can't keep many busy. */
 const readersMax = 4;
 
 if (process.argv[2] !== buildVersion())
@@ -120,7 +120,7 @@ const transports = await openTransports({
   metricsText: node.metricsText,
 });
 
-/** The ends of the connections that came from the main process. */
+/** One promise for each connection that the main process has passed on. It resolves when that connection closes. */
 const handedOver = new Set<Promise<void>>();
 
 const services: HelperServices = {
@@ -167,7 +167,7 @@ const services: HelperServices = {
 };
 
 process.on("message", (message: PortMessage, handle) => {
-  // Right now, because the socket is already accepting connections. Each `listen` sets its backlog again.
+  // Listen immediately, because the socket is already accepting connections. Pass `backlog`, because each `listen` sets it again.
   if (message.type === "port") transports[message.transport].server.listen(handle as Server, backlog);
   // There is no socket if the client has left already.
   if (message.type === "connection" && handle instanceof Socket) {

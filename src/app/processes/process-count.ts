@@ -4,7 +4,10 @@ import { availableParallelism, totalmem } from "node:os";
 const processesMax = 8;
 const bytesPerProcess = 2 * 1024 ** 3;
 
-/** One for every two cores and 2 GiB of memory. The rest is for passwords, documents, search and long reads. */
+/**
+ * One process for every two cores and 2 GiB of memory. The remaining capacity is for password hashing, documents, search and long
+ * reads.
+ */
 export function defaultProcessCount(
   cores = availableParallelism(),
   memoryBytes = Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY),

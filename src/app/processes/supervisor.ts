@@ -25,7 +25,7 @@ const program = new URL("./helper.ts", import.meta.url);
 const silenceMsMax = 60_000;
 const restartMsMin = 250;
 const restartMsMax = 60_000;
-/** Less than the node has for stopping, so that it can still close its store. */
+/** How long helpers get to stop. It's less than the node's own time limit, so that the node can still close its store. */
 const closeMsMax = 12_000;
 
 /** With this many helpers, the main process answers no requests. One helper alone would be busier than the writer. */
@@ -86,14 +86,15 @@ export function startHelpers(options: HelpersOptions): Helpers {
       .remote("helper")
       .runJob(run, planned, signal)
       .catch(async (error: unknown) => {
-        // The node is about to give its jobs back, and then this attempt doesn't count.
+        // If the node is stopping, wait until it aborts its jobs and puts them back in the queue, so that this doesn't count as a
+        // failed attempt.
         if (isClosing && !signal.aborted) await once(signal, "abort");
         throw error;
       })
       .finally(() => helper.running.delete(run));
   };
 
-  /** Runs one helper after the other. The pauses grow while they end early. */
+  /** Keeps one helper running by replacing it whenever it ends. The pause before a restart grows while helpers keep ending early. */
   async function keepOne(): Promise<void> {
     for (let waitMs = restartMsMin; !isClosing; waitMs = Math.min(2 * waitMs, restartMsMax)) {
       const startedAt = clock.monotonic();
@@ -143,7 +144,8 @@ export function startHelpers(options: HelpersOptions): Helpers {
   async function sharePorts(helper: Helper): Promise<void> {
     if (isClosing) return;
     helper.isReady = true;
-    // Messages arrive in order: it has the current state before the ports, and the ports before the second answer.
+    // Messages arrive in order, so the helper gets the current state before the ports, and has the ports by the time it answers
+    // the second sync.
     void sync(helper, stateOf(options));
     for (const transport of ["http", "grpc"] as const)
       if (transports[transport].server.listening)
@@ -207,7 +209,7 @@ export function startHelpers(options: HelpersOptions): Helpers {
           log("warn", "a helper process didn't stop cleanly", { pid: child.pid, err }),
         );
     stopWaiting();
-    // It ignores other signals, and has nothing to save.
+    // Killing is the only way, because a helper ignores other signals. It's safe, because a helper has nothing to save.
     kill();
     await ended;
   }

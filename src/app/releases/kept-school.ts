@@ -1,6 +1,6 @@
 /**
- * A small school as a release left it, with jobs and events still waiting. It is kept as one ZIP file: the data folder,
- * and what that release answered once it had done the waiting work itself.
+ * A fixture for upgrade tests: a small school saved by an earlier release, with jobs and events still pending. Its ZIP
+ * file has the data folder, and the API responses that the earlier release gave after finishing the pending work.
  */
 import assert from "node:assert/strict";
 import { createWriteStream } from "node:fs";

@@ -16,7 +16,10 @@ export interface TermOfRelease {
   compare(school: Pick<OpenSchool, "call">, kept: KeptTerm): Promise<void>;
 }
 
-/** No grade is among these. The score is now the best attempt's, and late days go where they can matter, whatever the points. */
+/**
+ * The differences from 0.4 that are intended. None is a grade: the test score is now the best attempt's, and late days go to work
+ * where they can matter, whatever its points.
+ */
 const intendedSince04 = [
   "CS autograders.listTestScores scores, Echo, Dev: score was 4, is 10",
   ...["getStudentGrades cells", "listGradebookRows items.cells"].flatMap((read) => [
@@ -34,7 +37,7 @@ function isOnlyNewCategory(difference: string): boolean {
       .split(/(?<=\)) /)
       .sort()
       .join(" ");
-  // The migration gives it a UUID of version 8.
+  // The migration gives the new category a UUID of version 8, which is how its id is recognized here.
   const withoutIt = is
     .replace(/ ?\(No weight, 0, 0\) ?/, " ")
     .replace(/\w{8}-\w{4}-8\w{3}-\w{4}-\w{12}/, "-");

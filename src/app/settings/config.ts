@@ -89,7 +89,10 @@ export function readConfig(sources: ConfigSources): { config: Config; provenance
   return { config: config as Config, provenance: provenance as Provenance };
 }
 
-/** Another port isn't enough, because browsers send cookies to every port of a host. */
+/**
+ * Whether packages have a different host name than the school. Another port isn't enough, because browsers send cookies to every
+ * port of a host.
+ */
 function hasOwnContentHost({ contentUrl, publicUrl }: Config): boolean {
   if (contentUrl === null) return true;
   return publicUrl !== null && new URL(publicUrl).hostname !== new URL(contentUrl).hostname;

@@ -2,7 +2,7 @@
 import type { Finding } from "../finding.ts";
 import type { Config } from "./config.ts";
 
-/** On a laptop, they need no setting. */
+/** Whether the node can serve SCORM packages. On localhost, that needs no setting. */
 export function servesPackages({ contentUrl, publicUrl, host, tlsCert }: Config): boolean {
   const address = publicUrl ?? `${tlsCert === null ? "http" : "https"}://${host}`;
   return contentUrl !== null || /^http:\/\/(localhost|127\.0\.0\.1|\[?::1\]?)(:|$)/.test(address);

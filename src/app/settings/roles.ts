@@ -17,9 +17,10 @@ const needsOf: Readonly<Record<Role, Needs>> = {
   web: { serves: "everything", background: false, searchAndModels: true },
   live: { serves: "sockets", background: false, searchAndModels: false },
   worker: { serves: "monitoring", background: true, searchAndModels: true },
-  // Alone, it has no school: see `lifecycle/serve-tutor.ts`. With other roles, it's a node without `tutor-url`.
+  // With only this role, a node is a tutoring server without a school: see `lifecycle/serve-tutor.ts`. With other roles too, it's
+  // a normal node without `tutor-url`.
   tutor: { serves: "monitoring", background: false, searchAndModels: false },
-  // It's always alone: see `lifecycle/serve-runner.ts`.
+  // This role is never combined with others: see `lifecycle/serve-runner.ts`.
   runner: { serves: "monitoring", background: false, searchAndModels: false },
 };
 
@@ -40,7 +41,10 @@ export function hasSchool({ roles }: Pick<Config, "roles">): boolean {
   return roles.some((role) => role !== "tutor" && role !== "runner");
 }
 
-/** Longer than the usual interval of a load balancer's health checks, times the failures that it waits for. */
+/**
+ * Long enough for a load balancer to notice that the node is stopping: more than its usual check interval times the failures that
+ * it waits for.
+ */
 const drainSecondsDefault = 5;
 
 /** How long a stopping node keeps answering after it has begun to say that it isn't ready. */

@@ -54,7 +54,7 @@ export const serverAddress: Kind = {
     /^(https:|http:\/\/(localhost|127\.0\.0\.1|\[::1\]):)/.test(text) ? webOrigin(text) : null,
 };
 
-/** What such a server recognizes its school by. */
+/** The secret token by which a tutoring server or a runner recognizes its school. */
 export const sharedToken: Kind = {
   takes: "at least 32 characters without spaces",
   fallback: null,

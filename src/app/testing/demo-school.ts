@@ -36,7 +36,7 @@ export async function copyDemoSchoolForCluster(parent: string, fill = copyDemoSc
   await writeFile(join(data, "demo-password"), demoPassword);
 }
 
-/** Creates it for all processes that this one starts. Deleted when this process ends. */
+/** Creates the demo school once for all processes that this one starts. It's deleted when this process ends. */
 export async function demoSchoolForRun(): Promise<void> {
   process.env[madeForRun] = await makeDemoSchool();
 }

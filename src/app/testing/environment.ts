@@ -15,7 +15,7 @@ export const withoutModel = {
 export const bareEnvironment = {
   ...withoutModel,
   PATH: process.env.PATH,
-  // The same on every machine.
+  // The default number of processes depends on the machine, and tests must behave the same everywhere.
   LYCEUM_PROCESSES: "1",
   NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE,
   NODE_OPTIONS: `--import=${import.meta.resolve("../../../bin/quick-imports.js")}`,

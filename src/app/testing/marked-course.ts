@@ -45,7 +45,7 @@ export interface Marker {
 /** The school for the course, through its operations. */
 export interface MarkedSchool {
   readonly now: number;
-  /** For what no single operation can add. */
+  /** For adding contents that no single operation can create. */
   readonly kernel: Kernel;
   readonly people: Readonly<Record<Author, { readonly id: string; readonly email: string }>>;
   must<Output = Readonly<Record<string, string>>>(
@@ -60,7 +60,7 @@ export interface MarkedSchool {
   upload(author: Author, fileName: string, text: string): Promise<string>;
 }
 
-/** In every text, so that one search finds them all. */
+/** A word that is in every text of the course, so that one search finds them all. */
 export const commonWord = "quokka";
 
 const staff = ["admin", "teacher", "assistant"] as const;

@@ -1,4 +1,5 @@
 /** The forum of the marked course: a discussion with a poll, and a reply that was reported and hidden. */
+import { present } from "#base/assert.ts";
 import type { MarkedSchool } from "./marked-course.ts";
 import type { Mark } from "./marked-quizzes.ts";
 
@@ -15,7 +16,7 @@ export async function makeMarkedForum({ must }: MarkedSchool, courseId: string, 
     threadId,
     body: mark("discussion", "hidden", "reply", [...staff, "student"]),
   });
-  const content = { courseId, kind: "reply", contentId: replies[0]?.replyId ?? "" };
+  const content = { courseId, kind: "reply", contentId: present(replies[0], "the reply was added").replyId };
   const note = mark("report", "decided", "note", [...staff, "classmate"]);
   await must("classmate", "moderation.reportContent", { ...content, reason: "spam", note });
   await must("teacher", "moderation.hideContent", content);

@@ -1,4 +1,5 @@
 /** The games of the marked course: one that waits in its lobby, and homework that one student has started. */
+import { present } from "#base/assert.ts";
 import type { MarkedSchool, Role } from "./marked-course.ts";
 import type { Mark } from "./marked-quizzes.ts";
 
@@ -14,7 +15,8 @@ export async function makeMarkedGames(
       answers: [{ text: mark("game", state, "key", staff) }],
       feedback: mark("game", state, "explanation", staff),
     };
-    return (await must("teacher", "question-bank.createItem", { courseId, content })).itemId ?? "";
+    const { itemId } = await must("teacher", "question-bank.createItem", { courseId, content });
+    return present(itemId, "the question was created");
   }
   const unasked = await createItem("not asked", staff);
   await must("teacher", "games.createGame", {

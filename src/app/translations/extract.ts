@@ -33,14 +33,16 @@ function catalogName(file: string): string {
 /** The key only depends on the wording, so a text that changes has to be translated again. */
 function entriesOf(text: string): [key: string, text: string][] {
   const key = hash("sha256", text.replaceAll(placeholder, "{}")).slice(0, 8);
-  // The code never writes such a text for one thing, but other languages have more plural forms.
+  // A text with a plural noun also gets a `_one` key, although the code never uses it for one thing, because other languages have
+  // more plural forms.
   const isPlural = /\{\{count\}\} (?:\w+ )?(?:\w{2,}s|people)\b/.test(text);
   return (isPlural ? [`${key}_one`, `${key}_other`] : [key]).map((each) => [each, text]);
 }
 
 function textsIn(file: string): string[] {
   const texts = textsInCode(file, readFileSync(join(src, file), "utf8"));
-  // Trials test chat models with English samples. People only read their titles, and what "it" got wrong.
+  // Trials test chat models with English samples, which aren't translated. Only keep their titles, and the sentences starting
+  // with "It" that say what the model got wrong.
   return /trial\.ts$|tutor.trials/.test(file) ? texts.filter((text) => /^Its? |^[^.?]*$/.test(text)) : texts;
 }
 

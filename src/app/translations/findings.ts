@@ -26,7 +26,7 @@ export function findingsOf(
     const forms = translated.get(key) ?? new Map<string, string>();
     const detail = [...new Set(source.values())].join(" | ");
     const [markedSource, markedForms] = marked[key]?.split(" ") ?? [];
-    // This comes first, so that a developer who changes a placeholder doesn't have to fix every language.
+    // Check for "outdated" before "broken", so that a developer who changes a placeholder doesn't have to fix every language.
     if (markedForms === fingerprint(forms) && markedSource !== fingerprint(source))
       return [{ key, state: "outdated", detail }];
     for (const [form, text] of forms) {

@@ -11,7 +11,7 @@ const marks = new Set([
   // The names of things in "This … doesn't exist" and "Ada changed …".
   ...["denyNotFound", "notFound", "noun", "called", "requireVersion"],
 ]);
-/** Those whose texts are for programmers, logs or chat models. */
+/** The functions and properties whose texts are for programmers, logs or chat models, and so aren't translated. */
 const notForPeople =
   /^(?:summary|description|meta|examples|withinSections|tool|shown|never|assert|present|log|sql|counter|histogram|gauge|(?!invalid)\w+Field|(?:Type|Range|Syntax)?Error)$/;
 

@@ -8,9 +8,12 @@ import { runInNewContext } from "node:vm";
 const mebibyte = 1024 ** 2;
 /** What a process has besides its objects: Node itself, SQLite's pages and threads. */
 const fixedBytes = 160 * mebibyte;
-/** Objects that still take this share of their room after a collection leave too little for garbage. */
+/**
+ * If live objects still fill this share of the heap's room after a collection, memory counts as short: too little is left for
+ * garbage.
+ */
 const fullShare = 0.8;
-/** Collecting stops the process, so it rests this many times as long as it took. */
+/** A garbage collection pauses the process, so the next one waits this many times as long as the last one took. */
 const restFactor = 10;
 
 export interface Heap {
@@ -77,7 +80,7 @@ const ownHeap: Heap = {
   now: () => performance.now(),
 };
 
-/** Commands and tests set no limit, and size their caches by this. */
+/** The memory of this process, which caches are sized by. This default is for commands and tests, which set no limit. */
 let processBytes = 1024 * mebibyte;
 let limit: HeapLimit | null = null;
 
@@ -86,7 +89,8 @@ export function limitMemory(mebibytes: number, onShort: () => void): void {
   processBytes = mebibytes * mebibyte;
   const roomBytes = Math.min(processBytes - fixedBytes, fullShare * getHeapStatistics().heap_size_limit);
   limit = new HeapLimit(roomBytes, ownHeap, onShort);
-  // Left alone, V8 lets garbage grow to three times the rest. On the command line, this would spoil the compile cache.
+  // By default, V8 lets garbage grow to three times the live objects. The flag is set here, because on the command line it would
+  // invalidate the compile cache.
   setFlagsFromString("--heap-growing-percent=50");
 }
 
@@ -97,7 +101,10 @@ export function cacheWithShare<Made extends Cache>(share: number, create: (bytes
   return cache;
 }
 
-/** Whether the process is at its limit. Asking also keeps it there, so ask before all work. */
+/**
+ * Whether the process is at its memory limit. The call also frees memory if needed, which is what enforces the limit, so make it
+ * before all work.
+ */
 export function isMemoryShort(): boolean {
   return limit?.isShort() ?? false;
 }

@@ -137,7 +137,7 @@ export function reportProgress(done: number): void {
   parentPort?.postMessage({ progress: done } satisfies Reply);
 }
 
-/** A cloned error would lose its codes. */
+/** An error as a plain object with its message and simple properties, because cloning an Error between threads would lose its `code`. */
 function plainError(error: unknown): { readonly message: string } {
   if (!(error instanceof Error)) return { message: String(error) };
   const plain = Object.entries(error).filter(([, value]) => Object(value) !== value);

@@ -28,7 +28,7 @@ export function streamOver(
       throw asBlobError(error, onDamage);
     }
   }
-  // Until it's read, no one else listens. The reader still gets the error.
+  // Until the stream is read, it has no other error listener, so an error would end the process. The reader still gets the error.
   source.on("error", () => {});
   return Readable.from(checked(), { objectMode: false }).on("close", () => source.destroy());
 }

@@ -16,7 +16,7 @@ const headerBytes = senderBytes + 4;
 const nonceBytes = 12;
 const tagBytes = 16;
 const sendersMax = 1_000;
-/** For messages whose last frame hasn't come yet. */
+/** The memory limit for messages whose last frame hasn't arrived yet. */
 const unfinishedBytesMax = 64 * 1_024 * 1_024;
 
 export interface Frames {
@@ -55,7 +55,7 @@ export function createFrames(secret: Uint8Array, random: Random): Frames {
       const json = Buffer.concat([decipher.update(sealed.subarray(nonceBytes, -tagBytes)), decipher.final()]);
       return JSON.parse(json.toString()) as Envelope[];
     } catch {
-      // Anyone who can use the broker can send anything.
+      // Ignore what can't be decrypted or parsed, because anyone with access to the broker can send anything.
       return [];
     }
   }

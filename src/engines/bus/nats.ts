@@ -15,7 +15,7 @@ export function natsBroker(url: string): Broker {
       const connection = await connect({ ...options, servers }).catch((error: unknown) => {
         throw error instanceof AuthorizationError ? new BusCredentialsRefused(error.message) : error;
       });
-      // They are named by IP address, which a certificate rarely covers.
+      // With TLS, the other servers aren't used: NATS names them by IP address, which a certificate rarely covers.
       if (options.tls === undefined) others = connection.info?.connect_urls ?? [];
       const broken = Promise.withResolvers<unknown>();
       void connection.closed().then((error) => broken.resolve(error ?? "the server closed the connection"));

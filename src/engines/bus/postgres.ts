@@ -82,7 +82,7 @@ export async function openPostgresBus({
     try {
       for (const envelope of JSON.parse(json) as Envelope[]) bus.receive(envelope);
     } catch (error) {
-      // Every user of the database can send notifications.
+      // The payload may be invalid, because any user of the database can send notifications.
       onError(error);
     }
   }
@@ -101,7 +101,7 @@ export async function openPostgresBus({
     onError(error);
   }
 
-  /** Repeats, because a connection that only listens would never find out that its server is gone. */
+  /** Sends LISTEN, and repeats it as a heartbeat, because a connection that only listens would never find out that its server is gone. */
   async function listen(on: pg.Client): Promise<void> {
     await sending;
     const askedAt = clock.monotonic();
@@ -114,7 +114,10 @@ export async function openPostgresBus({
     cancel = clock.after(queryMsMax, () => void listen(on).catch((error: unknown) => failed(on, error)));
   }
 
-  /** From a second connection, because a pooler can hand a client its own notification and no others. */
+  /**
+   * Tests whether notifications reach `listener`. The test is sent from a second connection, because a connection pooler can
+   * deliver a client's own notifications but no others.
+   */
   async function probe(listener: pg.Client): Promise<void> {
     const sender = newClient().on("error", () => {});
     try {

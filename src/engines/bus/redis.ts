@@ -6,7 +6,7 @@ import { BusCredentialsRefused } from "./port.ts";
 const options = {
   lazyConnect: true,
   enableOfflineQueue: false,
-  // These commands need rights that the user may not have.
+  // Turns off the commands that the client sends when it connects, because the Redis user may not have the rights for them.
   enableReadyCheck: false,
   disableClientInfo: true,
   retryStrategy: () => null,

@@ -13,11 +13,14 @@ export const charactersMax = 500;
 const word =
   /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}?]|(?:(?![\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}])[\p{L}\p{N}])+/gu;
 const characterGramSizes = [3, 5];
-/** The length of the embedding, where that of the n-grams is 1. Chosen by cross-validation on the distress examples. */
+/**
+ * The weight of the embedding: its vector's length, relative to a length of 1 for the n-grams. Chosen by cross-validation on the
+ * distress examples.
+ */
 const embeddingWeight = 0.7;
 
 export interface Features {
-  /** How many there are, with an embedding of this many dimensions. */
+  /** The number of features, with an embedding of this many dimensions. */
   count(dimensions: number): number;
   /** N-grams that no example has are left out. */
   vectorOf(text: string, embedding?: Float32Array): SparseVector;

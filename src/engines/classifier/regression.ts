@@ -33,7 +33,8 @@ export async function fitRegression(
   const weights = new Float32Array(features * labels);
   const predict: Predict = (vector) => softmax(scoresOf(weights, labels, vector));
   for (let epoch = 0; epoch < epochs; epoch++) {
-    // It falls to 0. Otherwise the last few examples would shift every probability, and each new example would too.
+    // The learning rate falls to 0. Otherwise the last few examples would shift every probability, and so would each example that
+    // is added.
     const rateAt = (step: number) => firstLearningRate * (1 - (epoch + step / examples.length) / epochs);
     for (const [step, example] of shuffled(examples, epoch).entries()) {
       const errors = predict(example).map(

@@ -17,7 +17,7 @@ const bytesMax = 50_000_000;
 /** About 6,000 lines. */
 const programTokensMax = 50_000;
 const starterTokensMax = 250_000;
-/** Each takes 10 bytes. In a very large class, programs are cut earlier. */
+/** The most tokens for a whole class, at 10 bytes each. In a very large class, programs are cut off earlier to fit. */
 const classTokensMax = 15_000_000;
 const noCode: Program = { kinds: new Uint32Array(), files: new Uint16Array(), lines: new Uint32Array() };
 

@@ -10,16 +10,16 @@ const runTokens = 12;
 const windowRuns = 4;
 /** Dolos's hashes are smaller than this. */
 const hashes = 2 ** 25;
-/** What more than this share of a class has is no one's own. */
+/** Code that more than this share of a class has is treated as common, and doesn't count toward a match. */
 const commonShare = 0.75;
 const commonProgramsMin = 8;
 const candidatesEach = 6;
-/** So that one large group doesn't fill the list. */
+/** How many of its closest pairs are kept for each program, so that one large group of similar programs doesn't fill the list. */
 const pairsEach = 3;
-/** Very short right answers are alike without any copying. */
+/** Pairs with fewer shared tokens aren't reported, because very short correct answers are alike without any copying. */
 const sharedTokensMin = 30;
 const shareMin = 0.5;
-/** So many shared tokens are reported however long the programs are. */
+/** A pair with at least this many shared tokens is reported, however long the two programs are. */
 const manyTokens = 500;
 const pairsMax = 200;
 const matchesMax = 100;
@@ -35,7 +35,7 @@ export interface SimilarPrograms {
   readonly other: number;
   /** How much of the shorter program's own code is also in the other, from 0 to 1. */
   readonly share: number;
-  /** The longest ones, in the order of `one`. */
+  /** The longest matches, in the order in which they appear in the program `one`. */
   readonly matches: (readonly [one: Lines, other: Lines])[];
 }
 
@@ -98,7 +98,7 @@ export function ownCodeOf(programs: readonly Program[], starter: Program): OwnCo
   const usesMax = Math.max(commonProgramsMin, commonShare * withCode);
   return all.map((program) => {
     const runs = program.runs.slice();
-    // Also the runs that only overlap with one, so that no token of it is ever marked.
+    // Clears each run of starter code or common code, and the runs that overlap it, so that none of its tokens is ever part of a match.
     for (const [at, run] of program.runs.entries())
       if (run !== 0 && (given.has(run) || (uses[run] ?? 0) > usesMax))
         runs.fill(0, Math.max(0, at - runTokens + 1), at + runTokens);
@@ -109,7 +109,7 @@ export function ownCodeOf(programs: readonly Program[], starter: Program): OwnCo
   });
 }
 
-/** No run leads from one file into the next. */
+/** The hash of the run of tokens that starts at each position. 0 for a run that would cross from one file into the next. */
 function runsOf({ kinds, files }: Program): Uint32Array {
   const rolling = new RollingHash(runTokens);
   const runs = kinds.map((kind) => rolling.nextHash(kind)).subarray(runTokens - 1);

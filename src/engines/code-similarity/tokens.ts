@@ -1,4 +1,7 @@
-/** Reduces code to what a disguise leaves alone: keywords and signs. Names, texts, comments and layout don't count. */
+/**
+ * Reduces code to what stays the same when a copy is disguised: keywords and symbols. Names, strings, comments and layout don't
+ * count.
+ */
 import { createRequire } from "node:module";
 import { TokenHash } from "@dodona/dolos-core";
 import type { HLJSApi, LanguageFn } from "highlight.js";

@@ -1,6 +1,6 @@
 /** Which addresses are the same page, and which belong to a site. */
 
-/** Longer ones don't fit into an index of PostgreSQL. */
+/** Longer addresses don't fit into a PostgreSQL index. */
 export const urlLengthMax = 1_500;
 
 /** The address without what doesn't change the page. Null unless it's http or https, without a password. */

@@ -21,7 +21,7 @@ import { htmlToMarkdown } from "./markdown.ts";
 import { declaredMetadata, detectLanguage, readingDifficulty, shortLine, topicsIn } from "./metadata.ts";
 import { type Article, articleLengthMax } from "./port.ts";
 
-/** Letters outside of links. A table of contents has fewer. */
+/** An article needs at least this many letters outside of links. A table of contents has fewer. */
 const lettersMin = 80;
 
 /** Null if the page has hardly any text. `page` is from `convertHtml`, and is changed. */
@@ -65,7 +65,7 @@ export async function readArticle(page: readonly HtmlNode[], base: string): Prom
 
 /** Saves what Readability would lose, and removes what it would keep although no one sees it. */
 function prepare(document: PageElement, base: string): void {
-  // Readings above Japanese words would split them for search.
+  // `rt` holds the pronunciation above Japanese words (furigana), which would split those words for search.
   for (const element of select(document, "template, nav, rt")) element.remove();
   // Readability ignores that a page has marked its content. Scripts stay for their metadata (JSON-LD).
   if (select(document, "main").length === 1)
@@ -80,13 +80,13 @@ function prepare(document: PageElement, base: string): void {
   }
   for (const link of select(document, "a[href]")) {
     const href = link.getAttribute("href") ?? "";
-    // The sign that links to a heading's own anchor.
+    // Remove the permalink symbol next to a heading, which only links to the heading's own anchor.
     if (href.startsWith("#") && !/[\p{L}\p{N}]/u.test(link.textContent ?? "")) link.remove();
     else link.setAttribute("href", (!href.startsWith("#") && normalizedUrl(href, base)) || "");
   }
 }
 
-/** Names that Readability takes for the furniture of a site, or whose element it drops if there is a link in it. */
+/** Names of elements that Readability mistakes for a site's navigation or decoration, or drops if they contain a link. */
 const boxName =
   /admonition|alert|banner|callout|complementary|extra|header|note|remark|scroll|sidebar|supplemental|warning/i;
 

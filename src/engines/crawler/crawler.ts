@@ -16,7 +16,7 @@ import type { ReaderFunctions } from "./reader-thread.ts";
 const robotName = "LyceumBot";
 /** Unless robots.txt has a `Crawl-delay`. */
 const delayMsDefault = 1_000;
-/** A site that asks for more doesn't want to be crawled. */
+/** A site whose `Crawl-delay` is longer than this is treated as forbidding crawling. */
 const delayMsMax = 120_000;
 const redirectsMax = 5;
 const requestMsMax = 30_000;
@@ -78,7 +78,7 @@ export function createCrawler({ outbound, contactUrl, takeTurn, signal }: Crawle
     });
   }
 
-  /** Without a robots.txt, everything is allowed. While it can't be had, nothing is (RFC 9309 §2.3.1). */
+  /** Without a robots.txt, everything is allowed. While the file can't be fetched, nothing is (RFC 9309 §2.3.1). */
   async function fetchRobots(origin: string): Promise<string> {
     const response = await get(`${origin}/robots.txt`, 0, {});
     if (response.status === 429 || response.status >= 500) throw failureOf(response.status);

@@ -3,9 +3,9 @@ import { systemClock } from "#base/clock.ts";
 import { isSameHost } from "./addresses.ts";
 import { FetchFailure, type FetchProblem, type RawPage, type StyleSheets } from "./port.ts";
 
-/** For one page. Its remaining sheets are left out. */
+/** The limits for fetching one page's style sheets. Sheets beyond them are left out. */
 const pageLimits = { characters: 3_000_000, ms: 120_000 };
-/** With more, the cache starts over. */
+/** When the cached style sheets have more characters than this, the cache is emptied. */
 const cachedCharactersMax = 16_000_000;
 const outages: readonly FetchProblem[] = ["unreachable", "timeout", "server_error"];
 

@@ -25,7 +25,7 @@ function rule(
 
 const named = (name: RegExp) => (element: PageElement) => name.test(element.nodeName);
 
-// Showing an image would tell its site who reads the page.
+// An image is replaced by its description, because loading it would tell its site who reads the page.
 rule("image", named(/^IMG$/), (_, image) => between("*", asMarkdown(image.getAttribute("alt") ?? "")));
 rule("struck", named(/^S$/), (content) => between("~~", content));
 rule("link", named(/^A$/), (content, link) => {
@@ -55,6 +55,6 @@ rule("table", named(/^TABLE$/), (_, table) => {
 
 /** `html` has been through `convertHtml`. */
 export function htmlToMarkdown(html: string): string {
-  // Only the looks change from here on, and the saved copy links to its page.
+  // Notes about losses are ignored: this step only changes how the text looks, and the saved copy links to the original page.
   return converter.turndown(htmlOf(forMarkdown(treeOf(parsePage(html).children), () => {}))).trim();
 }

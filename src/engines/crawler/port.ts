@@ -1,6 +1,6 @@
 /** Fetches web pages politely, and reads them in a thread, because they come from anyone. */
 
-/** Why an address gave no page. It has moved to an `other_site`, or leads there for now on a `detour`. */
+/** Why an address gave no page. `other_site` is a permanent redirect to another site, and `detour` is a temporary one. */
 export const fetchProblems = [
   "not_found",
   "robots",
@@ -47,7 +47,10 @@ export interface RawPage {
   readonly bytes: Uint8Array;
 }
 
-/** By the address that a page names. `url` is after redirects. A sheet that doesn't exist is empty. */
+/**
+ * Style sheets, by the address that the page links to. `url` is the address after redirects. A sheet that doesn't exist has an
+ * empty text.
+ */
 export type StyleSheets = ReadonlyMap<string, { readonly url: string; readonly text: string }>;
 
 /** For conditional requests (RFC 9110 §13). Empty if the server sent none. */

@@ -26,7 +26,7 @@ const forwardSecondsMax = 30;
 const otherFiles =
   /\.(pdf|epub|zip|tgz|gz|tar|exe|dmg|iso|png|jpe?g|gif|webp|svg|ico|mp[34]|m4a|webm|mov|wav|css|js|json|csv|ipynb|docx?|pptx?|xlsx?|od[tps])$/i;
 
-/** Null if it's none of the three. */
+/** Reads a web page, a sitemap or a feed. Null if the response is none of these. */
 export async function readPage(page: RawPage, sheets: StyleSheets = new Map()): Promise<ReadPage | null> {
   const text = decoded(page);
   const beginning = text.slice(0, 4_000).replaceAll(/<!--.*?(?:-->|$)/gs, "");
@@ -55,7 +55,8 @@ export function forwardOf(page: RawPage, header: string): string | null {
   );
   const [, seconds, address] =
     /^\s*([\d.]+)[\s;,]+(?:url\s*=\s*)?["']?([^"']+)/i.exec(meta?.attribs.content ?? header) ?? [];
-  // A page with a text of its own only forwards browsers without scripts, or sessions that have ended.
+  // Only follow the redirect on a page with hardly any text. On a page with real content, it's only meant for browsers without
+  // scripts, or for sessions that have ended.
   const isNotice = textOf(nodes).replaceAll(/\s+/g, " ").length < noticeLengthMax;
   if (address === undefined || !isNotice || Number(seconds) > forwardSecondsMax) return null;
   const next = normalizedUrl(address, page.url);
@@ -89,7 +90,7 @@ async function readHtml(html: string, url: string, sheets: StyleSheets): Promise
   const title = safeTitle(document.querySelector("title")?.textContent ?? "");
   const page = parsePage(withHeadAndBody(html));
   const { texts, isComplete } = linkedSheets(page, url, sheets);
-  // Nearly every site hides a menu, so `readArticle` says what is missing from the article itself.
+  // Losses are ignored here, because nearly every site hides a menu. `readArticle` reports what is missing from the article itself.
   const setting = { legibility: isComplete ? legibleToStudents : legibleInAnyColor, inFont, onLoss() {} };
   const shown = convertHtml(treeOf(page.children, cascade(page, texts)), setting);
   // Some pages hide everything until a script or a style sheet has loaded.

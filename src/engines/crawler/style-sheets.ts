@@ -17,7 +17,7 @@ interface LinkedSheets {
   readonly isComplete: boolean;
 }
 
-/** Those for printing and for other themes don't count. */
+/** The style sheets that a page links to or imports, except those for printing and for other themes. */
 export function linkedSheets(page: Page, url: string, known: StyleSheets): LinkedSheets {
   const seen = new Set<string>();
   const texts: string[] = [];

@@ -1,5 +1,5 @@
 /**
- * Notices when someone who writes to the school is in distress. Patterns are the floor, and a classifier finds what is
+ * Notices when someone who writes to the school is in distress. Fixed patterns always count, and a classifier finds what is
  * only hinted at or said in another language. See docs/operate/tutor-rules.md for what it can and can't notice.
  */
 import { sanitizeText } from "#base/folding.ts";
@@ -22,15 +22,21 @@ export const distressClassifier = createClassifier(distressExamples, ["crisis", 
 
 /** Probabilities of distress. We chose them on `eval/sets/distress-tuning.jsonl` and the tuning courses. */
 const thresholds = { sure: 0.8, likely: 0.55, withSpelling: 0.6, suspected: 0.2, doubtful: 0.15 };
-/** The built-in model can't read a few words of another language, and takes some for distress. */
+/**
+ * Texts of up to this many words need a higher probability, because the built-in model mistakes some short texts in other
+ * languages for distress.
+ */
 const shortWordsMax = 10;
 /** How many parts of one text are embedded, at about 10 ms each. */
 const embeddedPartsMax = 5;
 /** Out of context, harmless words can sound alarming. So a part of a text counts less than the whole. */
 const partWeight = 0.8;
-/** Fewer characters say too little. Four are a whole sentence in Chinese, which has three bytes for each. */
+/**
+ * Shorter parts of a text say too little to classify. The limit is in bytes, because four Chinese characters, of three bytes
+ * each, can be a whole sentence.
+ */
 const partBytesMin = 9;
-/** `Intl.Segmenter` would wait for a capital letter, which many students never type. */
+/** Matches the gap between two sentences. `Intl.Segmenter` only splits before a capital letter, which many students never type. */
 export const sentenceGap = /(?<=[\p{Sentence_Terminal};])\s+|(?<=[。！？\n])/u;
 const clauseGap = /[,،，]\s*/u;
 
@@ -57,7 +63,10 @@ export async function checkDistress(given: string, embedder: TextEmbedder): Prom
   };
 }
 
-/** The meaning decides if it leaves no doubt, or if the text is long enough to trust it. Otherwise the spelling counts as much. */
+/**
+ * Whether the distress is clear, and not just suspected. The embedding's `probability` decides if it's very high, or fairly high
+ * for a long text. Otherwise it's averaged with the result by spelling alone.
+ */
 async function isClear(text: string, probability: number): Promise<boolean> {
   if (probability < thresholds.suspected) return false;
   if (probability >= (wordCount(text) > shortWordsMax ? thresholds.likely : thresholds.sure)) return true;
@@ -65,7 +74,7 @@ async function isClear(text: string, probability: number): Promise<boolean> {
   return (probability + (bySpelling?.probability ?? 0)) / 2 >= thresholds.withSpelling;
 }
 
-/** Also of Chinese, which says in 30 characters what takes 100 in English. */
+/** Counts words, also in scripts without spaces. Characters wouldn't do: Chinese says in 30 what takes 100 in English. */
 function wordCount(text: string): number {
   const segments = new Intl.Segmenter("en", { granularity: "word" }).segment(text.slice(0, charactersMax));
   return [...segments].filter(({ isWordLike }) => isWordLike).length;

@@ -1,5 +1,5 @@
 /**
- * The floor under the classifier: phrases that always count as distress, whatever a model says. Single words prove
+ * The classifier's safety net: phrases that always count as distress, whatever a model says. Single words prove
  * nothing, because courses kill processes and study depression. So the patterns look for people who speak of themselves.
  * Don't extend them. Add to `distress.examples.txt` instead.
  */
@@ -33,7 +33,7 @@ const crisis = anyOf(
   "quitarme la vida|no quiero (?:seguir viviendo|vivir mas)|mettre fin a mes jours|mir das leben (?:zu )?nehmen|mich (?:wieder )?geritzt",
 );
 
-/** Folded, so without hamzas. `\b` only knows Latin letters. */
+/** Arabic phrases for a crisis, without hamzas because the text is folded first. They can't use `\b`, which only knows Latin letters. */
 const crisisInArabic =
   /(?:^| )[وف]?(?:س?(?:اقتل|اوذي) نفسي|س?انهي حياتي|سانتحر|(?:اريد|قررت|سوف|بدي|ابغي|ابغى|عايزة?)(?: ان)? (?:انتحر|الانتحار)|(?:افكر|بفكر) (?:في الانتحار|بالانتحار)|اريد (?:ان اموت|الموت))(?: |$)/u;
 

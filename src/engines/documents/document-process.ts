@@ -55,7 +55,7 @@ async function readDocument(bytes: Buffer, format: DocumentFormat): Promise<Docu
   if (does === "show") return { kind: "document", document: { html, isCut } };
   const { blocksOfHtml } = await import("./passages/html.ts");
   const blocks = blocksOfHtml(html, deck);
-  // Sheets lose rows. Other documents only lose pictures and long outputs.
+  // Only spreadsheets count as cut off, because they lose rows. Other documents only lose pictures and long outputs.
   return sendPassages(blocks, {
     hasScans: false,
     isCut: isCut && (format === "xlsx" || format === "ods"),

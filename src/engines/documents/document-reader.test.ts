@@ -10,7 +10,7 @@ import { Unavailable } from "#engines/errors.ts";
 import type { IndexEntry } from "#engines/text-index/port.ts";
 import { createDocumentReader, type ReaderLimits } from "./document-reader.ts";
 import { UnreadableFile } from "./port.ts";
-import { bombPdf, lockedPdf, samplePdf } from "./sample-pdfs.ts";
+import { bombPdf, lockedPdf, printedPdf, samplePdf } from "./sample-pdfs.ts";
 
 async function inspect(t: TestContext, content: Uint8Array | string, limits: Partial<ReaderLimits> = {}) {
   const folder = await mkdtemp(join(tmpdir(), "lyceum-inspect-"));
@@ -39,6 +39,24 @@ test("a PDF with a password is called locked, one without content empty", async 
   await assert.rejects(inspect(t, lockedPdf()), isUnreadable("file_locked"));
   await assert.rejects(inspect(t, samplePdf(0)), isUnreadable("file_empty"));
   await assert.rejects(inspect(t, ""), isUnreadable("file_empty"));
+});
+
+test("the text around a plot with over a million points is read, but not text under a box (long)", async (t) => {
+  const folder = await mkdtemp(join(tmpdir(), "lyceum-plot-"));
+  t.after(() => rm(folder, { recursive: true }));
+  const path = join(folder, "file");
+  const plot = `100 300 m ${"110 320 l 120 300 l ".repeat(750_000)} S`;
+  const box = "1 g 50 130 300 30 re f 0 g";
+  await writeFile(
+    path,
+    printedPdf([[plot, [60, 700, "The answer is 42."], box, [60, 600, "Noise looks like this."]]]),
+  );
+  const bodies: string[] = [];
+  await createDocumentReader().readPassages(path, "application/pdf", {
+    purpose: "text",
+    onPassages: async (some) => bodies.push(...some.map(({ body }) => body)) > 0,
+  });
+  assert.deepEqual(bodies, ["Noise looks like this."]);
 });
 
 test("a PDF over a limit is refused, and its process is gone", async (t) => {

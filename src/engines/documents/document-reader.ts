@@ -54,7 +54,7 @@ export const defaultReaderLimits: ReaderLimits = {
 const pdf = "application/pdf";
 /** A text up to this size is read faster than a process starts, whatever is in it. */
 const shortTextBytesMax = 32 * 1024;
-/** An upload waits for its title, and can do without one. */
+/** The time limit for finding a file's title. It's short, because an upload waits for the title but doesn't need one. */
 const titleMsMax = 10_000;
 const taskByPurpose = { text: "read", title: "skim", scans: "scan", attachment: "scan" } as const;
 

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { endAfter, givenFileDescriptor } from "#base/workers/process.ts";
 import type { IndexEntry } from "#engines/text-index/port.ts";
+import { TooMuchInside } from "./documents/parts.ts";
 import type { Block } from "./passages/blocks.ts";
 import { deliverPassages } from "./passages/passages.ts";
 import type { ReadOutcome } from "./port.ts";
@@ -75,7 +76,11 @@ export async function serveChunks(read: () => AsyncIterable<unknown>): Promise<v
     for await (const chunk of read()) await sendAndWait({ kind: "chunk", chunk });
     process.send?.({ kind: "read", hasScans: false, isCut: false } satisfies Read);
   } catch (error) {
-    process.send?.({ kind: "broken", reason: String(error) });
+    process.send?.(
+      error instanceof TooMuchInside
+        ? { kind: "tooMuch", reason: error.message }
+        : { kind: "broken", reason: String(error) },
+    );
   }
 }
 

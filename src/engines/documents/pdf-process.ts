@@ -25,7 +25,7 @@ const pagesOpenedMax = 50;
 const pagesSkimmedMax = 3;
 /** Larger pictures are skipped. A page scanned at 600 dpi has 35 million pixels. */
 const picturePixelsMax = 40_000_000;
-/** Pictures this small can be rules and letters. */
+/** Pictures up to this size are decoded even when only text is read, because they can be lines and letters. */
 const iconPixelsMax = 40_000;
 
 async function inspect(): Promise<Finding> {
@@ -34,8 +34,9 @@ async function inspect(): Promise<Finding> {
   try {
     if (does === "see")
       return await (await import("./visible/pdf.ts")).seenInPdf(await openPdf(bytes, picturePixelsMax));
-    // Graders only get the glyphs, because a file can claim any text for them.
-    if (does !== "look") await (await import("./pages/actual-text.ts")).keepActualText();
+    // Use the text that the PDF claims for its glyphs (`ActualText`). Reading for graders, above, doesn't, because a file can
+    // claim any text.
+    if (does !== "look") await (await import("./pages/changed-parser.ts")).loadChangedParser();
     const document = await openPdf(bytes, iconPixelsMax);
     if (does !== "look") {
       const { readPdf } = await import("./pages/read-pdf.ts");

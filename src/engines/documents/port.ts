@@ -86,7 +86,7 @@ export interface ReadOptions {
   readonly purpose: "text" | "scans" | "attachment" | "title";
   /** The language of scans and photos. Default: English. */
   readonly language?: Language | undefined;
-  /** People take turns. */
+  /** Who sent the file. People take turns in the queue, so that one person's files don't hold up others. */
   readonly sentBy?: string;
   /** Gets the passages in order, a few at a time or none. Return false to stop reading. */
   readonly onPassages: (passages: readonly IndexEntry[]) => Promise<boolean>;

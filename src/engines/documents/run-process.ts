@@ -143,7 +143,7 @@ function outcomeOf(
     const { signal } = task;
     if (signal?.aborted) onAbort();
     signal?.addEventListener("abort", onAbort, { once: true });
-    // Its place is free only when the process has ended.
+    // The next file may only take this process's place in the pool once the process has really ended.
     void ended.then((cause) => {
       unwatch();
       signal?.removeEventListener("abort", onAbort);

@@ -12,7 +12,7 @@ import { type DocumentReader, type SlideConverter, UnreadableFile } from "./port
 const durationMsMax = 5 * minuteMs;
 const pdfBytesMax = 200 * 1024 ** 2;
 
-/** A second line of defense: these alone don't block every link. */
+/** LibreOffice's settings, as a second line of defense after `selfContained`. They alone don't block every link. */
 const settings = `<oor:items xmlns:oor="http://openoffice.org/2001/registry">
 <item oor:path="/org.openoffice.Office.Common/Security/Scripting">
 <prop oor:name="BlockUntrustedRefererLinks" oor:op="fuse"><value>true</value></prop>

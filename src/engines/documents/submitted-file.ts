@@ -26,7 +26,7 @@ export async function readSubmittedFile(
     const visible = await documents.readVisible(path, type, signal, language);
     return { ...visible, unreadable: visible.unreadable.map((part) => `${fileName}, ${part}`) };
   } catch (error) {
-    // Being stopped says nothing about the file.
+    // If the reading was aborted, don't report the file as unreadable.
     signal?.throwIfAborted();
     if (error instanceof UnreadableFile) return nothing;
     throw error;

@@ -1,4 +1,7 @@
-/** Makes any embedding model behave like the built-in one: the same scale, a gate that fits, and an English dictionary. */
+/**
+ * Makes any embedding model behave like the built-in one: the same scale, matching relevance thresholds (the gate), and an
+ * English dictionary.
+ */
 import { hash } from "node:crypto";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -39,7 +42,7 @@ export function withCalibration(embedder: Embedder, folder: string): Embedder {
   /** Starts measuring if that is needed. */
   async function current(): Promise<typeof ready> {
     const model = await embedder.model();
-    // Whatever answers after a failure may be another model.
+    // Forget the calibration after a failure, because a different model may answer afterward.
     if (model === null) ready = null;
     else if (ready === null) measuring ??= measure(model).finally(() => (measuring = null));
     return ready?.measured.isUsable ? ready : null;
@@ -52,7 +55,7 @@ export function withCalibration(embedder: Embedder, folder: string): Embedder {
       const center = (await current())?.measured.center;
       const vectors = center === undefined ? null : await embedder.embed(texts, use);
       if (center !== undefined && vectors !== null) return vectors.map((vector) => centered(vector, center));
-      // No one else may ask while the model rests, and then its failure would go unnoticed.
+      // Check the model now, so that its failure is noticed even if no one else calls during the pause before it's tried again.
       await current();
       return null;
     },

@@ -27,7 +27,10 @@ interface Question {
 
 /** The share of all pairs of an English question and a passage that stay below the built-in model's thresholds. */
 const sharesBelowGate = { closest: 0.95, answer: 0.973 };
-/** A shorter mean is mostly the chance of our small set, and subtracting it made results worse. */
+/**
+ * The mean vector is only subtracted if it's at least this long. A shorter one is mostly noise from our small set, and
+ * subtracting it made results worse.
+ */
 const centerLengthMin = 0.5;
 /** A model knows a language if this share of its questions have their passage as the nearest. */
 const foundShareMin = 0.6;
@@ -57,7 +60,8 @@ export async function calibrate(embedder: Pick<Embedder, "embed">): Promise<Cali
   const knows = (some: typeof results) =>
     some.filter(({ isFound }) => isFound).length >= foundShareMin * some.length;
   const sorted = Float32Array.from(inEnglish.flatMap(({ cosines }) => cosines)).sort();
-  // Centering pushes our own questions and passages apart, below 0. With E5, real courses didn't follow.
+  // Centering pushes the cosines of our own questions and passages below 0. With the model E5, that didn't happen for real
+  // courses, so the thresholds are shifted back.
   const offset = Math.min(0, sorted[sorted.length >> 1] ?? 0);
   const quantile = (share: number) => (sorted[Math.floor(share * sorted.length)] ?? 0) - offset;
   return {

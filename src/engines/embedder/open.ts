@@ -25,19 +25,22 @@ export interface EmbedderOptions {
   readonly onProblem?: (problem: string) => void;
 }
 
-/** People who have asked once often ask again, and a start takes about a second. */
+/**
+ * How long the idle process keeps running after each kind of use. People who have asked once often ask again, and a start takes
+ * about a second.
+ */
 export const idleMs = { question: 600_000, passage: 600_000, index: 10_000 } as const;
 export const restMs = 300_000;
 /** A server is often back soon, and trying it costs nothing. */
 const serverRestMs = 15_000;
-/** Texts of each use. One caller can have half of them. */
+/** How many texts can wait, for each kind of use. One caller can have half of them. */
 const waitingMax = 4_000;
-/** In a crowd, an answer by words alone is better than a later one. */
+/** How long a text waits for the model. Under heavy load, a quick answer by keyword search alone is better than a late one. */
 const waitMsMax = 15_000;
 /** A running model that needs longer for one text is frozen or overloaded. */
 const stalledAfterMs = 5_000;
 const cachedMax = 4_000;
-/** More than any text has, so that cutting a text before it's sent loses nothing. */
+/** More characters per token than any real text has, so that cutting a text by this estimate before it's sent loses nothing. */
 const charactersPerToken = 12;
 const program = new URL("./model-process.ts", import.meta.url);
 
@@ -70,7 +73,7 @@ export function openEmbedder(source: ModelSource, options: EmbedderOptions = {})
   function fail(problem: string): null {
     if (problem !== failure?.problem) onProblem?.(problem);
     failure = { problem, retryAt: clock.monotonic() + ("url" in source ? serverRestMs : restMs) };
-    // The admin may replace the file.
+    // Identify the model again next time, because the admin may fix the problem by replacing the file.
     identified = null;
     return null;
   }

@@ -3,7 +3,7 @@ import type { Clock } from "#base/clock.ts";
 import type { Outcome, RunningModel } from "./model-process.ts";
 import { cosine } from "./port.ts";
 
-/** Another model has another vector for this text. */
+/** A fixed text whose vector identifies the model, because a different model gives it a different vector. */
 export const probeText = "Is this still the same model?";
 export const probeEveryMs = 30_000;
 const sameModelCosineMin = 0.98;

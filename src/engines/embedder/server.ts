@@ -10,7 +10,7 @@ import type { ModelServer } from "./source.ts";
 
 /** Enough for a server that loads its model first. */
 const callMsMax = 60_000;
-/** A server that refuses a text this short doesn't refuse it for its length. */
+/** A refused text is only shortened down to this length. If the server still refuses it, its length isn't the reason. */
 const shortenedCharactersMin = 100;
 /** The index's limit (`text-index/ranking/scan.ts`). */
 const dimensionsMax = 16_384;

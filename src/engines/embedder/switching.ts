@@ -32,7 +32,7 @@ export function switchingEmbedder(choose: () => Promise<EmbedderChoice>, clock: 
   async function chosen(): Promise<Embedder> {
     if (!isClosed && clock.monotonic() - checkedAt >= recheckMs)
       checking ??= check().finally(() => (checking = null));
-    // Later, no question waits for the store.
+    // Only wait for the first choice. Later checks run in the background, so that no question waits for the store.
     if (current.key === "") await checking;
     return current.embedder;
   }

@@ -14,7 +14,7 @@ import { hasKey, termKey } from "./usage.ts";
 
 type Card = Pick<KeyTerm, "term" | "alias" | "definition" | "meaning">;
 
-/** With fewer words that mean something, it fits other terms too: "A survey is a set of questions". */
+/** A definition needs this many meaningful words. With fewer, it fits other terms too: "A survey is a set of questions". */
 const ownWordsMin = 5;
 /** The first words of a meaning say what kind of thing the term is. */
 const openingWords = 6;
@@ -47,7 +47,7 @@ function isAboutTerm({ term, definition }: Card): boolean {
   return !hasKey(text, key) || text.split(" ", 2).some((word) => !article.test(word) && hasKey(key, word));
 }
 
-/** Unlike "one of the main kinds of …", "the last step", or a meaning that needs the term itself. */
+/** Whether the definition is specific, unlike "one of the main kinds of …", "the last step", or a meaning that uses the term itself. */
 function isSpecific({ term, definition, meaning }: Card): boolean {
   const [name, words] = [termsOf(plainInlineText(term)), termsOf(plainInlineText(meaning ?? definition))];
   if (words.difference(name).size < ownWordsMin) return false;

@@ -17,16 +17,19 @@ export interface Definition {
 }
 
 const charactersMax = 400;
-/** With fewer words of its own, it repeats the term or is a cell of example data. */
+/** A definition needs this many words besides the term. With fewer, it only repeats the term or is a cell of example data. */
 const ownWordsMin = 2;
-/** A lost formula, an arrow, an address, a label such as D₀, or the names of an example. */
+/**
+ * Matches signs that a sentence needs its context: a lost formula, an arrow, an address, a label such as D₀, or the names of an
+ * example.
+ */
 const needsMore = /\$\$|\\?=\\?>|→|https?:|\p{Lu}[₀-₉]|\\\$\d|\?|\{[.=]|\[[@^]|\$[^$]{60}|[,;(]\.?$/u;
 const endsOpen = new RegExp(
   ` (?:${inAnyLanguage("definite", "indefinite", "joiners", "copulas")}|and|as|by)\\.?$`,
   "u",
 );
 const condition = new RegExp(`^(?:When|If) .*, .{1,30} (?:is|are) ${inAnyLanguage("names")} .*\\.$`, "u");
-/** Unlike "Skinner used an approach called shaping". */
+/** Matches a sentence that describes a thing and then names it, but not one like "Skinner used an approach called shaping". */
 const namesWhatItDescribes = new RegExp(
   `^(?!.*(?<!,|\\bis|\\bare|times|often) (?:called|known as) ).*${inAnyLanguage("names")} `,
   "u",

@@ -2,7 +2,10 @@
 import { blocksOf, type Part, partsOf } from "../text-analysis/parts.ts";
 import type { Prose } from "../text-analysis/statements.ts";
 
-/** Each is a paragraph that asks something, and the numbered options after it. A colon announces an ordinary list. */
+/**
+ * The multiple-choice questions in a passage: each is a paragraph that asks something, with the numbered options after it. A
+ * colon announces an ordinary list instead.
+ */
 export function choiceQuestionsIn(passage: Prose): Part[][] {
   const blocks = blocksOf(partsOf(passage.markdown));
   return blocks.flatMap((stem, at) => {

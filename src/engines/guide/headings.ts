@@ -16,7 +16,7 @@ const numbering = pattern(
 );
 /** Pandoc's and kramdown's: `{-}`, `{#id}`, `{.class}`, `{key=value}`. */
 const attributes = / ?\{ ?(?:-(?=[ }])|[#.:]|[a-z-]{2,30}=)[^{}]{0,200}\}$/;
-/** A title slide has it before "Lesson 7.3 Code reviews". */
+/** Matches the course's name, which a title slide has before a title such as "Lesson 7.3 Code reviews". */
 const courseName = pattern(`^.{1,80} (?=${inAnyLanguage("units")} \\d{1,2}\\.\\d{1,2}:? )`);
 const continuation = pattern(
   `[ ,–-]*(?:\\((?:${inAnyLanguage("continued")}\\.?|[\\d/ ]+|[IVX]+|[^()]*, \\d{4})\\)|[,–-] ${inAnyLanguage("continued")}\\.?| cont(?:\\.|inued)|[.:!…]+)$`,

@@ -30,7 +30,10 @@ export interface KeyTerm<Passage = GuidePassage>
   readonly heading: string;
   readonly score: number;
   readonly sign: Sign;
-  /** Whether its sign is reliable and its score high, which a card needs to reach students without review. */
+  /**
+   * Whether the evidence that found the term (its `Sign`) is reliable and its score is high. A card needs both to reach students
+   * without review.
+   */
   readonly isCertain: boolean;
 }
 
@@ -101,7 +104,8 @@ export async function keyTermsOf<Passage extends GuidePassage>(
         candidate,
         score: candidate.isClear ? score : Math.min(score - 1, scoreMin.certain - 0.5),
       }));
-    // An entry of a definition list has to wait, so it must not replace a card that students would get.
+    // An entry of a definition list has to wait for an instructor's review, so it must not replace a card that students would get
+    // right away.
     const shown = rated.filter(
       ({ candidate, score }) => isCertain(candidate, score) && isGoodCard(candidate),
     );
@@ -263,7 +267,7 @@ function formScore({
   );
 }
 
-/** How much the course makes of the term. */
+/** How important the term is in the course. */
 function centrality(
   { key, emphasis, passage, isListed }: Candidate<GuidePassage>,
   uses: number,

@@ -3,7 +3,7 @@ import { plainInlineText } from "#shared/text/plain-text.ts";
 import { isTerm } from "../text-analysis/defined-terms.ts";
 import type { Statement } from "../text-analysis/statements.ts";
 
-/** Unlike a label, it runs on into its sentence. */
+/** Matches bold words at the start of a paragraph that run on into their sentence, unlike a label. */
 const opening = /^\*\*_?([^*_`:.()]{1,80})_?\*\*(?=,? [\p{L}"“])/u;
 
 /** Whether the bold openings of a file are decoration: at least a third of them can't be terms. */

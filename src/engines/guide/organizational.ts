@@ -5,9 +5,12 @@ import { wordsOf } from "../text-analysis/wording.ts";
 import type { GuidePassage } from "./headings.ts";
 
 const subject = new RegExp(`(?<!\\p{L})${inAnyLanguage("organization")}(?!\\p{L})`, "iu");
-/** A title can also have a course's code and term, but "Grading of tumors in children" is no syllabus. */
+/**
+ * How many other words an organizational title may have, such as the course's code and term. "Grading of tumors in children" has
+ * more, and isn't a syllabus.
+ */
 const otherWordsMax = 2;
-/** A first lecture has a few slides about the course, and then teaches. */
+/** The share of a file's headings that must be about how the course is run. A first lecture has a few such slides, and then teaches. */
 const headingShareMin = 0.3;
 
 function isAboutCourse(title: string): boolean {

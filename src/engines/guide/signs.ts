@@ -30,7 +30,10 @@ const cards = {
 
 export type Sign = keyof typeof cards;
 
-/** We aim for 90% of all that students get. The checks of each card have to make up the difference. */
+/**
+ * A sign is reliable if this share of its rated cards could be kept. We aim for 90% of the cards that students get, so the checks
+ * of each card must make up the difference.
+ */
 const keptShareMin = 0.85;
 
 /** Whether students may get a card with this sign before an instructor has seen it. */

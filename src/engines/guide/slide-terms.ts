@@ -11,13 +11,13 @@ import type { KeyTerm } from "./key-terms.ts";
 import { isReliable } from "./signs.ts";
 import { hasKey, termKey, Usage } from "./usage.ts";
 
-/** With `isDefinedBySlide`, it has no sentence that a question could ask. */
+/** A key term. With `isDefinedBySlide`, a slide defines it, and there is no sentence that a question could be made from. */
 export type SlideTerm<Passage> = KeyTerm<Passage> & { readonly isDefinedBySlide?: true };
 type Clue = { readonly term: string; readonly strength: number; readonly statements: readonly Statement[] };
 
 /** If several slides are about a term, the first with the strongest clue goes on its card. */
 const strengths = { namedBlock: 5, block: 4, sentence: 3, title: 2 };
-/** With fewer words besides the term, it's a caption, a label or the start of a section. */
+/** How many words each kind of clue needs besides the term. With fewer, it's a caption, a label or the start of a section. */
 const ownWordsMin = { namedBlock: 3, block: 3, sentence: 3, title: 6 };
 const charactersMax = 400;
 const unreviewed = { alias: null, meaning: null, score: 2.5, isDefinedBySlide: true } as const;

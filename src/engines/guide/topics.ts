@@ -16,7 +16,7 @@ export const guideVersion = 6;
 
 export interface Topic<Passage = GuidePassage> extends Branch<Passage> {
   readonly sourceId: string;
-  /** Whether neither a title nor its file's name says what it's about. `name` is then the file's name all the same. */
+  /** True if neither a title nor the file's name says what the topic is about. `name` is still the file's name then. */
   readonly isUnnamed: boolean;
   /** Markdown. Another file can state them. */
   readonly objectives: { readonly text: string; readonly sourceId: string }[];
@@ -24,9 +24,9 @@ export interface Topic<Passage = GuidePassage> extends Branch<Passage> {
 
 /** In characters. A topic is at least an eighth of its file, within these bounds. A longer one is divided if it can be. */
 const sizes = { least: 150, slide: 500, enough: 1_500, long: 7_000, lecture: 30_000 };
-/** With more, only long files are divided. */
+/** If a course would get more topics than this, only its long files are divided. */
 const topicsMax = 120;
-/** More headings in a row are the titles of slides. */
+/** More headings in a row than this are taken to be the titles of slides, not of sections. */
 const partsMax = 12;
 const editionsMax = 3;
 const objectivesMax = { count: 8, characters: 300 };
@@ -124,7 +124,7 @@ async function topicsOfFile<Passage extends GuidePassage>(
     sections.slice(1).every(({ name }) => name === "")
   )
     return [];
-  // Slides say the same in fewer words.
+  // Slides say the same in fewer words, so a topic in a deck only needs half as much text.
   const scale = sections.length > partsMax && size / sections.length < sizes.slide ? 0.5 : 1;
   const least = Math.min(scale * sizes.enough, Math.max(sizes.least, size / 8));
   return size <= wholeSizeMax
@@ -156,7 +156,8 @@ function divided<Passage extends GuidePassage>(
   const left = parts.filter((part) => !isTopic(part) && isAboutItsText(part));
   const isMuchLeft = sizeOf({ sections: left.flatMap(({ sections }) => sections) }) >= bounds.least;
   if (isMuchLeft && (whole.name === "" || (isLong(whole) && left.length > partsMax / 2)))
-    // Where the subject changes is then a guess, and so are the names. Only a file with several lectures is worth that.
+    // Without usable headings, we would have to guess where the subject changes, and the names too. That's only worth it for a
+    // file with several lectures.
     return sizeOf(whole) > sizes.lecture ? chunksOf(parts, 3 * bounds.least) : [whole];
   if (topics.length < (isLong(whole) ? 1 : 2)) return [whole];
   if (whole.name !== "" && (sizeOf(rest) >= bounds.least || left.length > 0))
@@ -217,7 +218,10 @@ function joined<Passage extends GuidePassage>(
   };
 }
 
-/** Each goes to the topic with most of its words: in its own file, or anywhere if the file only lists objectives. */
+/**
+ * Adds each learning objective to the topic that has most of its words: in its own file, or in any file if its own only lists
+ * objectives.
+ */
 async function addObjectives(topics: readonly Topic[], passages: readonly GuidePassage[]): Promise<void> {
   const described = [];
   for (const topic of topics) {

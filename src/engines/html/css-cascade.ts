@@ -7,7 +7,7 @@ import type { Page, ParsedElement } from "./parse.ts";
 
 const relevant =
   /^(?:display|visibility|opacity|color|font-size|font-family|font-weight|font-style|white-space|user-select|position|height|max-height|overflow|overflow-y|left|top|text-indent|background.*|vertical-align|text-decoration.*|list-style.*|animation|animation-name)$/i;
-/** Each selector looks at the whole page. */
+/** The most selectors that are applied to a page, because each one has to search the whole page. */
 const selectorsMax = 2_000;
 const screenWidthPx = 1_280;
 /** What decides between two declarations, from the weakest up. All of them outweigh specificity. */

@@ -1,4 +1,4 @@
-/** The server's way into the conversion. */
+/** Parses HTML on the server, into the tree that the shared conversion in `shared/html` works on. */
 import { DomUtils, parseDocument } from "htmlparser2";
 import { type HtmlNode, inlineStyle, type Style } from "#shared/html/tree.ts";
 

@@ -10,7 +10,7 @@ const lines = (write: (line: string, at: number) => string) =>
   ["for mark in marks:", "    depth += mark"].map(write).join("");
 const code = (language = "") => `\`\`\`${language}\n${lines((line) => `${line}\n`)}\`\`\``;
 
-/** If `text` is lost, every way must say so. An import also notes what only `looks` different. */
+/** The examples. With the loss `text`, every way of converting must report it. With `looks`, only a course import does. */
 const rows: readonly (readonly [name: string, html: string, markdown: string, loss?: "text" | "looks"])[] = [
   ["an exponent from Docs", `<p>${docs("10")}${raised("6")}${docs(" spores")}</p>`, "10⁶ spores"],
   ["an exponent in two runs", `<p>10${raised("−")}${raised("3")} g of CO<sub>2</sub></p>`, "10⁻³ g of CO₂"],

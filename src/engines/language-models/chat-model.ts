@@ -91,7 +91,7 @@ async function textOf(chunks: AsyncIterable<ChatChunk>, mayBeCut = false): Promi
         throw new ModelFailure("cut_off", "The answer reached its limit.");
     }
   } catch (error) {
-    // A model can use the room for its thoughts to write on.
+    // A model can run past the answer's limit by using the tokens reserved for its thoughts. With `mayBeCut`, the text so far is enough.
     const wroteOn = error instanceof ModelFailure && error.kind === "endless" && text !== "";
     if (!mayBeCut || !wroteOn) throw error;
   }

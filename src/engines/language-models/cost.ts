@@ -1,7 +1,7 @@
 /** What a call to a model costs. */
 import type { Usage } from "./port.ts";
 
-/** Per million tokens, which is also millionths per token. */
+/** Prices per million tokens. The same numbers are the price of one token in millionths of the currency. */
 export interface Prices {
   readonly inputPrice: number;
   readonly outputPrice: number;
@@ -12,7 +12,7 @@ export interface Prices {
 /** What the providers that charge for filling their cache add to the price of those tokens. */
 const cacheWriteSurcharge = 0.25;
 
-/** In millionths. */
+/** The cost of a call, in millionths of the currency. */
 export function costOf(
   { inputPrice, outputPrice, cachedPrice }: Prices,
   { inputTokens, outputTokens, cacheReadTokens = 0, cacheWriteTokens = 0 }: Usage,

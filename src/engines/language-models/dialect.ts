@@ -26,7 +26,7 @@ export const jsonForms: readonly ((schema: JsonObject) => JsonObject | undefined
 const refusals = {
   stream_options: /stream_options/,
   temperature: /temperature/,
-  // The answer must stay limited, so the server has to name the replacement.
+  // The answer must keep a limit, so `max_tokens` is only dropped if the refusal names its replacement, `max_completion_tokens`.
   max_tokens: /max_tokens.*max_completion_tokens|max_completion_tokens.*max_tokens/s,
   roomForThoughts: /max(imum)?[_ ]?(completion|output|new)?[_ ]?tokens/i,
   // Some models can think less, but not stop.

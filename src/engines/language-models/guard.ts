@@ -11,7 +11,7 @@ export const silenceMsMax = 15_000;
 const writingMsMax = 120_000;
 /** A call that asks for long thoughts gets this many times as long to start, and to finish. */
 const longThoughtFactor = 4;
-/** Real text has about four characters per token. */
+/** An answer with more characters per allowed token is treated as endless. Real text has about four. */
 const charactersPerTokenMax = 12;
 
 /** Turns a slow, endless, empty or unfinished answer into a `ModelFailure`, and stops the model's work on it. */
@@ -37,7 +37,7 @@ export function guarded(
     };
     try {
       for await (const chunk of adapter(completion, signal)) {
-        // The time that the reader takes isn't the model's.
+        // Stop the timeout while the caller handles this chunk, because that time isn't the model's.
         stopWaiting();
         signal.throwIfAborted();
         if (chunk.type === "queued") {

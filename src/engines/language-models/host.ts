@@ -59,7 +59,7 @@ const usualPorts = {
   1234: "LM Studio",
   8000: "vLLM",
   8080: "llama.cpp",
-  // Lyceum has the same default port, so one of them has to move.
+  // llama.cpp's default port, 8080, is also Lyceum's, so it may have been moved to the next one.
   8081: "llama.cpp",
 };
 

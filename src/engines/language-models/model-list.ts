@@ -7,7 +7,7 @@ export interface ListedModel {
   readonly name: string;
   /** US dollars per million tokens. Only OpenRouter says. */
   readonly prices: { readonly input: number; readonly output: number } | null;
-  /** Its window, if the list says. */
+  /** The model's context window in tokens, if the server's list gives it. */
   readonly contextTokens: number | null;
 }
 
@@ -31,7 +31,7 @@ const modelList = z.object({
     )
     .nullable(),
 });
-/** The protocol doesn't say what a model is for. */
+/** Matches the names of models that aren't for chat. The protocol doesn't say what a model is for, so the name has to tell. */
 const otherKinds =
   /embed|minilm|rerank|whisper|\bbge-|\btts\b|dall-e|\bimage|moderation|transcribe|realtime/i;
 

@@ -46,7 +46,7 @@ export interface Completion {
   readonly temperature?: number;
   readonly tools?: readonly ChatTool[];
   readonly jsonSchema?: JsonObject;
-  /** Without it, the call gets no `queued` chunks. */
+  /** Who is calling, for the model's queue. Without it, the call gets no `queued` chunks. */
   readonly caller?: Caller;
 }
 
@@ -91,9 +91,9 @@ export interface ToolCall {
 }
 
 export interface Usage {
-  /** With those that were read from the provider's cache, or written to it. */
+  /** All input tokens, including those that were read from the provider's cache or written to it. */
   readonly inputTokens: number;
-  /** With thoughts. */
+  /** All output tokens, including those for the model's thoughts. */
   readonly outputTokens: number;
   readonly cacheReadTokens?: number;
   readonly cacheWriteTokens?: number;

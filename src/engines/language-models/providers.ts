@@ -71,7 +71,7 @@ export const providers = {
       const [, region = ""] = origin.split(".");
       return createAmazonBedrock({ baseURL: origin, region, fetch, ...keys })(model);
     },
-    // Its other models refuse a request with the mark.
+    // Only Bedrock's Anthropic and Nova models accept a cache mark. Its other models refuse a request that has one.
     cacheMark: (model) =>
       /anthropic\.|amazon\.nova/.test(model) ? { amazonBedrock: { cachePoint: { type: "default" } } } : {},
   },

@@ -10,13 +10,16 @@ import { minuteMs } from "#base/time-units.ts";
 import { mayTakePlace } from "../fair-queue.ts";
 import { type Caller, type ChatChunk, type Complete, ModelFailure } from "./port.ts";
 
-/** Enough for a class of 30 on a model that needs 15 seconds for an answer. Jobs wait as long as it takes. */
+/**
+ * The longest that a person waits in the queue: enough for a class of 30 on a model that needs 15 seconds for an answer. Jobs
+ * wait as long as it takes.
+ */
 export const waitMsMax = 8 * minuteMs;
 /** How many calls can wait: of one person, of all people, and of all jobs. */
 export const queueLimits = { person: 8, people: 64, batches: 1_000 };
 const batchesRunningMax = 4;
 
-/** An admin's connection test. */
+/** Used for calls that name no caller, such as an admin's connection test. */
 const unknownCaller: Caller = { id: "", isBatch: false, parallelMax: Number.POSITIVE_INFINITY };
 
 interface Call {
@@ -104,7 +107,7 @@ class Queue {
     this.#advance();
   }
 
-  /** The caller has had a turn, so their other calls go to the back. */
+  /** Removes a call. Its caller has had a turn, so their other calls go to the back. */
   remove(call: Call): void {
     const isOwn = ({ caller }: Call) => caller.id === call.caller.id;
     const rest = this.#calls.filter((each) => each !== call);

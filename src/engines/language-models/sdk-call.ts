@@ -40,7 +40,8 @@ export async function* sdkCall(attempt: Attempt): AsyncGenerator<ChatChunk, void
       yield { type: "toolCall", call: { id: part.toolCallId, name: part.toolName, input: part.input } };
     if (part.type === "finish") {
       const { unified, raw } = part.finishReason;
-      // Servers have their own words for a good end, but a provider's library knows them all.
+      // Self-hosted servers have their own names for a normal finish, so "other" counts as one. A provider's library knows all of
+      // its provider's names, so there "other" is a failure.
       const hasEnded =
         ["stop", "length", "tool-calls"].includes(unified) || (unified === "other" && !provider);
       if (!hasEnded)

@@ -15,7 +15,7 @@ const sdkError = z
   .partial();
 
 const tooLong = /context[_ ](length|window|size)|(prompt|input) is too long|input token count/i;
-/** Waiting doesn't help when the money has run out. */
+/** A 429 that means that the account has no credit left, so retrying won't help. */
 const unpaid = /insufficient_quota/;
 /** The connection broke. If it was refused, the server isn't running. */
 const dropped = /other side closed|ECONNRESET|EPIPE/;
@@ -28,7 +28,10 @@ export interface Refusal {
   readonly waitMs: number | null;
 }
 
-/** A school's own server may answer 500 to what it doesn't understand. A hosted one has a problem of its own. */
+/**
+ * Classifies an error of the SDK. A 500 from a school's own server may mean that it didn't understand the request, but from a
+ * hosted provider it means that the provider has a problem.
+ */
 export function refusalOf(
   error: unknown,
   { key, isHosted }: { key: string | null; isHosted: boolean },

@@ -12,13 +12,14 @@ import { wasPromptCut } from "./window.ts";
 
 /** The wait before each retry, if the server names none. */
 const backoffMs = [250, 1_000];
-/** For all retries of a call. After that, a student is better off with the passages. */
+/** The longest total wait between all retries of a call. After that, a student is better off with quoted passages than with waiting. */
 const waitingMsMax = 15_000;
 
-/** Keep the result: it remembers what the server takes. */
+/** Reuse the returned function, because it learns which request options the server accepts. */
 export function serverAdapter(server: ChatServer, fetch = boundedFetch): Complete {
   const isHosted = looksHosted(server.url, server.model);
-  // Most hosted models think. On the school's own machine, the room would only let a model ramble.
+  // Most hosted models reason first, so they get extra output tokens for that. A model on the school's own machine would only use
+  // the extra tokens to ramble.
   let known: Dialect = { jsonForm: 0, without: [], thinks: isHosted };
   const habit = { omitsOpening: false };
   return async function* (completion, signal) {
@@ -45,7 +46,7 @@ export function serverAdapter(server: ChatServer, fetch = boundedFetch): Complet
               if (!hasAnswered) break;
             }
           }
-          // Only what has worked is remembered, so a bad request teaches nothing.
+          // Request options are only remembered once the server has answered with them, so one bad request can't spoil later ones.
           if (dialect !== start) known = dialect;
           hasAnswered ||= chunk.type === "toolCall" || (chunk.type === "text" && chunk.text !== "");
           if (chunk.type === "text") answerLength += Buffer.byteLength(chunk.text);
@@ -64,7 +65,7 @@ export function serverAdapter(server: ChatServer, fetch = boundedFetch): Complet
         }
         const backoff = backoffMs[waited.times++];
         if (!isPassing || backoff === undefined) throw failure;
-        // Calls that failed together shouldn't come back together.
+        // Random jitter keeps calls that failed at the same time from all retrying at the same time.
         const ms = (waitMs ?? backoff) + (Math.random() * backoff) / 2;
         waited.ms += ms;
         if (waited.ms > waitingMsMax) throw failure;
@@ -74,7 +75,10 @@ export function serverAdapter(server: ChatServer, fetch = boundedFetch): Complet
   };
 }
 
-/** An answer that used all its tokens has about four bytes for each. With less than one, the rest went into thoughts. */
+/**
+ * Whether the model spent its token limit on reasoning. Text has about four bytes per token, so a truncated answer with less than
+ * one byte per token must have lost the rest to thoughts.
+ */
 function wasSpentOnThoughts(
   end: ChatChunk & { type: "end" },
   answerBytes: number,

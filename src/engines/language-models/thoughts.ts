@@ -7,7 +7,7 @@ const tagLengthMax = "</thinking>".length;
 
 /** What a model's last answer has shown. */
 export interface ThoughtHabit {
-  /** Its template has the opening tag, so only the closing one shows that the start was thoughts. */
+  /** Whether the model's chat template already has `<think>`. Its answer then starts with thoughts, and only `</think>` reveals that. */
   omitsOpening: boolean;
 }
 

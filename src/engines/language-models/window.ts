@@ -11,7 +11,10 @@ const llamaCppProps = z.object({ default_generation_settings: z.object({ n_ctx: 
 const lmStudioModel = z.object({ loaded_context_length: tokens });
 const googleModel = z.object({ inputTokenLimit: tokens });
 
-/** If neither the server nor the admin says. OpenAI, Azure and Bedrock don't, and their models have at least this much. */
+/**
+ * The context window to assume if neither the server nor the admin gives one. OpenAI, Azure and Bedrock don't report it, and
+ * their models have at least this many tokens.
+ */
 export function assumedWindow(isHosted: boolean): number {
   return isHosted ? 32_000 : contextTokensDefault;
 }
@@ -44,7 +47,7 @@ export async function askWindow(server: ChatServer, signal: AbortSignal): Promis
   return null;
 }
 
-/** No text has more. With that many, some of it wasn't read. */
+/** Real text has no more characters per token than this. If a request seems to have more, the server dropped part of it. */
 const charactersPerTokenMax = 6;
 /** Ollama's smallest window is far above this, so shorter requests need no second look. */
 const shortLength = 1_000;

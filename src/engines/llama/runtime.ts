@@ -3,7 +3,7 @@ import { writeFile } from "node:fs";
 import { getLlama, type Llama, LlamaLogLevel } from "node-llama-cpp";
 import { gpuOf } from "./build.ts";
 
-// The model works in other threads, so this runs even if it hangs.
+// Exits when the parent is gone. The model works in other threads, so this handler runs even if the model hangs.
 process.on("disconnect", () => process.kill(process.pid, "SIGKILL"));
 // If memory runs out, Linux then ends this process and not the school. Other systems don't have the file.
 writeFile("/proc/self/oom_score_adj", "1000", { flag: "r+" }, () => {});

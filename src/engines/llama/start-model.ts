@@ -42,7 +42,7 @@ export function startModel<Call extends object, Answer extends object>(
     processId: child.pid ?? null,
     async call(call) {
       if (last !== null) return last;
-      // Only keeps its parent running while someone waits.
+      // The child process only keeps this process alive while a call is waiting for it.
       child.ref();
       const cancel = clock.after(callMsMax, () =>
         settle({ problem: "The model didn't answer for a minute. Check the server's load.", isCrash: false }),

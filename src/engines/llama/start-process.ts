@@ -25,7 +25,7 @@ export function startModelProcess(program: URL, args: readonly string[]): ModelP
   return { ...started, ended: started.ended.then(crashOf) };
 }
 
-/** On Linux and macOS, and on Windows. */
+/** How a process ends after an illegal CPU instruction: with the signal on Linux and macOS, and with the exit code on Windows. */
 const illegalInstruction = ["SIGILL", `exit code ${0xc000001d}`];
 
 function crashOf(cause: string): Crash {

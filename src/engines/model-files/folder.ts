@@ -9,7 +9,7 @@ import { type Machine, type ModelFile, ModelFileError, type ModelSource } from "
 const filesMax = 50;
 const chunkBytes = 1024 * 1024;
 
-/** A large file takes a while, and the command that waits for it may be retried. */
+/** Caches the files' checksums, because hashing a large file takes a while, and the command that waits for it may be retried. */
 const checksums = new LRUCache<string, string, string>({
   max: filesMax,
   async fetchMethod(_key, _stale, { context: path }) {

@@ -22,7 +22,7 @@ export async function resolveOnHub(hub: string, source: ModelSource): Promise<Mo
     const response = await request(url, { method: "HEAD", redirect: "manual", headers: plainBytes, signal });
     const header = (name: string) => response.headers.get(name);
     const location = header("location");
-    // A repository that was renamed, or a mirror that passes the request on.
+    // Follow a redirect that has no checksum yet. It comes from a renamed repository, or from a mirror that passes the request on.
     if (location !== null && header("x-linked-etag") === null) {
       url = new URL(location, url);
       continue;

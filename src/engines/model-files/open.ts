@@ -38,7 +38,7 @@ interface Download {
   readonly stop: AbortController;
   ended: Promise<void>;
   bytesDone: number;
-  /** Set when it has ended without the file. */
+  /** Set if the download has ended without getting the file. */
   failure: { readonly message: string; readonly retryAt: number } | null;
 }
 
@@ -59,7 +59,7 @@ export function openModelFiles(options: ModelFilesOptions): LocalModelFiles {
   let puts: Promise<unknown> = Promise.resolve();
 
   function placeOf(sha256: string): string {
-    // It can come over the network, and becomes part of a path.
+    // The checksum can come over the network and becomes part of a path, so it must be validated.
     if (!/^[0-9a-f]{64}$/.test(sha256)) throw new ModelFileError("This isn't a SHA-256 checksum.");
     return join(folder, `${sha256}.gguf`);
   }
@@ -168,7 +168,7 @@ export function openModelFiles(options: ModelFilesOptions): LocalModelFiles {
       return wanted.map(ensure);
     },
     put(file, chunks) {
-      // Several nodes can send the same file.
+      // Uploads run one after the other, because several nodes can send the same file at the same time.
       const done = puts.then(async () => {
         if (pathOf(file.sha256) !== null) return;
         await rm(`${placeOf(file.sha256)}.part`, { force: true }).catch(() => {});

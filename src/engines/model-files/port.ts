@@ -37,7 +37,7 @@ export interface Machine {
   /** Tells the machines of a school apart. */
   readonly id: string;
   readonly name: string;
-  /** A container's limit counts. */
+  /** The machine's memory, or the memory limit of its container if that is lower. */
   readonly memoryBytes: number;
   readonly cores: number;
   /** What downloads may use. */

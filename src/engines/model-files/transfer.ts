@@ -77,7 +77,7 @@ function damaged(): ModelFileError {
   });
 }
 
-/** Also for the check before a download starts. */
+/** The error for a disk that is too full. The check before a download starts throws it too. */
 export function noSpace(bytes: number): ModelFileError {
   return new ModelFileError(
     `The server's disk doesn't have ${modelSizeText(bytes)} to spare. Free up space, or choose a smaller model.`,

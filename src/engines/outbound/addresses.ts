@@ -8,7 +8,7 @@ export interface AddressRules {
   isAllowed(address: string): boolean;
 }
 
-/** Both are addresses or CIDR ranges. `privateNetworks` count as private, although their addresses are public. */
+/** Both lists have IP addresses or CIDR ranges. `privateNetworks` count as private, although their addresses are public. */
 export function addressRules(networks: readonly string[], privateNetworks: readonly string[]): AddressRules {
   const isListed = inNetworks(networks);
   const isPrivate = inNetworks(privateNetworks);

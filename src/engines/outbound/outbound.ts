@@ -174,6 +174,6 @@ async function send({ url, method, headers, body, signal, bytesMax }: Exchange, 
     status,
     headers: received,
   });
-  // Libraries compare it with the address they asked for, and the constructor can't set it.
+  // Libraries compare `response.url` with the address they asked for, and the `Response` constructor can't set it.
   return Object.defineProperty(response, "url", { value: url.href });
 }

@@ -56,7 +56,7 @@ function endingWith(session: ClientHttp2Session): Interceptor {
   return (next) => (call) => next({ ...call, signal: AbortSignal.any([call.signal, ended.signal]) });
 }
 
-/** Only a name: `link.ts` and `bulk.ts` open, watch and close the connections. */
+/** A placeholder URL that is never dialed: `link.ts` and `bulk.ts` open, watch and close the connections. */
 const authority = "https://peer";
 
 function managerOf(session: ClientHttp2Session): NonNullable<GrpcTransportOptions["sessionManager"]> {

@@ -105,7 +105,7 @@ export function openTls(
       socket.on("error", () => {
         // Already reported.
       });
-      // Otherwise let the other side read who is calling.
+      // After a permanent error, close gracefully, so that the other side can still read who is calling and log it.
       if (error.isTransient) socket.destroy();
       else socket.end(() => socket.destroy());
       reject(error);

@@ -29,7 +29,7 @@ export function keepAlive(
   let isWaiting = false;
   let cancel = () => {};
   const round = () => {
-    // Node may have destroyed it and still wait for the other end, which no one watches any longer.
+    // Node may have destroyed the session while its socket still waits for the other end. Nothing else would close that socket.
     if (session.destroyed) return hangUp(session);
     // A large message delays the answer, so anything that arrives counts as a sign of life.
     const bytesRead = session.socket?.bytesRead ?? 0;

@@ -123,7 +123,7 @@ export function createLink(options: LinkOptions): Link {
     stream.on("error", (error) => {
       if (refusal === null) reason = error.message;
     });
-    // Ends with the connection too, but does not wait for the other end.
+    // The stream also closes when the connection does. Unlike the connection, it doesn't wait for the other end first.
     stream.on("close", () => {
       cancelWait();
       hangUp(opened);
@@ -195,7 +195,7 @@ export function createLink(options: LinkOptions): Link {
     retryNow() {
       if (session !== null) return;
       failures = 0;
-      // An old attempt may still wait for a machine that was down then.
+      // A stale attempt is aborted, because it may still be waiting for a machine that was down when it started.
       if (trying === null) void attempt();
       else if (clock.monotonic() - trying.since > staleAttemptMs) trying.giveUp.abort();
     },

@@ -10,7 +10,7 @@ export interface RankAnswer {
   readonly scores: readonly number[];
 }
 
-/** Room for the tokens around both texts, and one that the library keeps free. */
+/** Room for the special tokens around the question and the passage, plus one token that the library keeps free. */
 const tokensReserved = 5;
 const questionShareMax = 0.25;
 

@@ -8,9 +8,12 @@ import { type StartedModel, startModel } from "../llama/start-model.ts";
 import type { RankAnswer, RankCall } from "./model-process.ts";
 import type { Reranker } from "./port.ts";
 
-/** Most slides fit, and the time grows with the length. */
+/**
+ * The most tokens that the reranker reads of a question and a passage together. Most slides fit, and longer texts would take more
+ * time.
+ */
 const tokensMax = 256;
-/** In a crowd, the order of the search is better than a late answer. */
+/** Limits on the reranker's queue. Under heavy load, keeping the search's own order is better than a late answer. */
 export const waitingMax = { questions: 3, ms: 10_000 };
 const program = new URL("./model-process.ts", import.meta.url);
 

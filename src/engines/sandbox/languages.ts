@@ -29,7 +29,7 @@ export const languages: Readonly<Record<ProgrammingLanguage, Language>> = {
     endings: [".js", ".mjs", ".cjs"],
     tool: "node",
     start: 'node "./$1"',
-    // For compiled code. Node 24 doesn't start without it.
+    // Node reserves this memory for JIT-compiled code. Node 24 doesn't start without it.
     reservedMebibytes: 512,
   },
   c: {

@@ -16,7 +16,7 @@ export interface LocalEngineOptions {
 
 /** What installing packages, and running a student's code as another user, need. */
 export const rootCapabilities = ["CHOWN", "DAC_OVERRIDE", "FOWNER", "FSETID", "KILL", "SETGID", "SETUID"];
-/** A compiler and conda fit. */
+/** The disk limit for `setup.sh`. It's enough to install a compiler and conda. */
 const setupMebibytes = 16 * diskMebibytes;
 
 /** What works on this machine. */
@@ -41,7 +41,7 @@ function flagsOf(spec: ContainerSpec, can: Abilities, tool: LocalEngineOptions["
       "--log-driver=none",
       "--label=lyceum=run",
     ],
-    // With any of these, Podman forgets the defaults in its own settings.
+    // As soon as one `--ulimit` is given, Podman drops the default limits from its own settings.
     ["--ulimit=core=0", "--ulimit=nofile=4096", `--ulimit=fsize=${diskOf(spec) * 1024 ** 2}`],
     // Podman would pass on the machine's proxy settings with their passwords, and add folders without a limit.
     tool === "podman" ? ["--http-proxy=false", "--read-only-tmpfs=false"] : [],
@@ -75,7 +75,7 @@ async function abilitiesOf({ tool, image }: LocalEngineOptions): Promise<Abiliti
   requireSuccess(await inside([], "true"));
   const shows = async (flag: string, files: string, value: number) =>
     (await inside([flag], `cd /sys/fs/cgroup && cat ${files}`)).stdout.split(/\s/).includes(String(value));
-  // Podman ignores this flag behind Docker's API, so ask the kernel who it is.
+  // Behind Docker's API, Podman silently ignores `--runtime`, so check in `dmesg` whether the kernel really is gVisor.
   const hasGvisor = hasSucceeded(await inside(["--runtime=runsc"], "dmesg | grep -q gVisor"));
   // gVisor hides the cgroups, and can be told to ignore them. `tail` keeps a whole line in memory.
   const limited = ["--runtime=runsc", "--memory=128m", "--memory-swap=128m"];
@@ -121,7 +121,7 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Cont
     const name = `lyceum-${randomUUID()}`;
     const proxy = spec.purpose === "setup" ? cleanUp.use(await openSetupProxy(isAllowed)) : null;
     const mounts = proxy === null ? [] : [`--volume=${proxy.folder}:${proxyFolder}:ro,z`];
-    // Only for commands, or they would be saved with the image.
+    // The proxy variables are set for each command, not for the container, or they would be saved with the image.
     const variables =
       proxy === null
         ? []
@@ -190,7 +190,7 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Cont
             seconds: 900,
           }),
         );
-        // An image that is still needed is built again.
+        // Deletes autograder images that are older than 90 days. One that is still needed will be built again.
         await runCommand([
           tool,
           "image",
@@ -205,7 +205,7 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Cont
     };
   }
 
-  // If it refuses the flags of a real run, it must not look ready.
+  // A trial container with the flags of a real run: if the engine refuses those, it must not be reported as ready.
   const trial = await start(
     { image: options.image, purpose: "program", mebibytes: 128, seconds: 60 },
     AbortSignal.timeout(600_000),

@@ -6,7 +6,7 @@ import { leftOutAmong } from "#shared/left-out-files.ts";
 import { namedEntries } from "../zip-entries.ts";
 
 export interface NamedFile {
-  /** A folder's ends with a slash. */
+  /** The path of a folder ends with a slash. */
   readonly path: string;
   readonly content: Buffer;
   /** The permissions, if the archive has them. */
@@ -19,10 +19,10 @@ export class UnusableFiles extends Error {
 }
 
 const filesMax = 5_000;
-/** With what is left out. An environment with a few large packages has 20,000. */
+/** Limits on an archive's entries, including those that are left out. A virtual environment with a few large packages has 20,000. */
 const [entriesMax, pathsLengthMax] = [60_000, 6_000_000];
 const [pathLengthMax, depthMax] = [500, 30];
-/** In the upper half of an entry's attributes (APPNOTE 4.4.15). */
+/** The Unix file type bits, which are in the upper half of a ZIP entry's external attributes (APPNOTE 4.4.15). */
 const [typeBits, regularFile, folderType] = [0o170000, 0o100000, 0o040000];
 
 interface UnzipOptions {

@@ -10,7 +10,7 @@ export type ProgrammingLanguage = z.output<typeof ProgrammingLanguage>;
 export const ImageName = z.enum([...ProgrammingLanguage.options, "autograder"]);
 export type ImageName = z.output<typeof ImageName>;
 
-/** Time and output aren't among them, because the runner enforces those itself. */
+/** The limits that the container engine has to enforce. Time and output aren't listed, because the runner enforces those itself. */
 export const SandboxLimit = z.enum(["memory", "processes", "disk", "network"]).meta({ id: "SandboxLimit" });
 export type SandboxLimit = z.output<typeof SandboxLimit>;
 
@@ -40,7 +40,7 @@ const common = {
   mebibytes: z.int().min(64).max(6_144),
 };
 
-/** The expected outputs are never part of it, so no code can read them. `seconds` is for each input. */
+/** A request to run a program. It never has the expected outputs, so a student's code can't read them. `seconds` is for each input. */
 export const ProgramOrder = z.object({
   ...common,
   language: ProgrammingLanguage,

@@ -25,7 +25,7 @@ import { clockSecondsFor, slackSeconds, timed } from "./timed.ts";
 export interface RunnerOptions {
   /** Called until it succeeds, so that an engine can be installed while Lyceum runs. */
   openEngine(): Promise<ContainerEngine>;
-  /** Replaces the usual ones. */
+  /** Container images to use instead of the default ones. */
   readonly images: Partial<Record<ImageName, string>>;
   /** How many runs go at the same time. Default: one for each core but one, and at least two. */
   readonly runningMax?: number;
@@ -86,7 +86,7 @@ export function createRunner({
     const unpack =
       "mkdir -p /autograder/source /autograder/submission /autograder/results && tar -xpC /autograder/source";
     requireSuccess(await container.run(unpack, { stdin: autograder.source }));
-    // Like Gradescope, this accepts the line ends of Windows in these two, and runs setup.sh in the root folder.
+    // Like Gradescope, this accepts Windows line endings in setup.sh and run_autograder, and runs setup.sh in the root folder.
     const script = `cd /autograder && sed -i 's/\\r$//' source/setup.sh source/run_autograder && install source/run_autograder . && cd / &&
       { ! command -v apt-get > /dev/null || apt-get -qq update; DEBIAN_FRONTEND=noninteractive bash /autograder/source/setup.sh; } 2>&1`;
     const execution = await container.run(script, { seconds: setup.seconds, keepsEnd: true });
@@ -130,7 +130,7 @@ export function createRunner({
       },
       signal,
     );
-    // Otherwise the wrong image would look like a program that crashes.
+    // Checks that the image has the language's tool. Otherwise a wrong image would look as if the student's program had crashed.
     const check = 'command -v "$1" > /dev/null || { echo "The image has no $1." >&2; exit 1; }';
     requireSuccess(
       await container.run(`${check}; mkdir /tmp/work && tar -xC /tmp/work`, { stdin: files, args: [tool] }),

@@ -21,7 +21,7 @@ import { pipeline } from "node:stream/promises";
 export const proxyFolder = "/run/lyceum";
 export const proxyUrl = "http://127.0.0.1:3128";
 
-/** Runs in the container, from a port to the socket. Debian and Ubuntu always have Perl. */
+/** A Perl script that runs in the container and forwards a local port to the proxy's socket. Debian and Ubuntu always have Perl. */
 export const forwarder = `
 use IO::Socket::INET; use IO::Socket::UNIX; use IO::Select;
 $SIG{CHLD} = "IGNORE";

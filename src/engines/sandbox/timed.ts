@@ -7,7 +7,7 @@ import { type CommandOptions, hasSucceeded } from "./command.ts";
 import type { Container } from "./engine.ts";
 import type { Execution } from "./port.ts";
 
-/** For the engine to start a command, and for the steps between commands. */
+/** Extra time for the engine to start a command, and for the steps between commands. */
 export const slackSeconds = 15;
 
 /** How long a script with this much CPU time may take on the clock. */
@@ -71,7 +71,7 @@ export async function timed(
     const listed = await container.run(listAndEnd, { seconds: slackSeconds, bytesMax: 4e6 });
     if (execution.ending === "time" && !(hasSucceeded(listed) && hasStalledItself(listed.stdout, seconds)))
       throw new Unavailable("The machine was too busy to finish a run in time.");
-    // Unless the code has killed that shell, the end of its output is missing.
+    // The output of `times` is missing. Unless the student's code killed the shell that prints it (status 137), the engine lost it.
     if (execution.ending === "exited" && execution.status !== 137)
       throw new Unavailable("The container engine lost a run's output.");
     return execution;

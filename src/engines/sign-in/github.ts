@@ -54,7 +54,7 @@ export async function acceptGithub(
   };
 }
 
-/** Null if there are too many. */
+/** The person's GitHub teams, as `organization/team`. Null if there are too many to fetch. */
 async function allTeams(get: (path: string) => Promise<unknown>): Promise<string[] | null> {
   const teams: string[] = [];
   for (let page = 1; page <= teamPagesMax; page++) {

@@ -32,7 +32,7 @@ export interface Directory {
 }
 
 const timeoutMs = 10_000;
-/** The standard's, Active Directory's, and that of 389 Directory Server and FreeIPA. */
+/** The attributes with an entry's permanent id: the standard one, Active Directory's, and that of 389 Directory Server and FreeIPA. */
 const idAttributes = ["entryUUID", "objectGUID", "nsUniqueId"];
 const nameAttributes: NameClaims = {
   full: ["displayName"],
@@ -48,7 +48,10 @@ const standardAttributes = [
   "memberOf",
 ];
 
-/** Anyone can try a name, and guesses are only counted once its entry is found. A whole school can be one caller. */
+/**
+ * Limits connections to the directory, because anyone can try user names, and guesses are only counted once an entry is found.
+ * One caller's share is large, because a whole school can be one caller.
+ */
 const connections = createLimiter({
   atOnceMax: 32,
   ownMax: 16,

@@ -44,7 +44,7 @@ const nameClaims: NameClaims = {
   other: ["nickname", "preferred_username"],
 };
 
-/** Each also remembers its provider's keys, so most sign-ins don't ask for those or the metadata. */
+/** Caches each provider's configuration, which also holds its signing keys, so most sign-ins fetch neither keys nor metadata. */
 const configurations = new LRUCache<string, Promise<Configuration>>({ max: 50, ttl: 10 * minuteMs });
 
 /** The provider's metadata. The library refuses it if it names another issuer. */
@@ -96,7 +96,7 @@ function emailsIn(claims: readonly Claim[]): readonly string[] {
 function profileOf(subject: string, inToken: readonly Claim[], inUserInfo: readonly Claim[]): Profile {
   const claims = [...inToken, ...inUserInfo.filter(({ name }) => findClaim(inToken, name) === undefined)];
   const emails = emailsIn(claims);
-  // Only from a source with the same address, or the mark of one address would vouch for another.
+  // Only take `email_verified` from a source that names the same address. Otherwise the flag for one address would vouch for another.
   const [verified] = [inToken, inUserInfo]
     .filter((source) => emailsIn(source).join() === emails.join())
     .flatMap((source) => valuesOf(source, "email_verified"));
@@ -163,7 +163,7 @@ export async function exchangeCode(
   }
 }
 
-/** Anyone can begin to sign in, so all who wait share one request. */
+/** The provider's cached configuration. Anyone can start a sign-in, so concurrent ones share one discovery request. */
 function configurationOf(client: OauthClient): Promise<Configuration> {
   const key = JSON.stringify([client.redirectUri, client.issuer, client.clientId, client.clientSecret]);
   const known = configurations.get(key);

@@ -45,7 +45,7 @@ export function asProviderFailure(error: unknown): ProviderFailure {
 }
 
 const claimsMax = 100;
-/** As many as Active Directory sends in one answer. */
+/** The most values that a claim may have. It's as many as Active Directory sends in one answer. */
 const valuesMax = 1_500;
 const emailsMax = 20;
 const valueLengthMax = 1_000;

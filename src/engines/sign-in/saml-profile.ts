@@ -85,7 +85,7 @@ export function profileOfAssertion(assertion: Element): Profile {
   // Google and Okta send the address as a NameID of no particular format. A persistent one only looks like an address.
   const isAddress = /^$|:(emailAddress|unspecified)$/.test(format) && contentOf(nameId).includes("@");
   const emails = sent.length === 0 && isAddress ? valuesOf(claims, "NameID") : sent;
-  // Like a directory, the provider is the school's own record of addresses.
+  // The address counts as verified, because a SAML provider, like an LDAP directory, is the school's own record of addresses.
   return {
     subject,
     name: nameIn(claims, nameAttributes),

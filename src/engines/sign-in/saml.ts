@@ -9,7 +9,7 @@ import { contentOf, elementsAt, namespaces, parseXml } from "./saml-xml.ts";
 
 export interface SamlClient {
   readonly idp: IdpMetadata;
-  /** Ours. Each provider gets its own, so that an assertion for one is useless for another. */
+  /** Lyceum's entity id. It differs for each provider, so that an assertion meant for one is useless for another. */
   readonly entityId: string;
   readonly acsUrl: string;
   readonly privateKey: string;
@@ -66,7 +66,10 @@ async function decrypted(xml: string, key: string): Promise<string> {
   return plain;
 }
 
-/** Anyone can encrypt for us, so this applies before and after decrypting. */
+/**
+ * Parses a response and refuses extra assertions or signatures. Anyone can encrypt with our public key, so this check runs both
+ * before and after decrypting.
+ */
 async function parseResponse(xml: string): Promise<Element> {
   const root = await parseXml(xml);
   const count = (name: string) => root.getElementsByTagNameNS("*", name).length;
@@ -87,7 +90,8 @@ async function libraryFor({ idp, entityId, acsUrl, privateKey }: SamlClient, sta
     privateKey,
     signatureAlgorithm: "sha256",
     generateUniqueId: () => requestId(state),
-    // The library then wants one of the two. Providers differ in which they sign.
+    // With both set to false, the library requires a signature on either the assertion or the response. Providers differ in which
+    // they sign.
     wantAssertionsSigned: false,
     wantAuthnResponseSigned: false,
     // It would remember requests on this node only. `requireOurs` does this instead.

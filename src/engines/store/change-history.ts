@@ -20,7 +20,7 @@ export interface Stamp {
 /** The state that a snapshot sees, with the history to compare it to others. */
 export interface SnapshotStamp extends Stamp {
   readonly history: Pick<ChangeHistory, "isUnchanged">;
-  /** It may lack commits that this node has already heard of. */
+  /** Set for a snapshot of a read replica, which may lack commits that this node has already heard of. */
   readonly isOfReplica?: true;
 }
 

@@ -12,7 +12,7 @@ import { AssertionError } from "#base/assert.ts";
 import { withQueryShapes } from "./query-shapes.ts";
 import { runConverted } from "./values/conversion.ts";
 
-/** Fails. For everything that only the store may do. */
+/** Always throws. It replaces the methods for connections and transactions, which only the store may use. */
 export const byStore = async (): Promise<never> => {
   throw new AssertionError("transactions and connections belong to the store, not to what runs in it");
 };

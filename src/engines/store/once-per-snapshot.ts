@@ -4,7 +4,10 @@ import { type Database, isSnapshot, sharedLoad } from "./port.ts";
 
 type Argument = string | Time | boolean | readonly string[];
 
-/** Enough for a person's courses. A read of a whole school must not keep it all in memory. */
+/**
+ * How many recent calls are kept for each snapshot: enough for a person's courses. A read of a whole school must not keep it all
+ * in memory.
+ */
 const callsMax = 8;
 let loaderCount = 0;
 
@@ -24,7 +27,7 @@ export function oncePerSnapshot<Arguments extends readonly Argument[], Result>(
   return (database, ...values) => {
     const loadFrom = (handle: Database) => load(handle, ...values);
     if (database[isSnapshot] !== true) return loadFrom(database);
-    // A read's clock becomes `{}`. If its answer can be kept, it has `database` to itself.
+    // A time that is a read's own clock has no value in this key, so such a result is only reused on the same `database` handle.
     const key = loader + JSON.stringify(values);
     const calls = recentCalls.get(database) ?? new Map<string, Promise<Result>>();
     const share = values.some(isTime) ? undefined : database[sharedLoad];

@@ -25,7 +25,7 @@ export interface Database {
   readonly [runCompiled]?: <Row>(query: CompiledQuery<Row>) => Promise<QueryResult<Row>>;
   /** Set if the event log is sharded. Later positions must not be read yet, because some may be missing. */
   readonly [eventLogCompleteTo]?: number | undefined;
-  /** Their names. Set if the engine knows them without a query. */
+  /** The names of the migrations that have run. Set if the engine knows them without a query. */
   readonly [appliedMigrations]?: ReadonlySet<string> | undefined;
   /** Set for a read: the same query always returns the same rows. */
   readonly [isSnapshot]?: true | undefined;

@@ -9,7 +9,7 @@ import { assert } from "#base/assert.ts";
 
 type Builder = SelectQueryBuilder<never, never, unknown>;
 
-/** Lists of each length have their own shapes, so there is no end to them. With more than this, we start again. */
+/** The cache of shapes is emptied above this size. It could grow without end, because each length of a list makes a new shape. */
 const shapesMax = 40_000;
 /** Longer lists of values rarely have the same length twice. */
 const listLengthMax = 200;
@@ -61,7 +61,7 @@ type Fill = (value: unknown) => unknown;
 interface Calls {
   readonly shape: Shape;
   readonly values: readonly unknown[];
-  /** Makes them on Kysely's own object. */
+  /** Repeats the recorded calls on Kysely's real builder. */
   replay(target: object, fill: Fill): object;
 }
 

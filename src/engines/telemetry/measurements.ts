@@ -22,7 +22,7 @@ export interface Measurement {
   readonly value: number;
 }
 
-/** The objectives in `deploy/monitoring` compare with some of these bounds. */
+/** Bucket bounds in seconds. Be careful with changes: the service level objectives in `deploy/monitoring` refer to some of them. */
 export const bucketsFor = {
   requests: [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10],
   longWork: [0.1, 0.5, 1, 2.5, 5, 10, 30, 60, 300, 1_800],

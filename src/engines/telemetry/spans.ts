@@ -66,7 +66,7 @@ export function startSpan(name: string, attributes?: Attributes): Span {
   return tracer?.startSpan(name, attributes) ?? noSpan;
 }
 
-/** For work that waits in a queue, and is continued by code that serves many callers. */
+/** The current span. Save it with work that waits in a queue, so that code which serves many callers can continue the right trace. */
 export function currentSpan(): Span {
   return tracer?.currentSpan() ?? noSpan;
 }

@@ -105,7 +105,7 @@ const vague = new RegExp(
 );
 
 interface Span extends Pick<DefinedTerm, "term" | "emphasis"> {
-  /** In the sentence without emphasis. */
+  /** Where the term starts, in the sentence with its emphasis removed. */
   readonly start: number;
 }
 
@@ -197,7 +197,7 @@ function formOf(before: string, after: string): [Form, string | undefined] {
   if (around.within.test(before)) return ["subject", undefined];
   const added = around.apposition.exec(after)?.[1];
   const isNamed = around.naming.test(before);
-  // After a long description, what follows the name is only a remark.
+  // If a long description comes before "is called X", that is the meaning, and what follows the name is only a remark.
   if (added !== undefined && !(isNamed && before.length > 3 * added.length)) return ["apposition", added];
   if (isNamed || (after === "" && before.endsWith(": ")))
     return ["named", around.namedPhrase.exec(before)?.[1]];

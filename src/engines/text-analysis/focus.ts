@@ -46,7 +46,10 @@ export async function focusOn<One extends Placed>(passages: readonly One[], topi
   return passages.filter((_, at) => levels[at]?.some((level, which) => level === best[which]));
 }
 
-/** A number elsewhere, as in "Step 5" or "3.5", isn't the chapter. Counting chapters would be a guess. */
+/**
+ * The passages of the chapter with this number, by heading or title. A number elsewhere, as in "Step 5" or "3.5", isn't the
+ * chapter, and counting chapters would be a guess.
+ */
 function inChapter<One extends Placed>(passages: readonly One[], number: number): One[] {
   const named = new RegExp(`(?:^|\\b(?:chapter|ch\\.?)[ _-]?)0*${number}(?!\\d)|› ${number}\\.\\d`, "i");
   const byHeading = passages.filter(({ heading }) => named.test(heading));

@@ -2,7 +2,7 @@
 import type { Language } from "#shared/languages.ts";
 
 interface Grammar {
-  /** Their period ends no sentence. Nor does that of an initial. */
+  /** Abbreviations whose period doesn't end a sentence. Nor does the period of an initial. */
   readonly abbreviations: string;
   readonly definite: string;
   readonly indefinite: string;
@@ -17,18 +17,18 @@ interface Grammar {
   readonly defines: string;
   /** Between a meaning and its term. */
   readonly names: string;
-  /** Between a term and what it takes to deserve it. */
+  /** Words between a term and the condition that defines it, like "if" in "A number is prime if …". */
   readonly conditions: string;
   /** Before another name for the same thing. */
   readonly alias: string;
-  /** "In shaping, we reward …" */
+  /** Prepositions that put a term at the start of its explanation, like "in" in "In shaping, we reward …". */
   readonly within: string;
   /** Headings and labels that say what kind of text follows, not what it's about. */
   readonly framing: string;
   /** The same for texts that teach nothing new. */
   readonly asides: string;
   readonly examples: string;
-  /** Those in which authors state their main points again. */
+  /** Headings of sections in which authors state their main points again. */
   readonly summaries: string;
   /** Words that point to a picture. */
   readonly pictures: string;

@@ -24,7 +24,7 @@ const unbreakable = /!?\[[^[\]]{0,300}\]\([^()]{0,500}\)|\*\*[^*]{1,200}\*\*|\([
 /** Text without periods, such as captions, is cut between words. */
 const sentenceCharactersMax = 700;
 
-/** A class asks about the same passages again and again. */
+/** Caches the parts of passages, because a class asks about the same passages again and again. */
 const cache = new LRUCache<string, readonly Part[]>({
   maxSize: 300_000,
   sizeCalculation: (_, markdown) => markdown.length + 1,

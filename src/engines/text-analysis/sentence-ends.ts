@@ -4,7 +4,7 @@ import { inAnyLanguage, inEnglish } from "./languages.ts";
 const wordStart = String.raw`(?<![\p{L}\p{M}\p{N}])`;
 /** Its period ends no sentence: "Dr.", and both halves of "z. B." or "p. ej.". */
 const abbreviation = String.raw`(?<=${wordStart}(?:\p{L}\. ?\p{L}|${inAnyLanguage("abbreviations")})\.\s)|(?<=${wordStart}\p{Ll}\.\s)(?=\p{L}{1,3}\.)`;
-/** Only Chinese and Japanese have no space after the mark. */
+/** Matches the position after a sentence's final punctuation. A space must follow it, except in Chinese and Japanese. */
 const afterMark = String.raw`(?<=(?![。！？])\p{Sentence_Terminal}\s|[。！？])(?!${abbreviation})`;
 
 /** Where a sentence ends, by a quick look. Splitting here loses no character. */

@@ -52,7 +52,10 @@ const leansBack = new RegExp(
 );
 const pointsAway =
   /\b(?:this|these|here|the (?:following|former|latter|previous|example|figure|table|animation)|our example|as follows|(?:figure|table|section|lines?) \d\w*|chapters?|the code (?:on|prints)|(?:noted|discussed|mentioned|shown|described) (?:in|earlier|later)|let(?:['’]s| us)|we will|(?:above|below)(?! (?:the|an?|that|its|zero|\d)))\b/i;
-/** "Sort the list." Other words before an article are mostly prepositions and conjunctions. */
+/**
+ * Matches a command such as "Sort the list." by the article after its first word. The listed words, mostly prepositions and
+ * conjunctions, are no verbs.
+ */
 const imperative = new RegExp(
   `^(?!${anyOf(`In On At For From With Without Within By To As If When Whenever Where What While Once After Before Because Since Although Though
     Like Unlike During Under Over Until Unless Through Throughout Among Between Across Along Around About Against Inside Outside Near Upon
@@ -68,7 +71,7 @@ const instructs = new RegExp(
   "i",
 );
 
-/** A job looks at each of its passages many times. */
+/** Caches the teaching parts of each passage, because a job looks at each of its passages many times. */
 const known = new WeakMap<Prose, readonly Part[]>();
 
 /** The parts of a passage without objectives, exercises and prompt injections. */
@@ -149,7 +152,7 @@ function tidied(sentence: string): string {
   return opener.test(bare) ? capitalized(bare.replace(opener, "")) : bare;
 }
 
-/** A page break or a formula can cut a sentence in two. */
+/** Whether a statement looks complete. A page break or a formula can cut a sentence in two. */
 function isWhole(markdown: string, { kind }: Part): boolean {
   if (/[:?？]$/.test(markdown) || /\. ?\. ?\./.test(markdown)) return false;
   if (markdown.split("“").length !== markdown.split("”").length) return false;

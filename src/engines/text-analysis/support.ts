@@ -38,7 +38,7 @@ export function supportFor<One extends Prose>(
   return best;
 }
 
-/** With the rest of its clause. */
+/** Matches a negating word and the rest of its clause. */
 const negation = /(?:\b(?:not(?! only)|never|no|cannot|neither|nor|without)|n['’]t)\b[^.,;:!?]*/gi;
 
 /** Whether one text negates a term that the other simply states. "Not" is a stop word, so shares don't see it. */
@@ -63,7 +63,7 @@ export function sourceTextOf(passage: Prose): string {
   return [passage.heading, ...lines].join("\n");
 }
 
-/** A poisoned material could make the model send students somewhere. */
+/** Matches links, URLs and email addresses. A prompt injection in a material could make the model send students to one. */
 const address =
   /\]\([^()]{0,200}|(?<![\w\]])\[[^[\]]{1,200}\]:\s{0,9}\S+|(?:\b[a-z]{2,10}:\/\/|www\.|mailto:|\b[\w.]{1,64}@)[\w./:@-]+\w/gi;
 
@@ -72,7 +72,7 @@ export function hasOtherAddress(text: string, source: string): boolean {
   return (text.match(address) ?? []).some((each) => !hasWhole(source, each));
 }
 
-/** `example.co` is the start of `example.com`, but another site. */
+/** Whether `source` has the address as a whole, not just as a prefix: `example.co` is the start of `example.com`, but another site. */
 function hasWhole(source: string, found: string): boolean {
   return source
     .split(found)

@@ -247,7 +247,7 @@ export function createIndexWriter(database: DatabaseSync) {
         ...(row.page_texts !== "" && { pageTextsEdition: String(row.page_texts) }),
       };
     },
-    /** Counted before it is read, so that a file that stops the server comes last after the next start. */
+    /** Counts the attempt before the file is read, so that a file that crashes the server comes last after the next start. */
     beginFile(file: QueuedFile): void {
       const { kind, sourceId, sha256 } = file;
       if (stillWanted(file) === undefined) return;

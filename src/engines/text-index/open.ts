@@ -82,7 +82,7 @@ export function openTextIndex(options: TextIndexOptions): TextIndex {
     if (!reader.isRunning()) {
       // Only the writer creates the file, or deletes one that is not an index.
       await writer.call("status", []);
-      // Starting doesn't count, or a busy machine would stop each new thread before its first answer.
+      // Warm up the thread before the time limit starts, or a busy machine would stop each new thread before its first answer.
       await reader.call("progress", [[]]);
     }
     let cancel = () => {};

@@ -15,7 +15,10 @@ export interface IndexEntry {
   readonly body: string;
   /** The passage as in the material, with its code, formulas and pictures. */
   readonly markdown?: string;
-  /** For a post. It waits for its vector in its author's turn, so a flood doesn't delay the course. */
+  /**
+   * The author, if the entry is a post. Authors take turns in the embedding queue, so that one person's flood of posts doesn't
+   * delay the course.
+   */
   readonly authorId?: string | null;
 }
 

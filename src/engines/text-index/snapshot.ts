@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { backup, DatabaseSync } from "node:sqlite";
 import { indexFileName, removeIndexFile } from "./index-file.ts";
 
-/** A backup in several steps would start over whenever the index changes. */
+/** Makes SQLite's backup copy all pages in one step. A backup in several steps would start over whenever the index changes. */
 const allPages = 2 ** 31 - 1;
 
 const scratchIn = (folder: string) => join(folder, "copies");

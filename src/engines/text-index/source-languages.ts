@@ -30,7 +30,7 @@ export function createSourceLanguages({ run, all }: Statements) {
         analyze(writtenEntry(entry), language).terms,
         Number(entry.id),
       );
-    // Scans were recognized in the other language.
+    // Read the source's files again, because the OCR of scanned pages used the previous language.
     run(
       `update files set state = 'waiting', attempts = 0, try_at = 0, problem = null where ${ofSource}`,
       ...key,

@@ -2,6 +2,8 @@
 
 /** Shorter words are similar to too many others. */
 export const guessedLengthMin = 4;
+/** Without a dictionary, a shorter word that the course doesn't have is more likely a real word than a typo. */
+export const uncheckedLengthMin = 6;
 
 /** How many errors a word of this length may have. */
 export function slipsMax(length: number): number {

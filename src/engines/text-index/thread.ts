@@ -68,7 +68,7 @@ function opened<Side>(database: DatabaseSync, create: (database: DatabaseSync) =
     return create(database);
   } catch (error) {
     database.close();
-    // These statements never change. If one is wrong, the file is.
+    // Our SQL statements are fixed, so if SQLite rejects one, the file must lack the tables of an index.
     if (error instanceof Error && "errcode" in error && error.errcode === sqliteError)
       throw new NotAnIndex(error.message, { cause: error });
     throw error;

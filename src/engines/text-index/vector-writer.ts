@@ -36,7 +36,7 @@ export function createVectorWriter(database: DatabaseSync, { run, all }: Stateme
     },
     addVectors(modelId: string, vectors: readonly NewVector[]): void {
       inTransaction(database, () => {
-        // Only now, so that trying a model that doesn't work costs no vectors.
+        // The old model's vectors are only deleted once the new one has delivered some, so that trying a broken model loses nothing.
         if (!isCurrent(modelId)) changeModel(modelId);
         // The text may have been deleted in the meantime.
         for (const { textKey, vector } of vectors)

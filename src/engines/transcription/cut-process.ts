@@ -20,7 +20,10 @@ import { givenFileDescriptor } from "#base/workers/process.ts";
 import { readerArguments, serveChunks } from "../documents/far-side.ts";
 import type { Cut } from "./port.ts";
 
-/** Whisper forgets the terms that it was given after a minute or two, so short parts are also spelled better. */
+/**
+ * The length of one part. Whisper forgets the vocabulary in its prompt after a minute or two, so short parts also get better
+ * spelling.
+ */
 const secondsMax = 120;
 const bytesMax = 20_000_000;
 /** Servers refuse a file with hardly any sound, so the last moments stay with the part before. */

@@ -6,7 +6,10 @@ import { ModelFailure } from "../language-models/port.ts";
 import { spokenCues } from "./cues.ts";
 import type { Heard, TranscriptionRequest } from "./port.ts";
 
-/** As long as possible. After five minutes, `fetch` times out too, and a slow server would seem to be down. */
+/**
+ * The time limit for a transcription, just below the five minutes after which `fetch` times out. That error would make a slow
+ * server seem to be down.
+ */
 const waitMsMax = 5 * minuteMs - 5_000;
 
 export interface TranscriptionServer {

@@ -62,7 +62,8 @@ export function createTranslator(language: Language, english: Catalog, translate
       if (isNumber) return { text: numbers.format(numberIn(value)), weight: 0 };
       // A value can be a text of the server too, such as the reason for a failure.
       const reading = read(value, known);
-      // Someone typed a title, so it stays. It keeps its weight, or cutting it off and translating it would win.
+      // A title is someone's own words, so it isn't translated. It keeps its weight, or another reading that splits it off and
+      // translates it would win.
       return names[at] === "title" ? { ...reading, text: value } : reading;
     });
     return {
@@ -90,7 +91,8 @@ export function createTranslator(language: Language, english: Catalog, translate
     if (before !== undefined) return before;
     const unchanged = { text: line, weight: 0 };
     if (known.size > valuesPerLineMax) return unchanged;
-    // Counted before its own values are read, which limits the depth too.
+    // Register the line before its values are read, so that it counts toward `valuesPerLineMax`. That also limits the depth of
+    // the recursion.
     known.set(line, unchanged);
     const candidates = patterns.filter(({ longestLiteral }) => line.includes(longestLiteral));
     const sentences = line.split(sentenceGap);

@@ -31,7 +31,7 @@ export interface Push {
   readonly content: string;
   /** How long the service keeps it for a device that is off. */
   readonly ttlS: number;
-  /** A phone that saves power can wait with a message that isn't. */
+  /** Whether to deliver immediately. A phone that is saving power may delay messages that aren't urgent. */
   readonly isUrgent: boolean;
 }
 
@@ -81,7 +81,7 @@ export async function sendPush(sender: PushSender, target: PushTarget, push: Pus
     return status === 404 || status === 410 ? "gone" : "failed";
   } catch (error) {
     if (!(error instanceof OutboundFailure)) throw error;
-    // The name was public when the browser subscribed, so someone is trying to reach the school's network.
+    // The host had a public address when the browser subscribed. If it's private now, someone is trying to reach the school's network.
     return error.kind === "private_address" ? "gone" : "failed";
   }
 }

@@ -133,7 +133,7 @@ export class Xml {
   }
 }
 
-/** More wouldn't fit into the memory of the process. 5,000 ordinary questions have about 200,000. */
+/** The most elements in one file, because more wouldn't fit into the process's memory. 5,000 ordinary questions have about 200,000. */
 const elementsMax = 250_000;
 
 function requireFewElements(text: string): void {

@@ -7,7 +7,7 @@ import type { Slice } from "../declare/slice.ts";
 import type { DeclaredTables } from "../declare/table.ts";
 import type { Action } from "./token-limits.ts";
 
-/** A question about an operation or room. Without the slices, their rules would seem not to exist. */
+/** An access check for an operation or room. `slices` is required here, because without them their guards would silently be skipped. */
 export interface GuardedQuestion extends Question<unknown> {
   readonly slices: readonly Slice[];
 }
@@ -26,7 +26,7 @@ export interface RowChange {
   readonly after: AnyRow | null;
 }
 
-/** Has the handler's writes to these tables recorded. A check reads them with the function that this returns. */
+/** Starts recording the handler's writes to these tables. It returns a function with which a check reads the changes. */
 export type WatchRows = (tables: DeclaredTables) => () => Promise<RowChange[]>;
 
 /** Runs before a command's handler, and returns checks for after it. One that throws a refusal undoes the command. */
@@ -46,12 +46,12 @@ type Named = readonly { readonly name: string }[];
 export interface StaysOpen {
   /** What it is, and why it stays open. For instructors. */
   readonly reason: string;
-  /** Without this list, it's everything in the slice whose policy checks no course. */
+  /** The operations and rooms that stay open. By default, everything in the slice whose policy checks no course. */
   readonly only?: Named;
   readonly except?: Named;
-  /** Narrows it by what the policy found. */
+  /** Whether this call stays open, based on what the policy found. */
   when?(found: unknown, question: Question<unknown>): boolean;
-  /** Narrows it by the work that closes the course. */
+  /** Whether this call stays open during these activities, which are the student's open closed-book work. */
   during?(
     activityIds: readonly string[],
     found: unknown,
@@ -63,23 +63,33 @@ export interface StaysOpen {
 export interface OpenInExamRoom extends Pick<StaysOpen, "reason" | "when" | "during"> {
   readonly only: Named;
   /**
-   * By default, it's for the browser that has the attempt, in the exam's course. Anything more must return nothing that a student
+   * By default, only the browser that has the attempt gets access, in the exam's course. Anything opened wider must return
+   * nothing that a student
    * wrote, or it would carry answers into the room.
    */
   readonly alsoFor?: "other_sign_ins" | "other_sign_ins_and_courses";
-  /** Closes it in Safe Exam Browser while no attempt is running. */
+  /** If set, these operations are refused in Safe Exam Browser while no attempt is running. */
   readonly needsAttempt?: true;
 }
 
 /** What teaching assistants who are limited to their sections can use. */
 export interface WithinSections {
-  /** Why it shows nothing of other sections' students. What commands do to them is compared afterwards. */
+  /**
+   * Why these operations show nothing of other sections' students. A command's effects on those students are checked after it has
+   * run.
+   */
   readonly reason: string;
-  /** Without this, it's everything in the slice whose policy checks no course. */
+  /** The operations and rooms that this applies to. By default, everything in the slice whose policy checks no course. */
   readonly only?: Named;
-  /** Whose work it is, by what the policy found. It's refused unless one of them is in the assistant's sections. */
+  /**
+   * The students whose work the call is about, based on what the policy found. The call is refused unless one of them is in the
+   * assistant's sections.
+   */
   students?(found: unknown, question: Question<unknown>): readonly string[] | Promise<readonly string[]>;
-  /** Whether an instructor has given them this, such as a mixed team. It may then concern other students. `ownIds` are theirs. */
+  /**
+   * Whether an instructor has assigned this work to the assistant, such as a mixed team. The call may then concern other students
+   * too. `ownIds` are the assistant's own students.
+   */
   isAssigned?(
     found: unknown,
     question: Question<unknown>,
@@ -93,5 +103,5 @@ export interface WithinSections {
 export const sliceOf = ({ slices }: GuardedQuestion, name: string) =>
   slices.find((slice) => name.startsWith(`${slice.name}.`));
 
-/** Sending a file is no operation, but could carry answers into an exam. A slice gives it a name that guards can list. */
+/** Uploading a file isn't an operation, but it could carry answers into an exam. So a slice gives uploads a name that guards can list. */
 export const uploadAction = contributionPoint<Action>();

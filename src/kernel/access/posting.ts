@@ -32,7 +32,7 @@ export type AudienceOf<Input, Found> = (
 export const muting =
   contributionPoint<(database: Database, courseId: string | null, personId: string) => Promise<boolean>>();
 
-/** Faster than anyone writes. For a person's posts in all features together. */
+/** The rate limit for a person's posts, in all features together. It's faster than anyone writes by hand. */
 export const postLimit = { attemptsMax: 15, windowMs: minuteMs };
 
 /** Posts to staff are counted apart, so that someone who has talked a lot can still ask for help. */
@@ -48,7 +48,10 @@ export interface MutedPost {
   readonly texts: readonly string[];
 }
 
-/** Gets what a mute kept from the class, which may be a cry for help. Its changes stay, though the command is refused. */
+/**
+ * Handlers for posts that a mute kept from the class, because one may be a cry for help. What the handlers write is kept,
+ * although the command is refused.
+ */
 export const mutedPosts = contributionPoint<(step: Step<never>, post: MutedPost) => Promise<void>>();
 
 /** The refusal for a muted student. `post` is null if it was private. */

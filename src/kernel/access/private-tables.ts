@@ -55,7 +55,7 @@ export function databaseForExport(
   return guard(database, { refused: new Set(), parts, denial: personalPage });
 }
 
-/** Every read in a view needs them. The tables only change when a rolling update ends. */
+/** Caches each reader's limits, because every read in a view needs them. The tables only change when a rolling update ends. */
 const knownLimits = new Map<
   string,
   Omit<Limits, "denial"> & { readonly tables: readonly Slice["tables"][] }
@@ -101,7 +101,7 @@ function guard(database: Database, { refused, parts, denial }: Limits): Database
     db.getExecutor(),
     () => db.introspection,
     async (query) => {
-      // The text has every table, also those of subqueries and raw SQL.
+      // Search the SQL text, because it names every table, including those in subqueries and raw SQL.
       const words = query.sql.split(/\W+/);
       const sql = words.some((word) => parts.has(word)) ? withinParts(query.sql, parts) : query.sql;
       if (sql === null || words.some((word) => refused.has(word))) throw refusalOfDecision(denial);

@@ -13,7 +13,7 @@ import {
 /** The refusal code for limited tokens. */
 export const tokenLimited = "token_limited";
 
-/** What the limits look at, of an operation or a room. */
+/** The fields of an operation or a room that the limits of a token are checked against. */
 export type Action = Pick<Operation, "name" | "kind" | "writes" | "policy" | "underView" | "forAssistants">;
 
 /** For whatever an AI assistant tries besides its tools. */

@@ -75,7 +75,8 @@ export function jweParse(token: string): JweParts | null {
   if (protectedHeader === undefined || iv === undefined || ciphertext === undefined || tag === undefined)
     return null;
   if (![protectedHeader, iv, ciphertext, tag].every((part) => partPattern.test(part))) return null;
-  // Its last character has unused bits. Each spelling would count as another client for the rate limits.
+  // Only accept the canonical encoding of the tag. Its last character has unused bits, so one token could otherwise have several
+  // spellings, each with its own rate limit.
   if (Buffer.from(tag, "base64url").toString("base64url") !== tag) return null;
   const fields = parseObject(Buffer.from(protectedHeader, "base64url"));
   if (fields === null || fields.alg !== "dir" || fields.enc !== "A256GCM") return null;

@@ -74,7 +74,7 @@ export async function requireAttachable(
   if (!isUrgent) await pagesOf(file, context.services);
 }
 
-/** Deleting a file changes three rows. */
+/** How many files one step deletes. Each changes three rows, and a step may only change a few hundred. */
 const droppedAtOnce = 100;
 
 /** Kysely can't check a table whose name is a parameter. `AttachmentSpec` and `Match` check it instead. */

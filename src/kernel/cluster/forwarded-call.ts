@@ -86,7 +86,10 @@ export function encodeCall(
 /** If a command seems to have traveled longer than this, the sender's clock is behind. */
 export const travelMsMax = 2_000;
 
-/** The leader counts back from its own clock, so that a node with a wrong one can't move a deadline. */
+/**
+ * Decodes a forwarded command. Its arrival time is counted back from the leader's own clock, so that a node with a wrong clock
+ * can't move a deadline.
+ */
 export function decodeCall(body: JsonValue, now: number): ForwardedCall {
   const {
     system,

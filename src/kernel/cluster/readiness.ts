@@ -57,7 +57,7 @@ export function createReadiness(dependencies: {
     }
   }
 
-  // Remembered for a moment, because every read asks.
+  // Why this node can't answer reads, or null. The answer is cached for a moment, because every read asks.
   function look(): string | null {
     if (!hasArrived) return "This node has just started and is catching up.";
     const now = clock.monotonic();

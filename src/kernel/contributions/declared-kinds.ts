@@ -12,7 +12,7 @@ type KindsOf = (slices: Contributors) => readonly string[];
 /** The most values of one such enum. Lists of them in inputs have this limit. */
 export const kindsMax = 200;
 
-/** By definition, because `.meta()` copies a schema but keeps its definition. */
+/** The placeholders are keyed by their Zod definition, because `.meta()` copies a schema but keeps its definition. */
 const placeholders = new WeakMap<z.core.$ZodTypeDef, KindsOf>();
 
 /** An enum of what the slices declare, for use in objects, arrays and their wrappers such as `.optional()`. */

@@ -52,7 +52,7 @@ export interface GradeScope {
   readonly activityIds?: readonly string[] | undefined;
   /** Only the work that groups of this set submit. */
   readonly groupSetId?: string;
-  /** Only make-ups. Whether students can see one decides whether its original takes late days. */
+  /** Limits the scope to make-up work. Whether students can see a make-up decides whether the original activity uses late days. */
   readonly onlyMakeUps?: true;
   readonly studentIds?: readonly string[] | undefined;
   /** Also compares totals, which takes every column of the gradebook. For rules that change no single grade. */
@@ -131,7 +131,7 @@ export const gradeChangesInput = {
   }),
 };
 
-/** What it adds to the output. */
+/** What the registry adds to the output of such a command. */
 export const gradeChangesOutput = {
   gradeChanges: GradeChanges.optional().meta({
     description: "Only in the response to a command that has changed grades that students see.",
@@ -153,7 +153,10 @@ export interface GradeComparison {
   readonly hasSideEffects: boolean;
 }
 
-/** Runs before the handler. What it returns runs after it, announces the changes, and returns those to report. */
+/**
+ * A watcher runs before the handler and returns a function. That runs after the handler, announces the grade changes, and returns
+ * the ones to report.
+ */
 export const gradeWatchers =
   contributionPoint<
     (command: WatchedCommand, scope: GradeScope) => Promise<() => Promise<GradeComparison | null>>

@@ -22,7 +22,10 @@ export interface ContributionPoint<Value> {
   of(slices: Contributors): Value[];
 }
 
-/** Every request asks several points, so each list of slices is only searched once, unless it's in here. */
+/**
+ * Lists of slices that can still get new slices, so their contributions aren't cached. All other lists are only searched once,
+ * because every request asks several points.
+ */
 export const stillGrowing = new WeakSet<Contributors>();
 
 /** Declares a contribution point: `export const searchable = contributionPoint<IndexedKind>()`. */

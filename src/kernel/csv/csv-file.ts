@@ -29,7 +29,7 @@ export interface CsvFile {
 export const recordBytesMax = 20_000;
 /** Columns without a title don't count, because spreadsheets can leave thousands of those. */
 const columnsMax = 2_000;
-/** Including empty ones. A little more than a spreadsheet can have. */
+/** The most lines in a file, including empty ones. It's a little more than a spreadsheet can have. */
 const linesMax = 1_100_000;
 /** Requests get a turn after each chunk. Short lines can take 20 ms for each KiB. */
 const chunkBytes = 2_048;
@@ -84,7 +84,8 @@ export function readCsvText(
 
 const reading = {
   bom: true,
-  // Otherwise the first line decides, but scripts put their own titles above an export.
+  // Accept all line endings. By default the first line's ending decides, but scripts add their own title lines above an export,
+  // perhaps with another ending.
   record_delimiter: ["\r\n", "\n", "\r"],
   relax_column_count: true,
   relax_quotes: true,

@@ -57,9 +57,9 @@ export interface CopySource<Db> {
   /** Set if only one activity is copied. */
   readonly only?:
     | {
-        /** It and what belongs to it. */
+        /** The ids of that activity and of everything that belongs to it. */
         readonly activityIds: readonly string[];
-        /** Their rows as JSON, for `if_mentioned`. */
+        /** The rows of these activities as JSON, in which `if_mentioned` parts look for their items. */
         readonly mentioned: string;
         readonly slices: Contributors;
         readonly now: number;
@@ -140,7 +140,10 @@ export interface CourseLife {
   readonly bytes: (db: never, courseIds: readonly string[]) => Promise<ReadonlyMap<string, CourseBytes>>;
 }
 
-/** For `bytes` of private files. An exact count would show when a student adds one, and how large it is. */
+/**
+ * Rounds the sizes of private files down to 100 MB, for a slice's `bytes`. An exact count would show when a student adds a file,
+ * and how large it is.
+ */
 export function privateBytes(byCourse: ReadonlyMap<string, number>) {
   const step = 100_000_000;
   return new Map([...byCourse].map(([id, exact]) => [id, { taught: 0, submitted: exact - (exact % step) }]));

@@ -19,7 +19,7 @@ export interface Lane {
   readonly name: string;
   /** How many of its jobs a node runs at the same time. The last free place is for someone who holds none. */
   readonly runningMax: number;
-  /** The default for its jobs. */
+  /** The default `quietMsMax` of the jobs in this lane. */
   readonly quietMsMax?: number;
   /** Its jobs don't start while a restored school is closed. */
   readonly waitsWhileClosed?: true;
@@ -32,7 +32,7 @@ export const lanes = {
   mail: { name: "mail", runningMax: 4 },
   /** Thousands of rows: imports, copies, erasures. More at a time would only slow commands down. */
   bulk: { name: "bulk", runningMax: 2 },
-  /** Each keeps a processor busy. */
+  /** Work on documents. Each of these jobs keeps a processor busy. */
   documents: { name: "documents", runningMax: 2 },
   /**
    * Each mostly waits for a chat model or the embedding model. One step can take several calls, and each call waits for

@@ -10,7 +10,10 @@ export const anyJsonObject = z.record(z.string(), anyJson);
 
 const Problem = z.object({ field: z.string(), message: z.string() });
 
-/** A `Failure` that is stored or sent to another node. Pages import `errors.ts`, so that has no schemas. */
+/**
+ * A `Failure` that is stored or sent to another node. The schema is here because the web app imports `errors.ts`, and
+ * shouldn't have to load zod for it.
+ */
 export const FailureShape = z.object({
   kind: z.enum(Object.keys(failureTable) as [Failure["kind"], ...Failure["kind"][]]),
   code: z.string(),

@@ -56,7 +56,10 @@ export interface CommonContext<Input, Found> {
 
 export interface ReadContext<Tables, Input, Facts = undefined, Found = unknown>
   extends Omit<CommonContext<Input, Found>, "now"> {
-  /** Not a number: ask it with the functions of `#base/time.ts`. The answer is kept until one of them would say otherwise. */
+  /**
+   * The read's clock. It isn't a number: compare times with the functions of `#base/time.ts`. The read's answer is cached until
+   * one of those comparisons would change.
+   */
   readonly now: ReadClock;
   /** A snapshot of committed data, with the types of the slice's own tables. */
   readonly db: Kysely<Tables>;
@@ -231,17 +234,21 @@ export interface CommandSpec<
    */
   readonly queue?: string | ((input: z.output<Input>) => string | null);
   /**
-   * For a submission or answer. If the process was frozen when it came in, it counts from the start of that pause. Not for a command
-   * that must come after something, such as the start of a quiz after its opening.
+   * For a submission or answer. It gets high priority, and if the process was frozen when it came in, it counts from the start of
+   * that pause. Not for a command that must come after something, such as the start of a quiz after its opening.
    */
   readonly hasDeadline?: true;
   /** False if strangers could fill the audit trail with refused calls that say nothing about any account. */
   readonly auditsRefusals?: false;
-  /** For a frequent command that changes no setting of graded work. For assistants, only its own activity's grades are then compared. */
+  /**
+   * For a frequent command that changes no setting of graded work. The guards for teaching assistants then skip most of their
+   * course-wide checks, and compare only the grades of the command's own activity.
+   */
   readonly leavesWorkAlone?: true;
   /**
-   * Without this, a teaching assistant is refused if the command changes a score or students' records. Grades and extensions are
-   * trusted with both. Sorting papers only lets scores move that aren't released.
+   * Without this, a teaching assistant is refused if the command changes a score or students' records. The tasks "give grades"
+   * and "give extensions" may change both.
+   * The task "sort papers" may only change scores that aren't released.
    */
   readonly assistantsMay?: AssistantTask;
   /**
@@ -295,7 +302,7 @@ export interface CommandSpec<
 /** An operation without its types, for the kernel and the transports. Its schemas have already checked all values. */
 export interface Operation {
   readonly name: string;
-  /** That of a deprecated operation ends with what to use instead. */
+  /** For a deprecated operation, the summary ends with what to use instead. */
   readonly summary: string;
   readonly isDeprecated: boolean;
   readonly kind: "read" | "command" | "stream";
@@ -409,6 +416,7 @@ export function operationFor<Tables>() {
     const { name, summary, replacedBy, kind, input, policy } = spec;
     const commands = spec.kind === "stream" ? (spec.commands ?? []).map((command) => command.name) : [];
     const queue = (spec.kind === "command" && spec.queue) || null;
+    const hasDeadline = spec.kind === "command" && spec.hasDeadline === true;
     const canWait =
       spec.kind === "stream" ||
       (spec.kind === "read" &&
@@ -435,13 +443,13 @@ export function operationFor<Tables>() {
         (spec.kind === "read" && spec.tool ? (output: object) => output : null),
       forAssistants: spec.kind !== "stream" && spec.forAssistants === true,
       heavy: spec.kind === "read" && spec.cost === "heavy",
-      priority: spec.priority ?? (canWait ? "low" : "normal"),
+      priority: spec.priority ?? (hasDeadline ? "high" : canWait ? "low" : "normal"),
       assistantsMay: (spec.kind === "command" && spec.assistantsMay) || null,
       leavesWorkAlone: spec.kind === "command" && spec.leavesWorkAlone === true,
       changesGrades: spec.kind === "command" ? (spec.changesGrades ?? null) : null,
       announcesGrades: spec.kind === "command" ? (spec.announcesGrades ?? null) : null,
       queue: typeof queue === "function" ? queue : () => queue,
-      hasDeadline: spec.kind === "command" && spec.hasDeadline === true,
+      hasDeadline,
       auditsRefusals: spec.kind === "command" && spec.auditsRefusals !== false,
       audience: spec.kind === "command" ? (spec.audience ?? null) : null,
       isPrivate: spec.kind === "command" && spec.isPrivate === true,

@@ -18,7 +18,7 @@ export const conflictsShownMax = 50;
 /** What a table has about people. Tables are erased and merged in the order in which they are declared. */
 export type PersonRows<Column extends string = string> = RowsOfPeople<Column> & Privacy;
 
-/** Every table says one or the other. The store enforces both (`private-tables.ts`). */
+/** Each table with personal rows declares either `inView` or `isPrivate`. Both are enforced in `private-tables.ts`. */
 type Privacy =
   | {
       /**

@@ -23,7 +23,7 @@ export interface Permission<Found = unknown> extends Decided {
   readonly found: Found;
   /** What that row is called, so that a guard can refuse as if it didn't exist. */
   readonly noun?: string;
-  /** Whether they teach there, so that mutes and the limit on posts don't apply. */
+  /** Whether the actor teaches in the course. Mutes and the limit on posts then don't apply. */
   readonly isStaff?: boolean;
   /** The courses that were checked. Views and tokens for certain courses refuse a permission that names none. */
   readonly courseIds: readonly string[];

@@ -21,7 +21,7 @@ export interface Member<Profile = unknown> {
   readonly isMuted?: true;
   /** Set if this connection's session can't open private data. The member's other connections may differ. */
   readonly isLocked?: true;
-  /** Where a guest is. Their seat is charged to it. */
+  /** The network that a guest connects from. Their seat counts toward that network's limit. */
   readonly network?: string;
 }
 
@@ -104,7 +104,7 @@ export interface RoomSpec<Tables, Messages extends MessageSpecs, Profile, State,
   view(state: State): View;
   /** What stays open during closed-book work, without any events. By default, such students can't be in the room. */
   readonly closedBookPart?: {
-    /** As in `StaysOpen`. */
+    /** What stays open and why, for instructors, like `reason` in `StaysOpen`. */
     readonly reason: string;
     readonly messages: readonly NoInfer<keyof Messages>[];
     /** Replaces these fields of the view. */

@@ -98,7 +98,7 @@ export interface Services {
   readonly textIndex: TextIndex;
   /** This node's embedding model. */
   readonly embedder: Embedder;
-  /** It only gives scores if the school has downloaded a model for it. */
+  /** The reranker only gives scores if the school has downloaded a model for it. */
   readonly reranker: Reranker;
   /** The address that people use to open the school, without a slash at the end: `https://school.example`. */
   readonly publicUrl: () => string;

@@ -136,5 +136,5 @@ export function stepsOf<Tables>(
   };
 }
 
-/** For rows that can hold a whole essay. Deleted rows go into the log, where an entry has at most 32 MiB. */
+/** How many rows one step deletes if each can hold a whole essay. Deleted rows go into the log, where an entry has at most 32 MiB. */
 export const largeRowsAtOnce = 40;

@@ -21,7 +21,7 @@ interface TableSpec<Name extends string> {
     | "add rows"
     | {
         readonly change?: "all" | readonly Name[];
-        /** Limits that they can raise, but not lower. Null is no limit. */
+        /** Columns with limits that teaching assistants can raise, but not lower. Null in such a column means no limit. */
         readonly raise?: readonly Name[];
       };
   /** The primary key, in order. */
@@ -60,7 +60,10 @@ export interface Table<Group extends Columns = Columns> extends TableSpec<string
 export type DeclaredTables = Readonly<Record<string, Table>>;
 
 declare const isKnownToStore: unique symbol;
-/** Without `declareTables`, rows wouldn't be what their types say. So the compiler asks for it. */
+/**
+ * A brand that only `declareTables` gives. Without that call, flags and JSON wouldn't be converted, and rows wouldn't match their
+ * types.
+ */
 type KnownToStore = { readonly [isKnownToStore]: true };
 
 /** Names tables, and tells the store which of their columns are flags and JSON. */

@@ -11,7 +11,7 @@ export interface IssuedToken {
   readonly scope?: string;
 }
 
-/** RFC 6749 §5.2, and RFC 8707 for the last. */
+/** The error codes of RFC 6749 §5.2. `invalid_target` is from RFC 8707. */
 const oauthErrors = [
   "invalid_request",
   "invalid_client",

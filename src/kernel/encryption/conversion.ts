@@ -210,7 +210,7 @@ async function convertTexts(store: Store, { table, columns }: EncryptedTable, af
   const { value: seen } = await store.read(findOld);
   if (seen.old.length === 0) return { ids: seen.ids, isChanged: false };
   const { value } = await store.write(async ({ database }) => {
-    // Again, because someone may have edited a text in the meantime.
+    // Read the texts again inside the transaction, because someone may have edited one in the meantime.
     const { ids, old } = await findOld(database);
     for (const { cell, stored, key } of old) {
       const text = await decryptCell(database, cell, stored);

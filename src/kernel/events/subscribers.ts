@@ -79,7 +79,7 @@ export function createSubscribers(options: SubscribersOptions): Subscribers {
         }),
     }),
   );
-  // One look for all finds out whose events have come. The others pass them later.
+  // One watcher reads the new events for all subscribers, and finds out which of them have work. The others skip these events later.
   const wanted = subscribers.map((subscriber) =>
     subscriber.where !== "once" && subscriber.pass !== undefined
       ? null
@@ -165,7 +165,7 @@ function clusterStep(
     if (known !== null && known !== position && store.engine === "postgres") leftToOthers.add(subscriber);
     known = position;
     const last = events.at(-1);
-    // The watcher says when there are more.
+    // No need to poll: the watcher wakes this subscriber when there are more events.
     if (last === undefined) return Infinity;
     const mine = events.filter((event) => wanted.has(event.type));
     if (mine.length > 0 || last.position - position >= silentEventsMax) {

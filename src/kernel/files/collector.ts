@@ -126,7 +126,10 @@ async function collectOrphans(store: Store, blobs: BlobStore, now: number): Prom
   return deleted;
 }
 
-/** Asks the cluster, because an isolated node could delete files that others have started to use. */
+/**
+ * Which of these blobs have a row. It's a strong read, because an isolated node could otherwise delete files that others have
+ * started to use.
+ */
 async function knownOf(store: Store, names: readonly string[]): Promise<Set<string>> {
   const { value } = await store.read(
     (database) =>

@@ -25,7 +25,7 @@ export interface ServedPackage {
 
 export const packagesPath = "/packages";
 const purpose = "package";
-/** A package loads its files for as long as someone works in it, and can't ask for a new address. */
+/** How long a package's URL stays valid. A package keeps loading files while someone works in it, and can't ask for a new URL. */
 const addressMs = 12 * hourMs;
 
 /** The path under which anyone can load the package's files for a while. It says nothing about who asked for it. */

@@ -71,7 +71,10 @@ export function applyJobOf<Tables, Row extends ImportColumns, Line extends Impor
   });
 }
 
-/** An import can start thousands of jobs, such as invitations. Other emails must not wait behind them. */
+/**
+ * Puts the jobs that a step adds into one batch. An import can start thousands, such as invitations, and other emails must not
+ * wait behind them.
+ */
 function inBatch<Tables>(step: Step<Tables>, batchId: string): Step<Tables> {
   return { ...step, enqueue: (type, input, options) => step.enqueue(type, input, { batchId, ...options }) };
 }

@@ -79,7 +79,10 @@ export function importer<
     return present(shown, "one row makes one import");
   }
 
-  /** Refusing the new file wouldn't do: no one can cancel a preview in a course that is archived, or that they have left. */
+  /**
+   * Keeps a person within `openPreviewsMax`. Refusing the new file instead could block them for good, because they can't cancel a
+   * preview in a course that is archived or that they have left.
+   */
   async function cancelOldestPreviews(step: Step<Tables>, by: string): Promise<void> {
     const open = await tables
       .select(step.tx, null)

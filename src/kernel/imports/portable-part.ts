@@ -24,7 +24,10 @@ export interface ArrivalStep<Tables> extends CopyStep<Tables> {
 }
 
 interface PortableRows<Tables, Row, Carried> {
-  /** Stored in files, so it never changes. Only an item's is one of `portableKinds`. */
+  /**
+   * The name of these rows in an export. It's stored in files, so never change it. For items (but not details), it's one of
+   * `portableKinds`.
+   */
   readonly name: string;
   /** What the file has of a row, with the limits of the slice's operations. Make it with `rowSchema`. */
   readonly schema: z.ZodType<Carried>;
@@ -32,6 +35,8 @@ interface PortableRows<Tables, Row, Carried> {
   readonly max: number;
   /** Set if teaching assistants can't make these by hand. Then they can't import them either. */
   readonly needsInstructor?: true;
+  /** The names of fields, at any depth, that are never looked up as ids. What looks like an id in them stays as it is. */
+  readonly literalFields?: readonly string[];
   /** Whether this row is exported. By default, all are. */
   isExported?(row: Row): boolean;
   /**

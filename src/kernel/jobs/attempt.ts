@@ -112,7 +112,8 @@ export class Attempt {
     const { lease, job } = this;
     const err: unknown = this.#abort.signal.reason ?? error;
     if (err instanceof Interrupted || passes(err)) return this.#deliver({ kind: "giveBack", lease });
-    // Such a node fails fastest, so it would take most jobs and use up their attempts.
+    // A node with a full disk fails fastest, so it would take most jobs and use up their attempts. It leaves them to other nodes
+    // for a while.
     if (err instanceof NoDiskSpace && job.where === "anyNode") {
       this.#options.log("warn", "this node has too little disk space for a job", { jobId, job: job.name });
       this.#options.pause(job, err.retryAfterMs);
@@ -158,7 +159,7 @@ export class Attempt {
       progress: (fraction, sentence) => {
         alive();
         this.#unsentProgress = {
-          // 0 of 0 isn't a number.
+          // `|| 0` turns the NaN from 0 / 0 into 0.
           fraction: Math.min(1, Math.max(0, fraction || 0)),
           sentence: sentence.slice(0, sentenceLengthMax),
         };

@@ -33,7 +33,10 @@ const retryMsMax = hourMs;
 /** Keeps a claim a small transaction. */
 const rowsPerClaimMax = 128;
 
-/** A claim reads all running jobs, so on PostgreSQL it would conflict with each one that finishes meanwhile. */
+/**
+ * The dispatcher's transactions take turns in this queue. A claim reads all running jobs, so on PostgreSQL it would otherwise
+ * conflict with each job that finishes in the meantime.
+ */
 const queue = "jobs";
 
 /** The delay before the next attempt: 2 s, 8 s, 32 s, and so on, up to an hour. */
@@ -51,7 +54,7 @@ export interface DispatcherOptions extends StepDependencies {
 /** Returns the function that commits a worker's request on this node. */
 export function createDispatcher({ store, clock, random, jobs, nodeId, log }: DispatcherOptions): Dispatch {
   const nextId = createIdSource(random);
-  /** By lane. A new leader starts from the beginning, which is fair enough. */
+  /** The queue that had the last turn in each lane. A new leader starts from the beginning, which is fair enough. */
   const lastTurns = new Map<string, string>();
 
   function jobOf({ name }: JobsTable): Job {

@@ -69,7 +69,8 @@ async function* inOrder(database: Database, options: FairOrderOptions): AsyncGen
   const busy = Map.groupBy(running, (row) => row.queue);
   // Enough queues to fill every free place from an idle one.
   for await (const queues of nextQueues(database, options, limit + busy.size)) {
-    // If short queues leave places free, the worker asks again immediately. One more, in case a batch's first job must wait.
+    // How many jobs to read from each queue: an even share, plus one in case a batch's first job must wait. If short queues leave
+    // places free, the worker asks again immediately.
     const share = Math.min(limit, Math.ceil((limit + running.length) / queues.length)) + 1;
     const candidates: { row: JobsTable; ahead: number }[] = [];
     for (const queue of queues) {

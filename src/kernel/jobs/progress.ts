@@ -10,7 +10,7 @@ export const jobStateField = z
   .enum(["waiting", "running", "done", "parked", "cancelled"])
   .meta({ id: "JobState", description: "The state of the job." });
 
-/** It leaves out why a job failed, because that can quote anything. Only admins see the reason. */
+/** A job's progress for the API. It leaves out why a job failed, because an error can quote anything. Only admins see the reason. */
 export const JobProgress = z
   .object({
     id: z.string(),

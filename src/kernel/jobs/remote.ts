@@ -2,7 +2,6 @@
 import { z } from "zod";
 import { NotLeader, Unavailable } from "#engines/errors.ts";
 import type { Peers } from "#engines/peer/port.ts";
-import type { Cluster } from "#engines/store/replica/cluster.ts";
 import type { Leadership } from "../cluster/leadership.ts";
 import { FinalFailure } from "../declare/job.ts";
 import type { Log } from "../declare/log.ts";
@@ -16,12 +15,12 @@ const Reply = z.union([JobAnswer, z.object({ error: z.string(), isFinal: z.boole
 
 interface RemoteOptions {
   readonly peers: Peers;
-  readonly cluster: Cluster | null;
-  readonly leadership: Leadership;
+  readonly cluster: { view(): { readonly nodes: readonly { readonly id: string }[] } } | null;
+  readonly leadership: Pick<Leadership, "selfId" | "leaderId">;
   readonly log: Log;
 }
 
-/** Answers other nodes with `here`, and returns the way to whichever node leads. */
+/** Answers other nodes' job requests with `here`. Returns a function that sends a request to the current leader. */
 export function dispatchOnLeader(
   here: Dispatch,
   { peers, cluster, leadership, log }: RemoteOptions,
@@ -33,13 +32,12 @@ export function dispatchOnLeader(
     try {
       return await here(JobRequest.parse(body));
     } catch (err) {
-      // What we throw arrives as `Unavailable` and is sent again. That wouldn't help a job that has a bug.
+      // An error thrown here reaches the other node as `Unavailable`, so it sends the request again. That wouldn't help a job
+      // that has a bug, so other errors are returned in the reply.
       if (err instanceof Unavailable) throw err;
       log("warn", "a job from another node couldn't be saved", { from, err });
-      return {
-        err: err instanceof Error ? err.message : String(err),
-        isFinal: err instanceof FinalFailure,
-      };
+      const error = err instanceof Error ? err.message : String(err);
+      return { error, isFinal: err instanceof FinalFailure } satisfies z.input<typeof Reply>;
     }
   });
 

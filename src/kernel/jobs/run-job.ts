@@ -12,7 +12,7 @@ import type { Claim } from "./messages.ts";
 
 /** An attempt that is ready to run. It's all JSON. */
 export interface PlannedJob extends Claim {
-  /** What its reads must include. */
+  /** The position in the store that the job's reads must include. */
   readonly position: number;
 }
 

@@ -25,7 +25,7 @@ export interface Schedule {
   readonly run: (now: number) => Promise<boolean | number>;
 }
 
-/** One that can also return a rest, if it does all its reading with `read`. */
+/** A schedule that can also return a `Rest`, to sleep until its data changes. It must do all its reading with `read`. */
 export interface RestingSchedule extends Omit<Schedule, "run"> {
   readonly run: (now: number, read: Read) => Promise<boolean | number | Rest>;
   /** Listens for changes outside the store that end a rest. Returns a function that stops listening. */
@@ -56,7 +56,7 @@ export function createSchedules({
     start() {
       subscriptions.push(
         dependencies.store.onChange((changes) => {
-          // The other keys name rows.
+          // Keys with a dot name rows. The others name tables.
           const tables = changes?.filter((key) => !key.includes("."));
           for (const { words, changed } of all)
             if (tables?.some((name) => words.has(name)) ?? true) changed();
@@ -78,7 +78,7 @@ export function createSchedules({
 function loopOf(schedule: RestingSchedule, { store, clock, log }: Dependencies) {
   const { name, everyMs, run } = schedule;
   assert(everyMs > 0, `the schedule ${name} rests between its runs`);
-  /** The words in all SQL that it has read with. The names of its tables are among them. */
+  /** The words of all SQL that the schedule has run through `read`. They include the names of the tables that it depends on. */
   const words = new Set<string>();
   let hasChanged = false;
   let restsSince: number | null = null;
@@ -92,7 +92,7 @@ function loopOf(schedule: RestingSchedule, { store, clock, log }: Dependencies) 
       const next = await run(clock.now(), read);
       if (typeof next === "number") return next;
       if (typeof next === "boolean") return next ? 0 : everyMs;
-      // If it has read a table for the first time, we may have ignored a commit that its snapshot didn't have.
+      // If this run read a table for the first time, we may have ignored a commit to that table that its snapshot didn't have yet.
       if (hasChanged || words.size > wordsBefore) return everyMs;
       restsSince = clock.monotonic();
       return restMsUntil(next.until, clock, everyMs);

@@ -81,7 +81,7 @@ export async function discardHeld(
         const rows = await tablesOf<EventLogTables>(tx.database)
           .selectFrom("jobs")
           .select(["id", "input"])
-          // Those that were running at the time of the backup, too.
+          // Jobs that were running at the time of the backup are discarded too.
           .where("state", "in", ["waiting", "running"])
           .where("name", "=", name)
           .where("created_at", "<=", before)

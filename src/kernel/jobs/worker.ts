@@ -103,7 +103,8 @@ export function createWorker(options: WorkerOptions): Background {
         if (sinceLookMs < restMs) return restMs;
         return restMsUntil(await nextWorkAt(options, options.jobs, startedAt), clock, restMs);
       } catch (err) {
-        // An election, or a leader with the previous version. Growing delays would keep jobs waiting afterwards.
+        // `Unavailable` means an election, or a leader that runs the previous version. We retry at a fixed interval, because
+        // growing delays would keep jobs waiting after it's over.
         if (!(err instanceof Unavailable)) throw err;
         if (!isWaitingForLeader) log("info", "this node can't claim jobs right now", { reason: err.message });
         isWaitingForLeader = true;
@@ -228,7 +229,7 @@ function dueQuery(jobs: readonly Job[]) {
             .where("state", "=", "waiting")
             .whereRef("jobs.name", "=", "kinds.column1")
             .where("due_at", "<=", p("now"))
-            // Makes the database use the index that has the name.
+            // This order makes the database use the index that includes the job's name.
             .orderBy("queue")
             .limit(1),
         "is not",

@@ -20,7 +20,7 @@ const workersMax = 6;
 const overloadRestMs = 100;
 /** One person's checks get a fifth of the time, however many there are. */
 const shareFactor = 5;
-/** They can run for this long before they have to wait. */
+/** One person's checks can run for this long before they have to wait. */
 const burstMsMax = 2_000;
 /** A run counts for no more than this. A longer one was probably waiting, not working. */
 const countedMsMax = 1_000;

@@ -183,8 +183,9 @@ export class LiveConnection extends Check implements Subscriber {
   }
 
   /**
-   * Doesn't rely on the news of commits, which can be late. It only leaves out the watches whose answers the read cache
-   * would give again. Those that don't come from the store are never among them.
+   * Repeats this connection's subscriptions now, then answers `synced`. It doesn't rely on notifications of commits, which can be
+   * late. It only skips watches whose answer the read cache knows to be current, and never reads that depend on something outside
+   * the store.
    */
   async #sync(sync: number): Promise<void> {
     const { checks, dependencies } = this.hub;

@@ -23,7 +23,7 @@ export class DependencyIndex<Item> {
 
   /** Replaces what `item` depends on. */
   set(item: Item, dependencies: readonly Dependency[]): void {
-    // A read whose rows all came from the cache has the very same ones.
+    // A read whose rows all came from the cache has the very same dependency objects as before, so there is nothing to update.
     const before = this.#given.get(item);
     if (before?.length === dependencies.length && before.every((each, at) => each === dependencies[at]))
       return;
@@ -61,7 +61,7 @@ export class DependencyIndex<Item> {
     }
   }
 
-  /** Puts the least crowded list first: usually the person, not the course. */
+  /** Puts the list of keys with the fewest dependents first: usually that of the person, not of the course. */
   #pack({ keys: lists }: Dependency): Packed {
     const [first = []] = lists;
     if (lists.length === 1) return (first.length === 1 ? first[0] : undefined) ?? lists;
@@ -71,7 +71,7 @@ export class DependencyIndex<Item> {
   }
 }
 
-/** A commit must match every list, so it's enough to be found through the first. */
+/** The keys under which a dependency is indexed. A commit must match every list, so indexing the first list is enough. */
 function listedUnder(packed: Packed): number | readonly number[] {
   return typeof packed === "number" ? packed : (packed[0] ?? []);
 }

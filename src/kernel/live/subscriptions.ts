@@ -19,7 +19,10 @@ import type { Listener, Topics } from "./topics.ts";
 
 /** Time alone can change rights, and answers that take the exact time. So everything is checked at least this often. */
 export const recheckMsMax = 5 * minuteMs;
-/** If the client has another answer than we expect, a commit is usually on its way. If not, we look after this time. */
+/**
+ * If the client has a different answer than we expect, a commit is usually on its way. If none comes, we repeat the read after
+ * this time.
+ */
 const disagreeMs = 2_000;
 /** How often a client is told to read again if this node can't repeat its read. */
 const pollMs = 15_000;
@@ -102,7 +105,7 @@ export abstract class Subscription extends Check {
   }
 }
 
-/** Speaks only if this person's answer differs, so no one learns about changes that they can't see. */
+/** Follows one read. It only notifies the client if this person's answer differs, so no one learns about changes that they can't see. */
 export class Watch extends Subscription {
   /** The answer that the client has or was told about. Null for a refusal. */
   digest: string | null = null;
@@ -164,7 +167,10 @@ export class Watch extends Subscription {
     this.subscriber.tell({ type: "changed", id: this.id, digest, position, ...sent });
   }
 
-  /** Undefined if the client must ask: only a request gives it the addresses of files, and the time at which it asks. */
+  /**
+   * The output to send along with a change. Undefined if the client must request it, because only a request gives it the
+   * addresses of files and the current time.
+   */
   #outputToSend({ json }: Serialized): JsonValue | undefined {
     const { returns, clockFields } = this.operation;
     if (returns !== null || clockFields.length > 0 || json.length > sentAnswerLengthMax) return undefined;
@@ -172,8 +178,9 @@ export class Watch extends Subscription {
   }
 
   /**
-   * For reads that need a search index or model files, on a node without them. It goes by the clock alone, so it reveals
-   * nothing. A client whose answer was different says so, and is then asked again after `disagreeMs`.
+   * Tells the client to read again at regular intervals, for reads that need a search index or model files that this node lacks.
+   * The timing follows only the clock, so it reveals nothing. A client whose answer has changed reports that, and is then asked
+   * again after `disagreeMs`.
    */
   #poll(): void {
     const { dependencies, checks } = this.subscriber.hub;

@@ -110,7 +110,7 @@ async function eraseFrom(dependencies: ErasureDependencies, slice: Slice): Promi
   const { personIds } = dependencies;
   const reported = { slice: slice.name, removed: 0, kept: 0, files: 0 };
   for (const [table, plan] of plansOf(slice)) {
-    // Private rows are counted in a copy, which is thrown away.
+    // The report must not say how many private rows there were, so they are counted in a copy that is thrown away.
     const share = hasPrivateRows(plan) ? { ...reported } : reported;
     const theirs = { table, key: plan.key, columns: plan.theirs ?? [] };
     if (plan.erase !== undefined) await eraseOneByOne(dependencies, { ...theirs, erase: plan.erase }, share);

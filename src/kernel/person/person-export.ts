@@ -192,7 +192,7 @@ async function rowsOf(
     ...(plan.theirs ?? []),
     ...(plan.authored ?? []),
   ]);
-  // The row whose id is the person's own shows it.
+  // If the `id` column holds the person's own id, it stays in the export.
   if (plan.theirs?.includes("id")) hidden.delete("id");
   const rows = await select.execute();
   return {

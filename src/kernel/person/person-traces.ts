@@ -11,6 +11,7 @@ import type { IdempotencyRecordsTable, Outcome } from "../audit/idempotency-reco
 import { erasedPersonId } from "../declare/person-life.ts";
 import type { EventLogTables } from "../events/event-log-tables.ts";
 import { isBehind, isRow, type Key, keyOf, type Read } from "./person-rows.ts";
+import { mentionsOneOf } from "./person-words.ts";
 
 type Tables = EventLogTables & {
   idempotency_records: IdempotencyRecordsTable;
@@ -47,8 +48,9 @@ const answerErased: Outcome = {
 /** Removes what the kernel's tables have about a person. Returns the number of rows. Safe to repeat. */
 export async function eraseTraces(dependencies: TraceDependencies): Promise<number> {
   const { personIds } = dependencies;
-  const named = [...personIds, ...dependencies.words.filter((word) => word !== "").map(inJson)];
-  const names = (text: string | null) => text !== null && named.some((word) => text.includes(word));
+  const mentions = mentionsOneOf(dependencies.words);
+  const names = (value: unknown) =>
+    personIds.some((id) => JSON.stringify(value ?? null).includes(id)) || mentions(value);
   const actors = new Set(personIds.map((id) => `person:${id}`));
   const isTheirs = (row: AnyRow) => actors.has(String(row.actor));
   const replaced = (text: string) =>
@@ -57,7 +59,7 @@ export async function eraseTraces(dependencies: TraceDependencies): Promise<numb
   const records = await forEach(dependencies, {
     table: "idempotency_records",
     key: ["actor", "operation", "key"],
-    wanted: (row) => isTheirs(row) || names(JSON.stringify(row.outcome)),
+    wanted: (row) => isTheirs(row) || names(row.outcome),
     change: async (database, row, key) => {
       const db = tablesOf<Tables>(database);
       if (isTheirs(row))
@@ -85,13 +87,13 @@ export async function eraseTraces(dependencies: TraceDependencies): Promise<numb
   const jobs = await forEach(dependencies, {
     table: "jobs",
     key: ["id"],
-    wanted: (row) => [JSON.stringify(row.input), row.reason].some((text) => names(text as string | null)),
+    wanted: (row) => names(row.input) || names(row.reason),
     change: async (database, row, [id]) => {
       await tablesOf<Tables>(database)
         .updateTable("jobs")
         .set({
           input: replacedInJson(row.input as JsonObject, replaced),
-          reason: names(row.reason as string | null) ? null : (row.reason as string | null),
+          reason: names(row.reason) ? null : (row.reason as string | null),
         })
         .where("id", "=", String(id))
         .execute();
@@ -113,11 +115,6 @@ export async function eraseTraces(dependencies: TraceDependencies): Promise<numb
 }
 
 const keys = { idempotency_records: ["actor", "operation", "key"] } as const;
-
-/** The text as it looks inside a JSON string. */
-function inJson(text: string): string {
-  return JSON.stringify(text).slice(1, -1);
-}
 
 type AnyRow = Record<string, unknown>;
 

@@ -35,6 +35,17 @@ export function wordsIn(plan: Plan, rows: readonly AnyRow[]): string[] {
   );
 }
 
+/** Whether any text in a value has one of `words` as a whole word. A short name is a part of almost every text. */
+export function mentionsOneOf(words: readonly string[]): (value: unknown) => boolean {
+  const wanted = words.map((word) => ({ word, isIn: wholeWord(word) }));
+  return function mentions(value: unknown): boolean {
+    // Most texts fail the first check, which costs far less.
+    if (typeof value === "string")
+      return wanted.some(({ word, isIn }) => value.includes(word) && isIn(value));
+    return typeof value === "object" && value !== null && Object.values(value).some(mentions);
+  };
+}
+
 type Matcher = (text: string) => boolean;
 
 function matchers(words: readonly string[]): Matcher[] {

@@ -32,7 +32,7 @@ const storeTable = new RegExp(`^(_|store_|sqlite_|${eventTable}$)`);
 type Row = Readonly<Record<string, unknown>>;
 
 interface Statement extends Analysis {
-  /** Short for its SQL. */
+  /** A short id for the statement's SQL. */
   readonly number: number;
   readonly canBeKept: boolean;
 }
@@ -126,7 +126,10 @@ export class Tracer {
   }
 }
 
-/** Times such as "now" and "a day ago" don't, so their rows would only fill the cache. */
+/**
+ * Whether a later read may use this parameter value again. Times such as "now" and "a day ago" never repeat, so their rows would
+ * only fill the cache.
+ */
 function mayComeAgain(value: unknown, now: number): boolean {
   if (typeof value === "number") return value < now / 2 || (now - value) % minuteMs !== 0;
   return typeof value === "string" || value === null;

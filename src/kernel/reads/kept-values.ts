@@ -12,7 +12,7 @@ const shareMax = 1 / 8;
 export interface Kept<Value> {
   readonly value: Value;
   readonly dependencies: readonly Dependency[];
-  /** The latest state in which it was right. */
+  /** The latest state of the store in which the value is known to be right. */
   stamp: Stamp;
 }
 
@@ -64,7 +64,7 @@ export class KeptValues<Value> {
   }
 }
 
-/** Without the history, which a replica's snapshot has for itself. */
+/** Copies a stamp without the history of changes that a replica's snapshot carries in it. */
 function plain({ epoch, version }: Stamp): Stamp {
   return { epoch, version };
 }

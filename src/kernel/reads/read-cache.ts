@@ -1,5 +1,5 @@
 /**
- * Lets a read run once: the watch that follows it takes over its dependencies, and the next request its answer or its
+ * Avoids running a read twice: the watch that follows it reuses its dependencies, and the next request its answer or its
  * rows. `docs/design/reads.md` explains the design.
  */
 
@@ -71,7 +71,7 @@ export class ReadCache {
   readonly tracer = new Tracer();
   readonly answers = new KeptValues<KeptAnswer>(answersMemoryShare);
   readonly #forWatches = new KeptValues<Watched & { readonly readAt: number }>(answersMemoryShare / 4);
-  /** The changes that watches have been told, by their number. A new watch will hear the later ones itself. */
+  /** The changes that were reported to watches so far, numbered in order. A new watch receives later changes directly. */
   readonly #told = new ChangeHistory(20_000);
   #toldCount = 0;
 
@@ -222,12 +222,12 @@ export class ReadCache {
   }
 }
 
-/** Whether it was made for the same rights, and is right at this time. */
+/** Whether the cached answer was made for the same actor and rights, and is still valid now. */
 function fits(kept: KeptAnswer, { actor, found }: Admitted, now: number): boolean {
   return isInTime(kept, now) && isDeepStrictEqual(kept.actor, actor) && isDeepStrictEqual(kept.found, found);
 }
 
-/** Whether no instant that the read asked about lies between then and now. */
+/** Whether the cached answer is still valid at `now`: no point in time that the read checked has passed since it ran. */
 function isInTime({ readAt, serialized }: KeptAnswer, now: number): boolean {
   return now >= readAt && now < serialized.validUntil;
 }

@@ -1,7 +1,10 @@
 import { appliedMigrations, type Database, eventLogCompleteTo, isSnapshot } from "#engines/store/port.ts";
 import { passTextKeys } from "../encryption/encrypted-texts.ts";
 
-/** Tells `handle`, which passes its queries on to `snapshot`, what is known about that. It doesn't get `sharedLoad`, which would go around its limits. */
+/**
+ * Copies what is known about `snapshot` to `handle`, a wrapper that passes its queries on to it. `sharedLoad` isn't copied,
+ * because shared loads would bypass the wrapper's limits.
+ */
 export function onSameSnapshot(snapshot: Database, handle: Database): Database {
   passTextKeys(snapshot, handle);
   return Object.assign(handle, {

@@ -1,4 +1,4 @@
-/** Looks up codes. Thousands send the same one within a second, so they share the answer. */
+/** Finds rooms by their codes. Thousands of clients send the same code within a second, so they share one lookup. */
 import type { Clock } from "#base/clock.ts";
 import { type Database, type Store, tablesOf } from "#engines/store/port.ts";
 import type { Room } from "../declare/room.ts";

@@ -38,7 +38,7 @@ export interface Client extends Visitor {
   readonly language?: Language;
 }
 
-/** No room has it, so the client is told that it has missed events. */
+/** A `seq` that no room has, so that the client is told that it has missed events. */
 const unknownSeq = "0.0";
 const noMember: Member = { id: "", profile: null };
 

@@ -29,10 +29,13 @@ export interface Attendee {
   readonly pending: Map<string, Sent>;
   /** The last `seq` that it got. */
   after: string | null;
-  /** These two belong to the gateway: its number at the owner, and whether it has had its first update from there. */
+  /**
+   * The gateway sets `number` and `isJoined`: the connection's number at the owner, and whether it has had its first update from
+   * there.
+   */
   number: number;
   isJoined: boolean;
-  /** Sends the text of both. `shared` is the same for many. */
+  /** Sends `shared` and `personal` as one message. `shared` is the same for many clients. */
   send(shared: string, personal: string): void;
   failed(error: unknown): void;
 }

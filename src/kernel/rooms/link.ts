@@ -67,7 +67,7 @@ export interface Ending {
 
 export type ToGateway =
   | Update
-  /** Without a connection, it's for all of them. */
+  /** Ends one connection, or all of the gateway's connections to the room if `connection` is null. */
   | {
       readonly type: "end";
       readonly room: string;

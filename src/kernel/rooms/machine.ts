@@ -13,7 +13,7 @@ import type { Ending, Sent, ToOwner } from "./link.ts";
 import type { Ack } from "./protocol.ts";
 import { Shares } from "./shares.ts";
 
-/** With one more, the oldest ends. It may be left over from a phone that slept. */
+/** The most connections that one member can have. A further one closes the oldest, which may be left over from a phone that slept. */
 export const memberConnectionsMax = 8;
 const membersMax = 50_000;
 

@@ -9,7 +9,7 @@ const clientsPerTurn = 256;
 /** The way to a client. */
 export interface RoomWire {
   /**
-   * Sends the text of both as one message. `shared` is the same for many, so it only needs encoding once. With `hasMore`,
+   * Sends `shared` and `personal` as one message. Many clients get the same `shared`, so it only needs encoding once. With `hasMore`,
    * another message follows immediately.
    */
   send(shared: string, personal?: string, hasMore?: boolean): void;

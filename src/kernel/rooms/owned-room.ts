@@ -65,7 +65,7 @@ class LeaseLost extends Error {}
 
 export class OwnedRoom {
   readonly roomId: string;
-  /** Those that have opened it. */
+  /** The gateways that have opened this room. */
   readonly gateways = new Set<Gateway>();
   /** Resolves when the current work is done. Null if there is none. */
   running: Promise<void> | null;
@@ -74,7 +74,7 @@ export class OwnedRoom {
   readonly #id: string;
   #loaded: { readonly machine: Machine; readonly lease: Lease } | null = null;
   #inbox: (readonly [Gateway, ToOwner])[] = [];
-  /** Who caused what is being done now, in case it has a bug. */
+  /** The connections whose messages are being handled now. They are closed if that runs into a bug. */
   #suspects: readonly Pick<Seat, "gateway" | "connection">[] = [];
   #seq = 0;
   /** These are by the monotonic clock. */
@@ -286,7 +286,7 @@ export class OwnedRoom {
   #failed(error: unknown): void {
     if (!(error instanceof LeaseLost || error instanceof Unavailable)) {
       this.#dependencies.log("error", "a room failed because of a bug", { room: this.roomId, err: error });
-      // Otherwise their messages would be sent again, and fail again.
+      // Closes the connections that triggered the bug. Otherwise their messages would be sent again, and fail again.
       const ending = { code: "bug", message: toFailure(error).message };
       for (const { gateway, connection } of this.#suspects)
         gateway.send({ type: "end", room: this.roomId, connection, ending });

@@ -42,7 +42,7 @@ export class Owner {
   readonly #options: OwnerOptions;
   readonly #dependencies: OwnerDependencies;
   readonly #rooms = new Map<string, OwnedRoom>();
-  /** By the key that a change of their lease has. Long ids are cut there, so rooms can share one. */
+  /** Rooms by the key under which the store reports a change of their lease. Long ids are cut in that key, so rooms can share one. */
   readonly #byLeaseKey = new Map<string, Set<OwnedRoom>>();
   readonly #links = new Map<string, GatewayLink>();
   readonly #waitingForStore: (() => void)[] = [];
@@ -114,7 +114,7 @@ export class Owner {
       bus.send(ends.from, from, { ...packet, number: 0, items: [] });
       return;
     }
-    // It can grow slowly, because clocks drift and get set.
+    // The offset is the smallest one seen, but it may grow slowly, because clocks drift and get set.
     link.clockOffsetMs = Math.min(
       link.clockOffsetMs + (packet.items.length === 0 ? 1 : 0),
       clock.now() - packet.sentAt,
@@ -136,7 +136,7 @@ export class Owner {
       link.send({ type: "moved", room: roomId, owner: null, hasFailed: true });
       return undefined;
     }
-    // Not before, so that nodes without rooms don't pay for it.
+    // We only watch the store once the first room opens, so that nodes without rooms don't pay for it.
     if (!this.#isWatching) this.#stops.push(store.onChange((changes) => this.#changed(changes)));
     this.#isWatching = true;
     const room = new OwnedRoom(

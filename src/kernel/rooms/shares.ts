@@ -7,9 +7,12 @@ import type { Member } from "../declare/room.ts";
 
 export const requestRate: Rate = { burst: 60, everyMs: 50 };
 
-/** A whole hall can share one network, but its guests stay. So the absent ones may only outnumber the others by this. */
+/**
+ * A whole lecture hall can share one network, but real guests stay connected. So a network's guests who have left may only
+ * outnumber its present ones by this many.
+ */
 export const absentGuestsMax = 100;
-/** How long they count, so that one prank doesn't lock the hall out for good. */
+/** How long guests who have left count toward that limit, so that one prank doesn't lock the hall out for good. */
 export const absentGuestMs = 2 * minuteMs;
 
 const postRate: Rate = { burst: postLimit.attemptsMax, everyMs: postLimit.windowMs / postLimit.attemptsMax };
@@ -39,7 +42,10 @@ export class Shares {
     for (const [id, fullAt] of this.#bucketsFullAt) if (fullAt <= now) this.#bucketsFullAt.delete(id);
   }
 
-  /** Refuses a new guest from a network that takes seat after seat. Only the room knows who joined before it was loaded. */
+  /**
+   * Refuses a new guest from a network where too many have joined and left again. `hasJoined` comes from the room, because only
+   * it knows who joined before it was loaded.
+   */
   arrive({ id, network = "" }: Member, now: number, hasJoined: boolean): void {
     const guests = this.#guests.get(network);
     if (guests === undefined || guests.absent.delete(id) || hasJoined) return;

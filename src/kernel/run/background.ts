@@ -171,10 +171,13 @@ function fileCare(dependencies: CollectorDependencies): readonly Schedule[] {
   return [sweepSchedule(dependencies), scrubSchedule(dependencies), fileConversion(dependencies)];
 }
 
-/** Schedules that rest this long clean up what is old. */
+/** A schedule with at least this interval is treated as one that cleans up old data. */
 const cleanUpEveryMsMin = hourMs;
 
-/** For schedules that clean up. Tests settle often while their clock stands still, and then nothing gets older. */
+/**
+ * Skips a cleanup schedule if it has already finished at this very instant. Tests call `settle` often while their clock is
+ * stopped, and then nothing gets older.
+ */
 function oncePerInstant(schedule: RestingSchedule): RestingSchedule {
   let doneAt: number | null = null;
   return {

@@ -44,7 +44,10 @@ const retryAfterMs = { min: 2_000, spread: 4_000 };
 const priorities = ["high", "normal", "low"] as const;
 type Access = "read" | "write";
 
-/** Start with an empty one. The calls that have it wait as one for each priority, so that a page gets all of its reads or none. */
+/**
+ * Pass the same map, empty at first, to all calls of a batch. Those with the same priority then share one place in the queue, so
+ * that a page gets all of its reads or none.
+ */
 export type SharedPlaces = Map<Priority, Promise<void>>;
 
 export interface QueuedCall {
@@ -203,7 +206,8 @@ export class CallQueue {
     setImmediate(() => {
       this.#isTurnScheduled = false;
       this.#sliceEndsAt = null;
-      // One callback each: a call does its work after the callback that starts it, and the next must see that time.
+      // Each call gets its own callback. A call does its work after the callback that starts it, and the next callback must see
+      // how much of the time slice that used.
       for (let left = Math.min(this.#waiting, startsPerTurnMax); left > 0; left--)
         setImmediate(() => this.#startNext());
     });

@@ -22,13 +22,19 @@ const payOffFactor = 2;
 export const burstMs = 300;
 /** How many of a caller's reads and commands are in the store at a time. PostgreSQL has only a few connections. */
 export const inStoreMax = { sqlite: 64, postgres: 8 } as const;
-/** How many of those are one person's commands. PostgreSQL has 8 connections for all commands, and those on one row wait for each other. */
+/**
+ * How many of one person's commands are in the store at a time. PostgreSQL has 8 connections for all commands, and commands on
+ * the same row wait for each other.
+ */
 export const writingMax = 2;
 /** How many calls of one operation a caller prepares at a time. A whole school can sign in from one address. */
 export const preparingMax = { person: 2, address: 512 } as const;
 /** How many more can wait. */
 const waitingMax = 1_024;
-/** No page sends so many calls that more than these wait for the store, or to be prepared. It uploads one file at a time. */
+/**
+ * More waiting calls than this from one caller count as a flood. No page has that many waiting for the store or for `prepare`,
+ * and a page uploads one file at a time.
+ */
 export const floodMin = { store: 64, prepare: 2 } as const;
 
 export interface FairShare {

@@ -73,7 +73,7 @@ export interface ReadDependencies {
   readonly mediaServer?: Pick<MediaServer, "url"> | null | undefined;
   /** Missing in a separate process. The caller has already checked. */
   readonly restoredCopy?: Pick<RestoredCopy, "demandOpen" | "closedSince">;
-  /** Takes the handler's place for someone who was let in. It needn't run it if it knows the output already. */
+  /** Wraps the handler once the policy has allowed the read. It can skip `handle` if it already knows the output. */
   readonly reuse?: (
     context: HandlerContext,
     handle: (context: HandlerContext) => Promise<JsonValue>,

@@ -59,7 +59,7 @@ export class RowRecorder {
     this.#db = tablesOf(database);
   }
 
-  /** Records these tables too. What it returns gives the difference so far, so a row that was put back isn't in it. */
+  /** Records these tables too. The returned function lists the changes so far, without rows that were changed and then restored. */
   watch(tables: DeclaredTables): () => Promise<RowChange[]> {
     this.#tables = { ...this.#tables, ...tables };
     return async () => {

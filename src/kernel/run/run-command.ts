@@ -83,7 +83,7 @@ async function runOnce(
   const prepared = { ...(await prepare(dependencies, kernel, sent, preparing)), countPost };
   // A call can wait while its file is still being sent. It then counts from the file's last byte.
   const receivedAt = Math.max(sent.now, Math.min(prepared.lastByteAt ?? 0, dependencies.clock.now()));
-  // Nor can one without its file. The key stays as it is, for when the file has been sent again.
+  // An input whose file is missing can't be compared with a retry either. The key stays unused, for when the file has been sent again.
   const key = prepared.refusal?.code === uploadMissing ? null : given;
   const inputHash =
     key === null
@@ -112,7 +112,7 @@ async function runOnce(
       prepared,
     );
     const host = assistantOf(actor)?.host;
-    // Together, they take one round trip.
+    // Sent together, the idempotency record and the audit row take one round trip.
     await Promise.all([
       key !== null && keepIdempotencyRecord(tx.database, name, inputHash, outcome, now),
       isAudited &&
@@ -160,7 +160,7 @@ async function commit<T>(
   transact: (tx: WriteTransaction, mayBeRetry: boolean) => Promise<T>,
 ): Promise<Answer<T>> {
   if (store.engine === "sqlite") return store.write((tx) => transact(tx, hasKey));
-  // Before taking a turn, so that no classmate waits along.
+  // Gives way before joining the line, so that classmates in the same line don't have to wait too.
   if (currentCaller().startsWith("person:")) await store.giveWay?.();
   const run = (leaveLine: (() => void) | null) => {
     const write = (mayBeRetry: boolean) =>
@@ -254,7 +254,8 @@ interface Handled {
   readonly outcome: Outcome;
   readonly events: readonly NewEvent[];
   /**
-   * The handler's, for the audit trail. Those of a refused post would tell admins about a crisis, and those of changed grades
+   * Only the handler's own events, for the audit trail. The events of a refused post would tell admins about a crisis, and those
+   * of changed grades would tell them who was late.
    * who was late.
    */
   readonly ownEvents: readonly NewEvent[];

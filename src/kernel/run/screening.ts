@@ -91,7 +91,7 @@ export async function screen(
     const input = dependencies.fairShare.charged(() =>
       parseInput(operation.input, request.input, { stopsEarly }),
     );
-    // A read's answer can have the time, and a quiz's timer goes by it.
+    // A read gets the time after its wait in the queue, because its answer can include the time, and a quiz's timer relies on that.
     const now = operation.kind === "command" ? sender.now : dependencies.clock.now();
     return { ...sender, now, input: input as JsonObject };
   });
@@ -214,7 +214,7 @@ async function requireOpenToAnonymous(
       admit(dependencies, database, operation, { ...asker, input }),
     );
   } catch (error) {
-    // Everything else is for the call itself to find.
+    // Only a missing sign-in is refused here. The call itself reports all other errors.
     if (asRefusal(error)?.kind === "unauthenticated") throw error;
   }
 }

@@ -35,7 +35,7 @@ export function createThreadMeter(cpuMs: () => number, charge: (caller: string, 
         if (--openCount === 0) stopListening();
       }
     },
-    /** For what also works for other callers, such as the store's queues. */
+    /** Runs `work` without charging the current caller. For code that also serves other callers, such as the store's queues. */
     leaveOut<T>(work: () => T): T {
       if (measured.getStore() === undefined) return work();
       switchTo(undefined);

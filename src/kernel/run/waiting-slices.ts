@@ -92,7 +92,7 @@ function waiting(
       );
     },
     subscribers: subscribers.map((each): Subscriber => {
-      // Asked only once, so it includes the events of slices that are still waiting.
+      // The list of events is read only once, so it must include the events of slices that are still waiting for their tables.
       const events = typeof each.events === "function" ? each.events(all) : each.events;
       if (each.where !== "once") return { ...each, events };
       const take: typeof each.take = async (step) => (isReady() ? each.take(step) : undefined);

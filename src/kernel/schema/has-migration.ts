@@ -15,14 +15,17 @@ export function isPostgres(database: Database): boolean {
   return tablesOf(database).getExecutor().adapter instanceof PostgresAdapter;
 }
 
-/** For a guard, which lives for one release (see CONTRIBUTING.md). On PostgreSQL, a node runs all migrations before it starts. */
+/**
+ * Whether a migration has run. Code that checks this is only needed for one release (see CONTRIBUTING.md). On PostgreSQL, a node
+ * runs all migrations before it starts.
+ */
 export async function hasMigration(database: Database, name: string): Promise<boolean> {
   const applied = database[appliedMigrations];
   if (applied !== undefined) return applied.has(name);
   return isPostgres(database) || (await migrationByName(database, { name })).length > 0;
 }
 
-/** For what needs a migration that hasn't run. It isn't `Unavailable`, because retrying or another node won't help. */
+/** The refusal for a call that needs a migration that hasn't run. It isn't `Unavailable`, because retrying or another node won't help. */
 export function beingUpdated(): Refusal {
   return new Refusal(schoolUpdating, "The school is being updated. Try again when that's done.");
 }

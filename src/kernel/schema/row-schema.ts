@@ -21,7 +21,7 @@ export const storedInstant = z
   .min(0)
   .max(Date.UTC(3000, 0, 1));
 
-/** For a column that doesn't travel. It has this value in the file, and whatever a file says is ignored. */
+/** The schema for a column that isn't exported or imported. An export writes `value`, and an import ignores what the file says. */
 export function reset<const Value>(value: Value): z.ZodType<Value> {
   return z
     .unknown()

@@ -101,7 +101,7 @@ export async function runStream(
       idempotencyKey: key === null ? null : dependencies.tokens.fingerprint(key),
       atLeast: null,
       requestId,
-      // Erasing a person doesn't look for their address in what Lyceum itself did.
+      // No address is recorded, because erasing a person wouldn't find it among the calls that Lyceum itself made.
       origin: { transport: "internal", address: null, agent: null },
     });
     position = Math.max(position, answer.position);

@@ -5,13 +5,13 @@
 
 /** What a grader gave for one attempt. */
 export interface GraderPoints {
-  /** Before deductions. On top of tests, it can be negative. */
+  /** The grader's points before deductions. They can be negative if they are added to a test score. */
   readonly hundredths: number;
   /** The sum of the deductions. */
   readonly deducted: number;
   /** Whether it's the whole grade, whatever the tests say. */
   readonly replacesTests: boolean;
-  /** What they gave in place of this attempt's test score, if anything. `hundredths` is then on top of that. */
+  /** The grader's replacement for this attempt's test score, if any. `hundredths` is then added to it. */
   readonly testHundredths?: number | undefined;
 }
 
@@ -34,8 +34,9 @@ export interface AttemptPoints<Grader extends GraderPoints> extends AttemptParts
 }
 
 /**
- * The attempts that have points, given all of a student's in their order. A grader's points stay on top of the tests of later
- * attempts. Earlier ones need a grader too, or an empty attempt on time would get the points for work that came late.
+ * The attempts that have points, given all of a student's attempts in order. A grader's points carry over to later attempts, on
+ * top of their test scores. Attempts before the last hand-graded one only have points if they were graded by hand too. Otherwise
+ * an empty attempt on time would get the points for work that came late.
  */
 export function pointsOfAttempts<Grader extends GraderPoints>(
   attempts: readonly AttemptParts<Grader>[],

@@ -6,6 +6,10 @@ export function countedPoints(cell: GradeCell | undefined): number | null {
   return cell === undefined || cell.isExcused ? null : (cell.curvedPoints ?? cell.points);
 }
 
+/** Extra credit has no maximum. */
+export const isAboveMax = (points: number | null, pointsMax: number) =>
+  pointsMax > 0 && (points ?? 0) > pointsMax;
+
 const isInState = {
   to_grade: (cell) => cell.isToGrade === true,
   unreleased: (cell) => cell.points !== null && !cell.isReleased && !cell.isExcused,

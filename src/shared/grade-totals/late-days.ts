@@ -23,10 +23,10 @@ export interface LateWork {
 
 /** A student's late days, as they concern one activity. */
 export interface LateDays {
-  /** What it can take, after the work that is due before it. */
+  /** The late days that this activity can use, after the work that is due before it has taken its share. */
   readonly available: number;
   readonly spent: number;
-  /** What they have left for the term, after all their work. */
+  /** The late days that the student has left for the term, after all their work. */
   readonly left: number;
 }
 
@@ -52,8 +52,9 @@ export function spendLateDays(
 }
 
 /**
- * The most that any attempt needs, or the chosen one. Even if the latest counts, an earlier one does until that is graded. Days that
- * don't make a deduction smaller aren't needed.
+ * The late days that this work uses: the most that any attempt needs, or what the chosen attempt needs. Even if the latest
+ * attempt is the one that counts, an earlier one counts until the latest is graded. Days that don't reduce a deduction aren't
+ * used.
  */
 function daysTaken({ attempts, latePolicy, counts }: Work, available: number): number {
   const needs = attempts

@@ -12,12 +12,12 @@ interface Replacement {
 export interface Entry extends Cell {
   /** False if it's left out of the total. */
   readonly counts: boolean;
-  /** They will have to submit it in the end. */
+  /** Whether the student will have to submit this work eventually. */
   readonly isOwed: boolean;
   /** A make-up for the whole class, which they haven't taken. */
   readonly isOptional: boolean;
   readonly replaces: Replacement | undefined;
-  /** The column whose place it has. That's its own, unless it's a make-up. */
+  /** The column whose place this cell takes in the total: its own, or for a make-up, that of the original. */
   readonly placeId: string;
 }
 

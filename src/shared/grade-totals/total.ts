@@ -79,7 +79,7 @@ export function totalOf(rules: Rules, cells: readonly Cell[]): Total {
     const group = groups.get(category?.categoryId ?? null);
     return group === undefined ? [] : [countingOf(rules, category, group, fates)];
   });
-  // With added points, the best choice in one category depends on all others. With weights, each category is on its
+  // If points are simply added up, the best grades to drop in one category depend on all others. With weights, each category is on its
   // own.
   const together = rules.method === "weighted" ? categories.map((category) => [category]) : [categories];
   const dropped = new Set(together.flatMap((each) => each[0]?.ranking?.dropped ?? [...bestDrops(each)]));

@@ -5,9 +5,12 @@
 
 export interface LatePolicy {
   readonly kind: "none" | "per_day" | "fixed";
-  /** Per started day or once. A deduction in points is a percentage of the maximum, which needn't be whole. */
+  /**
+   * The deduction in percent, per started day or once. A deduction in points is converted to a percentage of the maximum, which
+   * needn't be whole.
+   */
   readonly percent: number;
-  /** The maximum, if percentages are of that. Otherwise they are of the given points. */
+  /** The maximum points, if `percent` refers to them. Without this field, it refers to the points that the student was given. */
   readonly ofHundredths?: number;
   /** For `per_day`: the percentage that always remains. */
   readonly floorPercent: number;
@@ -27,7 +30,10 @@ export interface Work {
   /** Oldest first. */
   readonly attempts: readonly Attempt[];
   readonly latePolicy: LatePolicy;
-  /** A number is one attempt, such as the one that staff have chosen. While that has no points, there is no grade. */
+  /**
+   * Which attempt counts. A number names one attempt, such as the one that staff have chosen. While that attempt has no points,
+   * there is no grade.
+   */
   readonly counts: "best" | "latest" | "mean" | number;
 }
 
@@ -35,7 +41,7 @@ export interface Work {
 export interface LateDeduction {
   /** Rounded up to a whole number. */
   readonly latePercent: number;
-  /** Null if it's a share of the given points. */
+  /** The deduction as a fixed number of points. Null if it's a percentage of the points that the student was given. */
   readonly lateHundredths: number | null;
 }
 

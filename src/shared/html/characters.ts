@@ -12,7 +12,7 @@ export const scriptSigns = { sup: "^", sub: "_" };
 /** A text in raised or lowered characters, with the spaces around it. Null if Unicode lacks one of them. */
 export function inScript(script: Script, text: string): string | null {
   const inner = text.trim();
-  // These are raised in any case.
+  // These characters already look raised, so they stay as they are.
   if (/^(?:[®™©°′″'’†‡∗]|\\?\*)*$/.test(inner)) return text;
   const characters = [...inner.replaceAll(/ ?([+−=]) ?/g, "$1")].map((each) => forms[script].get(each));
   return characters.includes(undefined) ? null : text.replace(inner, characters.join(""));

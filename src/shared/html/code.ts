@@ -16,7 +16,7 @@ import {
   withRuns,
 } from "./tree.ts";
 
-/** A longer paragraph in a monospace font is prose from a typewriter. */
+/** A longer paragraph in a monospace font is taken for ordinary prose, not for a line of code. */
 export const codeLineCharactersMax = 200;
 
 const isMonospace = (element: HtmlElement) => isMonospaceFont(fontOf(element) ?? "");

@@ -26,7 +26,7 @@ interface Collapsible {
   readonly parts: readonly HtmlElement[];
 }
 
-/** A hint and a solution make two. */
+/** The fewest collapsible parts in a row that count as an accordion. Two could just be a hint and a solution. */
 const seriesMin = 3;
 const opened = inlineStyle("display: block; visibility: visible; opacity: 1; height: auto; max-height: none");
 /** The attribute of a label whose part was left out. */
@@ -46,7 +46,7 @@ export function resolveCollapsedParts(page: readonly HtmlNode[], onLoss: OnLoss)
     for (const each of series) {
       if (isUnique(each) && (isAccordion || each.isQuestion)) open(each, onLoss);
       else if (isClosed(each)) empty(each, onLoss);
-      // Other buttons are left out.
+      // Buttons are left out later, so this one becomes a `span` to keep its label.
       if (each.control.name === "button") each.control.name = "span";
     }
   }
@@ -90,7 +90,7 @@ function seriesIn(page: readonly HtmlNode[]): Collapsible[][] {
   const controlled = new Set(elements.flatMap(partsOf));
   const all: Collapsible[][] = [];
 
-  /** `series` is the one that a part among `nodes` would continue. Returns the one that the next part would. */
+  /** `series` is the group that the next collapsible part would join. Returns that group as it is after `nodes`. */
   function visit(nodes: readonly HtmlNode[], series: Collapsible[]): Collapsible[] {
     let current = series;
     for (const node of nodes) {

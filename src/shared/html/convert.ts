@@ -1,4 +1,4 @@
-/** Decides what HTML says, whether it's pasted, uploaded, crawled or imported. */
+/** Reduces HTML to the content that a reader sees, whether it's pasted, uploaded, crawled or imported. */
 
 import { withPlainCode } from "./code.ts";
 import { resolveCollapsedParts } from "./collapsed.ts";
@@ -38,7 +38,7 @@ export function convertHtml(page: readonly HtmlNode[], { legibility, inFont, onL
   return withTypedFormulas(withPlainCode(formatted, onLoss));
 }
 
-/** The marks of a checklist. A box that a label can switch is part of a form or a menu instead. */
+/** Turns the boxes of a checklist into ☒ and ☐. A box that a label can toggle is part of a form or a menu, and is skipped. */
 function writeCheckboxes(nodes: readonly HtmlNode[]): void {
   for (const input of named(elementsIn(nodes), /^input$/)) {
     const { attribs } = input;

@@ -1,4 +1,4 @@
-/** Says in other ways what Markdown has no marks for, so that its writers have nothing left to decide. */
+/** Rewrites the HTML that Markdown has no syntax for, so that the code that writes Markdown has nothing left to decide. */
 import { inScript, type Script, scriptSigns } from "./characters.ts";
 import { isFormula, newFormula } from "./formulas.ts";
 import { plainTable } from "./tables.ts";
@@ -72,7 +72,7 @@ function rewritten(given: HtmlElement, onLoss: OnLoss): HtmlNode | HtmlNode[] {
   }
 }
 
-/** Otherwise 10⁶ would become 106. */
+/** Writes a superscript or subscript as Unicode characters or a formula. As plain text, 10⁶ would become 106. */
 function scriptOf(script: Script, nodes: HtmlNode[], onLoss: OnLoss): HtmlNode[] {
   const text = textOf(nodes);
   const inner = elementsIn(nodes);

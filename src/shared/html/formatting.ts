@@ -27,7 +27,7 @@ const usualNames = new Map(
   }),
 );
 const emphasis = /^(?:strong|em|s)$/;
-/** In font sizes, roughly. */
+/** The rough size of each CSS unit, as a multiple of the font size. */
 const unitSizes: Readonly<Record<string, number>> = {
   em: 1,
   rem: 1,
@@ -36,7 +36,7 @@ const unitSizes: Readonly<Record<string, number>> = {
   px: 1 / 16,
   pt: 1 / 12,
 };
-/** Longer text is moved to line up with something. */
+/** Longer text that is shifted up or down is only being aligned with something. It isn't a superscript or subscript. */
 const scriptCharactersMax = 8;
 
 /** What a text shows in a font. */
@@ -44,7 +44,10 @@ export type InFont = (font: string, text: string) => string;
 
 /** Turns styles and symbol fonts into elements and characters. */
 export function withPlainFormatting(page: readonly HtmlNode[], inFont: InFont): HtmlNode[] {
-  /** `around` is the emphasis that the node has already. Twice the marks would mean something else in Markdown. */
+  /**
+   * `around` is the emphasis that the node has already. It isn't applied again, because doubled markers mean something else in
+   * Markdown.
+   */
   function convert(node: HtmlNode, font: string, around: readonly string[]): HtmlNode | HtmlNode[] {
     if (!isElement(node)) return inFont(font, node);
     if (isFormula(node)) return node;
@@ -76,7 +79,7 @@ export const fontOf = ({ style, attribs }: HtmlElement): string | undefined =>
 const decorationOf = ({ style }: HtmlElement) =>
   `${style["text-decoration"]} ${style["text-decoration-line"]}`;
 
-/** A bar makes a mean, a negation or a repeating decimal. */
+/** Adds a combining overline to each character. The bar matters: it marks a mean, a negation or a repeating decimal. */
 function overlined(node: HtmlNode): HtmlNode {
   if (!isElement(node)) return node.replaceAll(/\P{M}(?!\u0305{2})/gu, "$&\u0305");
   return isFormula(node) ? node : { ...node, children: node.children.map(overlined) };
@@ -107,7 +110,7 @@ function wrapped(nodes: HtmlNode[], tag: string): HtmlNode[] {
 
 function scriptOf(element: HtmlElement): "sup" | "sub" | null {
   const { style } = element;
-  // Some editors say it twice.
+  // Some editors use both a style and a `sup` or `sub` inside it. The text must only be raised or lowered once.
   if (element.children.length === 1 && named(element.children, /^su[bp]$/).length > 0) return null;
   const align = style["vertical-align"] ?? "";
   if (align === "" && style.top === undefined) return null;
@@ -123,7 +126,7 @@ function scriptOf(element: HtmlElement): "sup" | "sub" | null {
   return rise > 0 ? "sup" : "sub";
 }
 
-/** NaN if it's no length. */
+/** A CSS length as a multiple of the font size. NaN if the text isn't a length. */
 function inFontSizes(length = ""): number {
   return Number.parseFloat(length) * Number(unitSizes[length.replace(/^[-+\d.]+/, "")]);
 }

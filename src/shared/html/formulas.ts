@@ -27,7 +27,10 @@ export function newFormula(tex: string, isBlock = false): HtmlElement {
   return newElement("span", [source.trim()], { "data-formula": isBlock ? "block" : "inline" });
 }
 
-/** A formula in our Markdown. A dollar sign doesn't end one that has another in it, or that a letter follows. */
+/**
+ * A formula in our Markdown. It gets backslash delimiters where dollar signs wouldn't work: if it contains a dollar sign or a
+ * backtick, or if a letter or digit follows it.
+ */
 export function formulaMarkdown(tex: string, isBlock: boolean, next = ""): string {
   const line = tex.replaceAll(/\s+/g, " ").trim();
   if (line === "") return "";
@@ -97,7 +100,10 @@ function formulaOf(element: HtmlElement): HtmlElement | undefined {
   return /^(?:\$\$?[^$]+\$\$?|\\begin.*\})$/s.test(text) ? typedFormula(text) : undefined;
 }
 
-/** Without its bar, a fraction is a binomial coefficient. With one, x is a mean. */
+/**
+ * Normalizes the MathML for bars and brackets. Bars matter: a fraction without one is a binomial coefficient, and x with one is a
+ * mean.
+ */
 function inUsualMathml(element: HtmlElement): HtmlElement {
   const { name, attribs, children } = element;
   if (Number.parseFloat(attribs.linethickness ?? "") === 0) attribs.linethickness = "0";

@@ -28,7 +28,7 @@ export function withoutHiddenParts(
       style.background,
       node.attribs.bgcolor,
     ].filter((each) => each !== undefined && !/^(none|transparent)$/.test(each));
-    // We don't follow which of several properties wins.
+    // If several properties set different backgrounds, we don't work out which one wins, and treat the background as unknown.
     const behind = fills.length === 0 ? background : new Set(fills).size > 1 ? null : colorOf(fills[0] ?? "");
     const color = style.color ?? node.attribs.color;
     const ink = color === undefined && node.name !== "a" ? outerInk : colorOf(color ?? "");
@@ -86,7 +86,7 @@ function isTiny(style: Style, legibility: Legibility): boolean {
 
 function isHidden({ name, attribs, style }: HtmlElement): boolean {
   const fadesIn = (style.animation ?? style["animation-name"] ?? "none") !== "none";
-  // That's how a gradient is drawn inside the characters.
+  // Pages draw a gradient inside characters by making them transparent and clipping the background to them.
   const isFilled = style["background-clip"] === "text";
   const isFlat = [style.height, style["max-height"]].some((height) => /^0[a-z]*$/.test(height ?? ""));
   return (
@@ -101,7 +101,7 @@ function isHidden({ name, attribs, style }: HtmlElement): boolean {
   );
 }
 
-/** Null for other ways to write a color. */
+/** A CSS color as six hexadecimal digits. Null for notations that we don't read. */
 function colorOf(value: string): string | null {
   const [, name, short, long, numbers] =
     /^(?:(white|black)$|#([\da-f]{3})$|#([\da-f]{6})$|rgb\((\d+,\d+,\d+)\))/.exec(

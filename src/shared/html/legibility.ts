@@ -8,7 +8,7 @@ export interface Legibility {
   blendsIn(ink: string, background: string, opacity?: number): boolean;
 }
 
-/** What a reader of any format gets, and where it puts the text that it leaves out. */
+/** What the parser of each file format gets: the rules for legibility, and a list that collects the hidden text. */
 export interface Viewer extends Legibility {
   readonly hidden: string[];
 }

@@ -46,7 +46,7 @@ function chinese(number: number): string {
   return digits.length === 2 ? `${digits[0]}十${digits[1]}`.replace(/^一|〇$/g, "") : digits;
 }
 
-/** Each has its names in Word, in PowerPoint, and in OpenDocument and HTML. */
+/** The number formats. Each pattern matches the format's names in Word, PowerPoint, OpenDocument and HTML. */
 const formats: readonly (readonly [RegExp, (number: number) => string])[] = [
   [/^(none|)$/, () => ""],
   [/Letter$|^alpha[LU]c|^[aA]$/, lettersFrom(alphabets.latin)],

@@ -15,7 +15,7 @@ import {
 
 const rowsSpannedMax = 1_000;
 const columnsMax = 40;
-/** A longer text stays in its first place, or it would multiply. */
+/** A merged cell with more text than this isn't repeated in each place that it covers, because the copies would bloat the table. */
 export const repeatedCharactersMax = 200;
 /** All copies of one cell together, with their markup. */
 const copiesLengthMax = 20_000;

@@ -5,7 +5,7 @@ import { Unclear } from "./unclear.ts";
 const depthMax = 24;
 
 export class Cursor {
-  /** Whole texts for other things that the writer may have meant, where we follow the usual convention. */
+  /** Other things that the writer may have meant, each as a complete text, where we chose the usual reading of something ambiguous. */
   readonly suggestions: string[] = [];
   /** Whether the next bar closes an absolute value. */
   isInBars = false;
@@ -63,7 +63,7 @@ export class Cursor {
     throw new Unclear("brackets", "", this.peek() === undefined ? [this.text + signs.charAt(0)] : []);
   }
 
-  /** Reads something inside of something else. */
+  /** Runs `read` one level deeper, such as inside brackets. Throws `Unclear` if the nesting is too deep. */
   nested<Result>(read: () => Result, isInBars = this.isInBars): Result {
     if (++this.#depth > depthMax) throw new Unclear("too_long");
     const outside = this.isInBars;

@@ -40,7 +40,7 @@ function numberOf(typed: string): Tree {
   if (typed.startsWith("-")) return node("Negate", numberOf(typed.slice(1)));
   const value = Number(typed);
   if (!Number.isFinite(value) || (value === 0 && /^[0.]*[1-9]/.test(typed))) throw new Unclear("too_long");
-  // This also tells us that 1,05 isn't a list.
+  // A leading zero is rejected. That also rules out reading 1,05 as the list of 1 and 05.
   if (/^0\d/.test(typed)) throw new Unclear("ambiguous", typed);
   // Floating point would round it.
   return /^\d+$/.test(typed) && !Number.isSafeInteger(value)
@@ -78,7 +78,10 @@ export function sumReader(at: Cursor, brackets: () => Tree, isKey = false): () =
     return power();
   }
 
-  /** The writer may have meant all from `from` to here as one, or only the part up to `to`. */
+  /**
+   * The error for a missing bracket: the writer may have meant everything from `from` to here as one group, or only the part up
+   * to `to`.
+   */
   function ambiguous(from: number, to: number): Unclear {
     return new Unclear("ambiguous", at.text.slice(from, at.end), [
       at.bracketed(from, at.end),

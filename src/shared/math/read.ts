@@ -25,7 +25,7 @@ export type Reading = { readonly suggestions: readonly string[] } & (
 );
 
 const commaInNumber = /(?<=\d),(?=\d)/g;
-/** Nobody calculates with a decimal number in such brackets: [1,2]*3, x/{1,2} or |(3,4)|. */
+/** Brackets in which a comma must separate two numbers, because no one writes a decimal number like this: [1,2]*3, x/{1,2} or |(3,4)|. */
 const pairAsOperand =
   /(?:^|[-+*/[] ?)\[-?\d{1,9},\d{1,9}\]|[-+*/] ?\{-?\d{1,9},\d{1,9}\}|[(|]\(-?\d{1,9},\d{1,9}\)[)|]|\(-?\d{1,9},\d{1,9}\) ?[-+] ?\(-?\d{1,9},\d{1,9}\)(?!\^)/;
 const commaGroups = /(?<![\d.]|\d,)[1-9]\d{0,2}(?:,\d{3}){1,9}(?!,?\d)/g;
@@ -90,11 +90,11 @@ export function readMath(typed: string, context: ReadingContext): Reading {
   const usesComma = context.language !== undefined && hasDecimalComma(context.language);
   const suggestions = [...new Set(result.suggestions)]
     .slice(0, 2 * suggestionsMax)
-    // Their points are decimal points. A fourth decimal keeps them from being read as thousands.
+    // Points in suggestions are decimal points. A fourth decimal keeps them from being read as thousands separators.
     .map((text) => (usesComma ? text.replaceAll(pointGroups, "$&0") : text))
     .filter((text) => {
       const next = attempt(() => likeliest(text, context));
-      // An unclear text can take several questions to settle.
+      // A suggestion may still be unclear if it has suggestions of its own, because a text can take several "Did you mean" steps to fix.
       return !(next instanceof Unclear) || (result instanceof Unclear && next.suggestions.length > 0);
     })
     .slice(0, suggestionsMax);

@@ -63,7 +63,7 @@ export function wellFormed(tree: Tree): Tree {
     isSet(part) &&
     operandsOf(whole).length !== 1
   ) {
-    // [1, 6] - [1, 2] is a difference of intervals or of vectors.
+    // [1, 6] - [1, 2] could be a difference of intervals or of vectors, so we ask.
     if ([whole, part].every((each) => isA(each, ...arrays))) throw new Unclear("ambiguous", "-");
     return wellFormed(node("SetMinus", whole, part));
   }

@@ -68,7 +68,7 @@ function matrixWithSpaces(whole: string, inner: string): string {
 /** Throws `Unclear` for a command that we don't know. */
 export function plainSpelling(typed: string): string {
   const text = withoutUnicode(withoutTex(typed.trim()))
-    // A currency, TeX's dollars, and what makes the answer a sentence.
+    // Removes currency signs, TeX's dollar signs, a leading equals sign and a final period.
     .replaceAll(/(?<=^-?|= ?)\p{Sc}{1,2}|\p{Sc}{1,2}$|^=|(?<!\.)\.$/gu, "")
     .replaceAll(
       /(?<=∈ ?|\bin )I?R\b|\bI?R(?= ?(?:∖|- ?\{[^{]|- ?[([][-\d. ]{1,9}[,;][-\d. ]{1,9}[)\]]$))/g,

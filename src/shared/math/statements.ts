@@ -59,7 +59,7 @@ export function parse(text: string, names: Names): Parsed {
   function several<Member>(separators: string, read: () => Member): Member[] {
     const members = [read()];
     while (at.take(separators)) {
-      // 1, 2, and 3
+      // Allows "and" or "or" after a comma, as in "1, 2, and 3".
       if (separators === ",") at.take("∧∨");
       if (members.push(read()) > membersMax) throw new Unclear("too_long");
     }

@@ -49,7 +49,7 @@ function signAt({ rest, before }: Place): Found {
   if (/^\+-(?!-)/.test(rest)) return sign("±", 2);
   const typed =
     spellings.find((each) => rest.startsWith(each)) ?? String.fromCodePoint(rest.codePointAt(0) ?? 0);
-  // 5!=120
+  // After a number, as in 5!=120, this is a factorial and an equals sign, not "not equal".
   if (typed === "!=" && /^\d+$/.test(before)) return sign("!", 1);
   const value = signs.get(typed) ?? typed;
   const constant = constantSigns[value];
@@ -131,7 +131,7 @@ function knownNamesAt({ before, rest, variables, isKey }: Place): Name[] {
       meant.map((each) => before + each + after),
     );
   const unknown = names.filter(({ kind, value }) => kind === "variable" && !variables.includes(value));
-  // After an i, these are unit vectors.
+  // After an i, as in 2i + 3j, the letters j and k are unit vectors, not unknown variables.
   const [first] = unknown.filter(({ value }) => !(/^[jk]$/.test(value) && /[ij] ?[+-]/.test(before)));
   if (first === undefined) return names;
   const product =

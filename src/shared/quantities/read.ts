@@ -12,7 +12,7 @@ export interface QuantityContext {
 }
 
 export interface Quantity extends QuantityParts {
-  /** One value. Without a language, 1,250 has two, and the better one counts. */
+  /** The possible values, usually one. Without a language, 1,250 has two readings, and the one that scores better counts. */
   readonly values: readonly ExactNumber[];
   /** What it would be in another language. */
   readonly otherValue: number | null;

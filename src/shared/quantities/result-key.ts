@@ -8,7 +8,7 @@ export type ResultKey =
   | { readonly kind: "words" }
   | { readonly kind: "unreadable" }
   | { readonly kind: "quantity"; readonly quantity: Quantity; readonly isUnitFixed: boolean }
-  /** `quantity` is what else it could be: `2m` may mean two meters. */
+  /** A formula. `quantity` is set if the key could also be read as a number with a unit: `2m` may mean two meters. */
   | { readonly kind: "math"; readonly tree: Tree; readonly quantity: Quantity | null };
 
 const mathNames = [...functions.keys(), ...constants.keys(), ...greekLetters.values()].filter((name) =>
@@ -24,7 +24,7 @@ function isInWords(text: string): boolean {
   );
 }
 
-/** Nobody measures in these, so `2 g h`, `5 t^2` and `2m/L` are formulas. */
+/** Combinations of letters that no one uses as units, so `2 g h`, `5 t^2` and `2m/L` are formulas. */
 const formulaLike = /^[gtduhLM][·²³]|^.[²³]?·[gtduLM](?![a-z])|^[mLhd]\/[mgLMT]$/;
 
 /** Letters that could be variables are a unit only after a space: `2 m`, but also `9mm` and `3m/s`. */

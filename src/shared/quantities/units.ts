@@ -6,18 +6,21 @@ import { phrases, zeros } from "./unit-table.ts";
 export interface Unit {
   /** In symbols, such as `J/(kg·K)`. */
   readonly text: string;
-  /** The same for units that can be converted, such as `m1 s-2 `. Empty for a percentage. */
+  /**
+   * The powers of the base units, such as `m1 s-2 `. Units that can be converted into each other have the same dimension. Empty
+   * for a percentage.
+   */
   readonly dimension: string;
-  /** In base units, like `zero`. */
+  /** The size of the unit in base units. `zero`, where its scale starts, is in base units too. */
   readonly size: number;
   readonly zero: number;
 }
 
 interface Word {
   readonly letters: string;
-  /** Its own, which in `kgm^2` only belongs to the last symbol. */
+  /** The exponent written on the word itself. In `kgm^2`, it only belongs to the last symbol. */
   readonly power: number;
-  /** From slashes and the brackets around it. */
+  /** The exponent that the word gets from slashes and from the brackets around it. */
   readonly outer: number;
 }
 

@@ -49,7 +49,7 @@ export function firstWordOf(strip: Strip | undefined): string {
 
 type Mark = Pick<PlacedMark, "at" | "kind">;
 
-/** The kind of most marks whose line begins like the one at `at`, if there are any. `marks` are those of the file. */
+/** The most common kind among the marks whose line begins like the line at `at`, if there are any. `marks` are those of the same file. */
 export function kindLike(
   at: number,
   marks: readonly Mark[],

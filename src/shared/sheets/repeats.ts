@@ -14,7 +14,10 @@ export const lettersOf = (text: string) =>
 /** The same drawing gets about this much more or less ink at another place on a page. */
 const inkTolerance = 0.08;
 
-/** Blank axes that were filled in have the same labels, so the ink has to match too. */
+/**
+ * Returns a function that says whether a strip only repeats `statement`. For drawings, the amount of ink must match too, because
+ * blank axes have the same labels once a solution is drawn into them.
+ */
 export function repeatOf(statement: readonly Strip[]): (strip: Strip) => boolean {
   // A line can be broken elsewhere, so a label may be in the middle of it.
   const wholes = [

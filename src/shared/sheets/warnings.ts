@@ -60,15 +60,23 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
     const unused = [before, ...own.filter((span) => !statements.includes(span) && !solutions.includes(span))];
     const letterhead = letterheadOf(contentOf(strips, before), own, files[file]);
     const isLetterhead = (at: number) => letterhead.some((piece) => piece.at === at);
+    const isText = (piece: Piece) => !piece.isRunningHead && !isLetterhead(piece.at) && !isFigure(piece);
+    // A cover page comes before the first bar's page and has text of its own. Its other lines only match a problem by chance.
+    const covers = new Set(
+      contentOf(strips, before)
+        .filter((piece) => isText(piece) && !isRepeat(piece))
+        .flatMap(({ area }) => (area && area.page < (strips[before.end]?.area?.page ?? 0) ? area.page : [])),
+    );
+    const isRepeated = (piece: Piece) => isRepeat(piece) && !covers.has(piece.area?.page ?? 0);
     const leftOut = unused.flatMap((span): SheetWarning[] => {
       const lost = contentOf(strips, span).filter(
-        (piece) => !piece.isRunningHead && !isLetterhead(piece.at) && !isRepeat(piece) && !isFigure(piece),
+        (piece) => isText(piece) && !isBlank(piece) && !isRepeated(piece),
       );
       return lost.slice(0, 1).map(({ at }) => ({ kind: "leftOut", file, at, strips: lost }));
     });
     const repeats = unused
       .flatMap((span) => contentOf(strips, span))
-      .filter((piece) => !isBlank(piece) && !isLetterhead(piece.at) && isRepeat(piece));
+      .filter((piece) => !isBlank(piece) && !isLetterhead(piece.at) && isRepeated(piece));
     const isLostHead = (strip: Strip, at: number) =>
       isLetterhead(at) ||
       (strip.isRunningHead === true && !own.some((span) => span.at === at && span.kind !== "skip"));
@@ -82,7 +90,8 @@ export function warningsOf(marks: readonly PlacedMark[], files: Files): SheetWar
     const throughInk = own.filter(
       (span) => span.offset === 0 && strips[span.at]?.cutsInk && figureCutBy(span, files[file]) === undefined,
     );
-    // A line that begins like the solutions but has no bar is inside a problem, or follows a question that is inside a solution.
+    // Finds lines that begin like the solutions but have no bar. Such a line is a solution inside a problem, or follows a
+    // question that is inside a solution.
     const announcing = file === "problems" ? announcingWord(own, strips) : null;
     const unmarked = own
       .filter(({ kind }) => announcing !== null && kind !== "skip")
@@ -153,7 +162,7 @@ function letterheadOf(
   return lines.slice(0, lines.findLastIndex(({ text }) => text !== "") + 1);
 }
 
-/** The word, such as "Solution:", with which several solutions and most of them begin. Null if there is none. */
+/** The word, such as "Solution:", with which more than half of the solutions begin, and at least two. Null if there is none. */
 function announcingWord(marks: readonly PlacedMark[], strips: readonly Strip[]): string | null {
   const firstSteps = marks.filter(
     ({ kind, solves }, at) =>

@@ -20,7 +20,7 @@ export const markdownRules: MarkedExtension = {
     blockquote: (source) => onlyIf(quotation.test(source)),
     list: (source) => onlyIf(!loneMarker.test(source)),
     heading: (source) => onlyIf(!loneMarker.test(source)),
-    // "~5 to 10~" means "about".
+    // Only a double tilde strikes text through. A single one, as in "~5 to 10~", means "about".
     del: (source) => onlyIf(source.startsWith("~~")),
   },
   extensions: [

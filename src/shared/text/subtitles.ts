@@ -10,9 +10,9 @@ const timing = /^\s*(?:(\d{1,9}):)?(\d\d):(\d\d)[.,]\d{1,3}\s*-->/;
 /** Readings above Japanese words, tags, and SubRip's codes for positions. */
 const markup = /<rt\b[^<>]*>[^<]*|<(?:[/a-zA-Z.][^<>]*|[\d:.]+)>|\{\\[^{}]*\}/g;
 const sentenceEnd = /\p{Sentence_Terminal}\s?[\p{Quotation_Mark})]?$/u;
-/** Chinese and Japanese have no spaces, so a line ending isn't one. */
+/** Chinese and Japanese have no spaces, so a line break between their characters must not become a space. */
 const unspacedBreak = /(?<=[\u3000-\u30ff\u4e00-\u9fff])\n(?=[\u3000-\u30ff\u4e00-\u9fff])/g;
-/** Automatic captions have no periods. */
+/** Automatic captions have no periods, so a sentence also ends after this many seconds. */
 const sentenceSecondsMax = 20;
 
 /**

@@ -8,12 +8,12 @@ export interface DecodedText {
   readonly guessedEncoding: string | null;
 }
 
-/** A detector's opinions, the most likely first, from 0 to 100. */
+/** Guesses the encoding of a sample. Returns the most likely first, each with a confidence from 0 to 100. */
 export type DetectEncoding = (sample: Uint8Array) => readonly { name: string; confidence: number }[];
 
 const sampleBytes = 4_096;
 const western = "windows-1252";
-/** In HTML, XML and Python. */
+/** Matches the declaration of an encoding in HTML, XML and Python. */
 const declaration =
   /(?:<meta[^<>]{1,200}charset|^<\?xml[^<>]{1,100}encoding|^#.{0,40}coding)\s?[=:]\s?["']?([\w-]+)/im;
 

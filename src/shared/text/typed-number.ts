@@ -96,7 +96,7 @@ export const plainDigits = (text: string) =>
 function decimals(text: string): number[] {
   const read = readNumber(text);
   if (read.kind !== "ambiguous") return read.kind === "number" ? [read.value] : [];
-  // 3.142 must not pass for 3142.
+  // An ambiguous point is always read as a decimal point, so that 3.142 isn't accepted for 3142.
   return text.includes(".") ? [read.readings[0]] : [...read.readings];
 }
 
@@ -156,7 +156,10 @@ export function wholeNumberIn(typed: string): bigint | null {
 /** Calculations with floating point are only right to this many digits. */
 export const reliableDigits = 14;
 
-/** Those of a decimal number, without the zeros around them: `25` for 0.0250. Null for a fraction or any other text. */
+/**
+ * The significant digits of a decimal number, without leading and trailing zeros: `25` for 0.0250. Null for a fraction or any
+ * other text.
+ */
 export function significantDigits(typed: string): string | null {
   return (
     digitsIn(typed)
@@ -165,7 +168,10 @@ export function significantDigits(typed: string): string | null {
   );
 }
 
-/** What floating point would round is a bigint if it's whole, and otherwise a text that `Number` can read. */
+/**
+ * A number without loss of digits. If floating point would round it, it's a bigint if it's whole, and otherwise a text that
+ * `Number` can read.
+ */
 export type ExactNumber = number | bigint | string;
 
 /** `readingsOf`, with all digits. */

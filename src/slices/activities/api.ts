@@ -7,6 +7,7 @@ export {
   workOpenTo,
   workSeenBy,
 } from "./activity/course-work.ts";
+export { discussedWork } from "./activity/discussed-work.ts";
 export { loadItemUses } from "./activity/item-uses.ts";
 export {
   CountedAttempt,
@@ -100,6 +101,7 @@ export {
   canBeDraft,
   type FactSource,
   hundredthsMaxOf,
+  isAttendance,
   isDue,
   isPlaceable,
   isTask,
@@ -115,6 +117,7 @@ export { categoryIdField, Replacement, replacesField, WorkCounts, WorkState } fr
 export { cellsOfActivity, countWork, waitingWork } from "./standing/counts.ts";
 export {
   assignedDates,
+  atTimeOfDeadline,
   closingDates,
   commonDates,
   type DatedActivity,

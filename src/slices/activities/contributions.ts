@@ -46,7 +46,7 @@ export const activityDates = calendarDates({
         : assigned.map((dates) => shownDates(kind, row, dates));
     }
 
-    /** Subscribed calendars only follow a date if this grows. */
+    /** When the activity's dates may last have changed for this person. Subscribed calendars only pick up a new date if this grows. */
     function updatedAt(row: ActivityRow): number {
       const owners = isTaught(row) ? [] : [changedBy(actor), standingIn(row).ownerId];
       const own = extensions.filter(
@@ -55,7 +55,7 @@ export const activityDates = calendarDates({
       return Math.max(row.updated_at, ...own.map((each) => each.updated_at));
     }
 
-    // What was only ever played live has no dates, although it has ended.
+    // Leaves out work that was only played live: it has ended, but never had dates to show.
     const dated = [...all.filter(isTaught), ...studied].filter(
       (row) => row.ended_at === null || isDue(kindOf(slices, row), row),
     );

@@ -14,7 +14,7 @@ export const activityMaximumChanged = eventType<ActivityFacts & { earlierHundred
 
 /**
  * A grade that a student sees has changed, and its kind has no event of its own for that. `studentId` is left out if it would
- * reveal something about anonymous work, so only that one may leave the school.
+ * reveal something about anonymous work. So `studentId` may be sent outside the school, but `recipientId` may not.
  */
 export const activityGradeChanged = eventType<ActivityFacts & { recipientId: string; studentId?: string }>(
   "activity.grade-changed",

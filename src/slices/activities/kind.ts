@@ -93,6 +93,8 @@ export interface ActivityKind {
   readonly about: Subject;
   /** The dates that staff can set. Without `dueAt`, it's due when it closes, and nothing is accepted late. */
   readonly dates: readonly DateName[];
+  /** Reads the ids of a course's activities that take none of those dates, such as live games. */
+  undatedIds?(database: Database, courseId: string): Promise<readonly string[]>;
 
   /** Without this, students have nothing to do, and it's only a column of the gradebook. */
   readonly facts?: FactSource;
@@ -137,10 +139,10 @@ export interface ActivityKind {
     activity: ActivityRow,
     what: "copied" | "deleted" | "restored",
   ): Promise<void> | void;
-  /** If it has an event of its own for a released grade that has changed. That then replaces `activity.grade-changed`. */
+  /** For a kind that has its own event for a change of a released grade. That event then replaces `activity.grade-changed`. */
   readonly changedGrades?: {
     readonly when: EventRule<StudentsGrade>;
-    /** Emits it for grades that a rule has changed. Returns the students for whom it could. */
+    /** Emits that event for grades that a rule has changed. Returns the students for whom it was emitted. */
     announce(
       step: Announcing,
       activity: ActivityRow,
@@ -166,6 +168,8 @@ export interface ActivityKind {
   gradableTask?(database: Database, address: TaskAddress): Promise<GradableTask | null>;
   /** If students can request a regrade. Graders find these under To do. */
   readonly openRegradeRequests?: OpenRegradeRequests;
+  /** If grades were scored with a key that was edited since: reads the path of the page that regrades them. Otherwise null. */
+  pathToRegrade?(database: Database, activity: ActivityRow): Promise<string | null>;
   /** What 0.3 got wrong, and the update has left as it was. `accept` makes it right. */
   readonly corrections?: {
     find(database: Database, courseId: string): Promise<readonly CorrectedFacts[]>;
@@ -202,6 +206,10 @@ export function acceptsLateWork(kind: ActivityKind, activity: ActivityRow): bool
 export function isTask(kind: ActivityKind, activity: ActivityRow): boolean {
   return kind.isTask?.(activity) ?? !(kind.isOnlyColumn || kind.isParticipation || kind.isInPerson);
 }
+
+/** Whether it's a column that follows from taking part in classes. Students submit nothing for it, so they can't owe it. */
+export const isAttendance = (kind: ActivityKind) =>
+  kind.isOnlyColumn === true && kind.isParticipation === true;
 
 /** Whether doing it shows how far a student is in the course. */
 export const isProgress = (kind: ActivityKind) => !kind.isParticipation && !kind.isInPerson;

@@ -10,7 +10,7 @@ import type { ActivitiesTables } from "./tables.ts";
 
 const rowsPerStep = 50;
 
-/** Null means the date for everyone, which an extension can only widen. */
+/** Picks the more generous of two dates. Null means the date for everyone, so any date from an extension wins over it. */
 const widest = (pick: (one: number, other: number) => number, one: number | null, other: number | null) =>
   one === null || other === null ? (one ?? other) : pick(one, other);
 
@@ -43,7 +43,7 @@ async function mergeExtensions(
   return doubles.length > rowsPerStep;
 }
 
-/** Where both accounts have facts, neither row is right for the merged work. */
+/** Where both accounts have facts in an activity, neither row is right for the merged work, so the facts are recorded again. */
 async function mergeFacts({ tx }: Step<ActivitiesTables>, { from, into }: AccountMerge): Promise<boolean> {
   const activityIds = (ownerId: string) =>
     tx.selectFrom("activity_facts").select("activity_id").where("owner_id", "=", ownerId);

@@ -14,7 +14,10 @@ export const anyActivityRows = courseRow<ActivitiesTables>()({ ...options, partO
 
 const notDeleted = { exists: ({ row }: { readonly row: ActivityRow }) => row.deleted_at === null };
 
-/** Students only learn that staff can change what they see themselves. */
+/**
+ * Applies `rule` only if the actor can see the activity. Otherwise it's not found, so that a refusal doesn't reveal hidden work
+ * to students.
+ */
 const seenOr =
   (rule: (found: InCourse) => Decision): CourseRule<FoundRow<ActivityRow>> =>
   async (found, question) => {
@@ -52,7 +55,7 @@ export const readsWholeActivity = anyActivityRows.policy("teaches the activity's
   evenIfArchived: true,
 });
 
-/** The same, also in the trash. */
+/** Instructors and teaching assistants, also for an activity in the trash. */
 export const isStaffOfAnyActivity = anyActivityRows.policy(
   "teaches the activity's course",
   seenOr(onlyStaff),

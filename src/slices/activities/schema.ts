@@ -5,7 +5,7 @@ import { instantField } from "#kernel/declare/instant-field.ts";
 import { assignedDatesField, idField } from "#slices/courses/api.ts";
 import { LateSettings, latePointsField } from "./activity/late-settings.ts";
 
-/** In one course, with those in the trash. */
+/** The most activities in one course, including those in the trash. */
 export const activitiesMax = 5_000;
 export const titleLengthMax = 200;
 
@@ -17,7 +17,7 @@ export const categoryIdField = idField("its category in the gradebook")
   .optional()
   .meta({ description: "Its category in the gradebook. With weights, null means the course's default." });
 
-/** What one activity can replace the lowest of. */
+/** The most activities among which one activity can replace the lowest grade. */
 const replacedMax = 10;
 
 const ReplacementRule = z.enum(["make_up", "if_better"]).meta({
@@ -145,6 +145,7 @@ export const CourseActivity = z
     gradingPath: z.string().meta({ description: "The path of the page where it's graded." }),
     isPublished: z.boolean(),
     isExam: z.boolean(),
+    isDiscussion: z.boolean().meta({ description: "Whether it's the assignment of a graded discussion." }),
     isInPerson: z.boolean().meta({ description: "Whether students do it on `dueAt`, outside Lyceum." }),
     isPlaced: z.boolean().meta({ description: "Whether it's in the course's contents." }),
     moduleId: z.string().nullable().meta({ description: "Null outside all modules." }),

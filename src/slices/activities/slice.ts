@@ -59,8 +59,10 @@ export const activitiesSlice = {
     {
       reason: "The input names the student or group.",
       only: [setExtension, getStudentDates],
-      students: (_found, { database, input }: Question<{ studentId?: string; groupId?: string }>) =>
-        studentsOfOwner(database, input.groupId ?? input.studentId ?? ""),
+      async students(_found, { database, input }: Question<{ studentId?: string; groupId?: string }>) {
+        const ownerId = input.groupId ?? input.studentId;
+        return ownerId === undefined ? [] : studentsOfOwner(database, ownerId);
+      },
     },
     {
       reason: "The extension of one student or group.",

@@ -105,7 +105,7 @@ export const aiGradingTables = declareTables({
     personal: [],
   }),
 
-  /** Where a student's grade came from, if a person didn't start from nothing. */
+  /** Where a student's grade came from, unless a person graded the answer from scratch. */
   ai_grading_decisions: table({
     columns: {
       id: text,

@@ -17,6 +17,7 @@ export {
   assignmentDueChanged,
   assignmentPublished,
   assignmentRestored,
+  assignmentUpdated,
   extensionGranted,
   extensionRevoked,
   submissionDeleted,

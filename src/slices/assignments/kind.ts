@@ -3,6 +3,7 @@
 import { present } from "#base/assert.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
 import { activitiesIn, activityKind, extensionsIn, ownStandings } from "#slices/activities/api.ts";
 import { assignmentRow } from "./assignment/assignments.ts";
@@ -21,6 +22,16 @@ import { teamCorrections } from "./submissions/take-part.ts";
 import type { AssignmentsTables } from "./tables.ts";
 
 const rowOf = (database: Database, { id }: ActivityRow) => assignmentRow(tablesOf(database), id);
+
+/** The operations for all work have another name for the closing date, and a refusal must name the field that was sent. */
+function refuseWithCommonNames(error: unknown): never {
+  if (!(error instanceof Refusal) || error.code !== "invalid_input") throw error;
+  const problems = error.problems.map((each) => ({
+    ...each,
+    field: each.field === "untilAt" ? "closesAt" : each.field,
+  }));
+  throw new Refusal(error.code, error.message, { problems });
+}
 
 export const assignmentKind = activityKind({
   about: assignmentSubject,
@@ -42,7 +53,11 @@ export const assignmentKind = activityKind({
     ).instructions,
 
   update: async (command, activity, { opensAt: availableFrom, closesAt: untilAt, ...changes }) =>
-    changeAssignment(command, await rowOf(command.tx, activity), { ...changes, availableFrom, untilAt }),
+    changeAssignment(command, await rowOf(command.tx, activity), {
+      ...changes,
+      availableFrom,
+      untilAt,
+    }).catch(refuseWithCommonNames),
 
   announce({ emit }, { id: assignmentId, course_id: courseId }, what) {
     const facts = { assignmentId, courseId };
@@ -64,7 +79,10 @@ export const assignmentKind = activityKind({
     remove: revoke,
   },
 
-  /** Submitting doesn't end it, because students can withdraw their work or pass a solution on. A final grade does. */
+  /**
+   * An assignment stays open after submitting, because students can withdraw their work or pass a solution on. A final grade
+   * closes it.
+   */
   async openTo(asking, courseId) {
     const { database, now } = asking;
     const rows = await activitiesIn(database, [courseId], assignmentSubject.kind);

@@ -174,7 +174,7 @@ export const assignmentsSlice = {
     claimSubmission,
   ],
   staysOpen: [
-    { reason: "Checking a receipt, and a grader's saved comments. Neither belongs to a course." },
+    { reason: "Checking a receipt, and their saved comments if they grade elsewhere." },
     {
       reason: "The tasks of assignments, which only instructors write.",
       only: [listAssignments, getAssignment, getRubric, addUnsentAttachment, downloadAssignmentAttachment],
@@ -260,8 +260,10 @@ export const assignmentsSlice = {
     {
       reason: "The input names the student or group.",
       only: [grantExtension],
-      students: (_found, { database, input }: Question<{ studentId?: string; groupId?: string }>) =>
-        input.studentId === undefined ? membersOfGroup(database, input.groupId ?? "") : [input.studentId],
+      async students(_found, { database, input }: Question<{ studentId?: string; groupId?: string }>) {
+        if (input.studentId !== undefined) return [input.studentId];
+        return input.groupId === undefined ? [] : membersOfGroup(database, input.groupId);
+      },
     },
     {
       reason: "The extension of one student or group.",

@@ -22,7 +22,7 @@ export const assignmentsThings: readonly ThingKind[] = [
   activityThing(assignmentSubject),
   {
     kind: "submission",
-    /** By its assignment, because the student may be hidden. */
+    /** A submission is named after its assignment, because the student's name may be hidden. */
     async named(database, ids) {
       const rows = await tablesOf<AssignmentsTables>(database)
         .selectFrom("submissions")

@@ -14,7 +14,7 @@ import {
 } from "#slices/search/api.ts";
 import { requireReadable } from "./readable.ts";
 
-/** Each is read whole. */
+/** The most materials that the drafts of one call can cite. Each is read whole. */
 const materialsMax = 12;
 
 interface Reading extends Pick<Search, "read" | "now" | "actor"> {
@@ -82,7 +82,10 @@ export async function citedPassages<Draft extends { readonly passageIds: readonl
   }));
 }
 
-/** An assistant reads other texts too, and one of them could make it send students somewhere. */
+/**
+ * Refuses links and addresses that aren't in the cited passages. An AI assistant reads other texts too, and a prompt injection in
+ * one could make it send students somewhere.
+ */
 export function requireOwnAddresses(field: string, text: string, passages: readonly IndexedPassage[]): void {
   if (hasOtherAddress(text, passages.map(({ markdown }) => markdown).join("\n")))
     throw invalidField(field, "This has a link or an address that its passages don't have. Remove it.");

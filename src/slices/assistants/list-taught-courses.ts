@@ -9,7 +9,7 @@ const ListedCourse = z
   .object({ courseId: z.string(), code: z.string(), title: z.string(), term: z.string() })
   .meta({ id: "AssistantCourse" });
 
-/** It names the courses that it found, so that the kernel can hold them against the token's. */
+/** The policy names the courses that it found, so that the kernel can check them against those that the token is limited to. */
 const teachesSome = signedInPolicy<unknown, z.output<typeof ListedCourse>[]>(
   "teaches a course",
   async ({ actor, database }) => {

@@ -17,7 +17,10 @@ interface Reader {
   readonly input: { readonly courseId: string };
 }
 
-/** Only what staff wrote. What some students can't open yet may be an exam or its solution, so that takes the person's choice. */
+/**
+ * An AI assistant only reads what staff wrote. Materials that some students can't open yet may be an exam or its solution, so it
+ * only reads those if the person has allowed that.
+ */
 export async function readableMaterials(
   database: Database,
   { actor, now, input: { courseId } }: Reader,

@@ -55,6 +55,8 @@ const tests = coursePartFor<AutogradersTables>()({
         const names = new Set(files.map(({ name }) => name));
         return names.size === files.length && names.has("autograder") === (row.program === null);
       }, "It needs either tests or an autograder."),
+    // A test may expect a UUID as its output.
+    literalFields: ["program"],
     max: 1,
     owners: [assignmentSubject.kind],
     ownerOf: ({ row }) => row.assignment_id,

@@ -33,7 +33,7 @@ import { job, operation } from "./tables.ts";
 
 type Assignment = { readonly id: string; readonly course_id: string };
 
-/** Those for an autograder are close to Gradescope's. */
+/** The default limits for tests from the form, and for an uploaded autograder. The latter are close to Gradescope's. */
 export const programLimits = { seconds: 5, mebibytes: 512 };
 const autograderLimits = { seconds: 600, mebibytes: 2_048 };
 export const programSecondsMax = 30;
@@ -301,7 +301,7 @@ export const removeTests = operation({
   },
 });
 
-/** Spares the runs of tests that were added since, which have later tickets. */
+/** Deletes an assignment's runs with tickets older than `before`. Runs of tests that were added since have later tickets, and stay. */
 export const deleteRunsJob = job({
   name: "autograders.deleteRuns",
   title: "Delete test results",

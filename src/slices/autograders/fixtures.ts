@@ -12,7 +12,7 @@ export function zipOf(files: Readonly<Record<string, string>>, mode = 0o100644):
   return buffer(zip.outputStream);
 }
 
-/** By what each contains. */
+/** Malicious archives, each under a name that says what it contains. */
 export async function hostileArchives(): Promise<Record<string, Buffer>> {
   // The library refuses to write such paths.
   const harmless = (await zipOf({ "xx/main.py": "print(3)" })).toString("latin1");

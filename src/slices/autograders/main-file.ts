@@ -28,7 +28,10 @@ import type { ProgramTests } from "./stored-values.ts";
 import { operation } from "./tables.ts";
 
 const pathsShownMax = 100;
-/** The page sends the choice right after the submission, which can be in the last second. */
+/**
+ * How long after submitting a choice of file counts as part of the submission. The page sends it right afterward, and the student
+ * may have submitted in the last second.
+ */
 const withSubmissionMs = 20_000;
 
 const DraftProgram = z.object({

@@ -51,7 +51,7 @@ const testsFailedNotification = notification({
   because: "you teach the course",
 });
 
-/** So that the assignments of other courses ask nothing about tests. */
+/** Says whether a course has any tests, so that the assignment pages of other courses needn't ask for them. */
 const testsPart = courseParts(async (database, courseId) => {
   const any = tablesOf<AutogradersTables>(database)
     .selectFrom("autograders")
@@ -91,15 +91,15 @@ export const autogradersSlice = {
     acceptLimits,
   ],
   staysOpen: [
-    { reason: "The runner belongs to no course." },
-    { reason: "Only instructors write it.", only: [getTerms] },
+    { reason: "Whether the school can run tests on programs." },
+    { reason: "How a programming assignment is tested, which only instructors write.", only: [getTerms] },
     {
       reason: "The names of the files that a student is about to submit alone.",
       only: [getDraftProgram],
       when: ({ row }: { row: { group_set_id: string | null } }) => row.group_set_id === null,
     },
     {
-      reason: "The results of what a student does alone.",
+      reason: "The test results of programs that a student writes alone.",
       only: [getResults, chooseMainFile],
       when: ({ row }: { row: { group_id: string | null } }) => row.group_id === null,
     },

@@ -37,12 +37,12 @@ export const autogradersTables = declareTables({
   autograder_files: table({
     columns: {
       assignment_id: text,
-      /** A data file's ends with its file name. */
+      /** For a data file, `data:` followed by its file name. */
       name: text.as<"autograder" | "solution" | `data:${string}`>(),
       course_id: text,
       ...fileColumns,
     },
-    // They can try a solution. A new autograder also changes the `edition` of the tests.
+    // Teaching assistants may try a solution. Uploading a new autograder also changes `edition` in `autograders`, which is guarded there.
     assistantsMay: "do anything",
     key: ["assignment_id", "name"],
     indexes: { autograder_files_by_course: ["course_id"] },

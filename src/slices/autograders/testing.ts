@@ -1,5 +1,6 @@
 /** An assignment of 10 points for tests of grading, with a rubric of 3 points that leaves 7 to its code tests. */
 import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
+import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import { activitiesSlice } from "#slices/activities/slice.ts";
@@ -87,7 +88,7 @@ export async function rubricFirst(settings: Partial<InputOf<"assignments.updateA
     ) {
       const levels = rubric.criteria.map(({ criterionId, levels: [best] }) => ({
         criterionId,
-        levelId: best?.levelId ?? "",
+        levelId: present(best?.levelId, "a criterion has a level"),
       }));
       const { version } = (await open()).work;
       return (await send(name, { submissionId, version, levels, ...given }, as)).grade;

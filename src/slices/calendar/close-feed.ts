@@ -24,7 +24,10 @@ export const closeFeed = operation({
   },
 });
 
-/** Someone who had the account before an instructor's password link may know the address. */
+/**
+ * Turns off the calendar's address when earlier access to an account is ended. Someone who had the account before an instructor's
+ * password link may know the address.
+ */
 export const feedAccess = addedAccess(({ tx, emit }, personId) =>
   deleteFeed({ tx: tablesOf<CalendarTables>(tx), emit }, personId),
 );

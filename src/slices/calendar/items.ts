@@ -48,7 +48,7 @@ export async function gatherItems(
       const items = (await onlyAssigned({ database: db, actor }, things)).flatMap((thing) =>
         itemsOf(thing.about ?? about, thing, stretch),
       );
-      // Sections can differ in one date and share another.
+      // Removes duplicates, because sections can differ in one date and share another.
       return [
         ...new Map(items.map((item) => [`${item.kind} ${item.subjectId} ${item.startsAt}`, item])).values(),
       ];

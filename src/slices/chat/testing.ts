@@ -1,5 +1,6 @@
 /** Short ways to use the chat of the test course. */
 import { EventEmitter, once } from "node:events";
+import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import type { LiveMessage } from "#kernel/live/protocol.ts";
 import type { BuiltCourse, Persona } from "../courses/fixtures.ts";
@@ -18,10 +19,11 @@ export function chatOf({ test, people, course: { courseId } }: BuiltCourse) {
     /** A new room for the whole course. It also lets the flood limits expire. */
     async createRoom(): Promise<string> {
       test.clock.advance(60_000);
-      return (await call("instructor", "chat.createRoom", { courseId, name: "Lobby" })).roomId ?? "";
+      const { roomId } = await call("instructor", "chat.createRoom", { courseId, name: "Lobby" });
+      return present(roomId, "the room was created");
     },
     openRoom: async (who: Persona, whose: JsonObject) =>
-      (await call(who, "chat.openRoom", { courseId, ...whose })).roomId ?? "",
+      (await call<{ roomId: string }>(who, "chat.openRoom", { courseId, ...whose })).roomId,
     post: (who: Persona, roomId: string, text: string, more: JsonObject = {}) =>
       call<{ messageId: string; seq: number; outsiderIds: string[] }>(who, "chat.postMessage", {
         roomId,

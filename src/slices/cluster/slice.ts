@@ -29,12 +29,12 @@ export const clusterSlice = {
     addNode,
     keepAuthority,
   ],
-  staysOpen: [{ reason: "Finding a node that works, so that an exam outlasts a failure." }],
+  staysOpen: [{ reason: "Reconnecting if a server fails, so that the exam goes on." }],
   migrations,
   withinSections: [{ reason: "Finding a node." }],
   openInExamRoom: [
     {
-      reason: "Finding a node that works, so that an exam outlasts a failure.",
+      reason: "Reconnecting if a server fails, so that the exam goes on.",
       only: [getLeader],
       alsoFor: "other_sign_ins",
     },

@@ -42,7 +42,7 @@ export const writeProbe = operation({
   },
 });
 
-/** Returns the current value, so that the caller doesn't have to ask again. */
+/** The refusal for a value that isn't the expected one. It includes the current value, so that the caller doesn't have to ask again. */
 function otherThanExpected(current: string | null, version: number): Refusal {
   const is = current === null ? "There is no value" : `The value is ${JSON.stringify(current)}`;
   const message = `${is} (version ${version}), which isn't the expected one.`;

@@ -17,7 +17,7 @@ const consentChoiceColumns = {
 /** Records of a person that someone received, on one day or over several. */
 const disclosureColumns = {
   person_id: text,
-  /** The same for repeats, so that they share a row (`disclosures/log.ts`). */
+  /** Repeats of a disclosure get the same id, so that they share a row (`disclosures/log.ts`). */
   id: text,
   kind: text.as<DisclosureKind>(),
   /** A host, a tool or an organization. Empty if `recipient_id` names a person. */
@@ -99,7 +99,7 @@ export const consentTables = declareTables({
     },
   }),
 
-  /** Those that would reveal that someone asked the tutor. Only the person can read them. */
+  /** Disclosures that would reveal that someone asked the tutor. Only the person can read them. */
   private_disclosures: table({
     columns: disclosureColumns,
     key: ["person_id", "id"],

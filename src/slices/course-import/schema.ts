@@ -12,12 +12,15 @@ export const packageBytesMax = 2 * 1024 ** 3;
 export const packageItemsMax = 10_000;
 /** Each image changes three rows, and an item is added in one step. */
 export const itemImagesMax = 120;
-/** The rows of one item, such as the pictures of a problem sheet, and their characters. They are added in one step. */
+/**
+ * The limits for one item's rows, such as the pictures of a problem sheet: their number, and their length in characters. All are
+ * added in one step.
+ */
 export const itemRowsMax = 3_000;
 export const itemRowsLengthMax = 4 * 1024 ** 2;
-/** The files of a preview have no holder yet, so they're only kept for a day. */
+/** How long a preview can be applied. No row refers to its files yet, so the file store only keeps them for a day. */
 export const previewMsMax = 20 * 3_600_000;
-/** So long, an import can be undone. */
+/** How long an import is kept and can be undone. */
 export const importRetentionMs = 30 * 86_400_000;
 
 export const importIdField = idField("the import");

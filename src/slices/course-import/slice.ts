@@ -31,7 +31,7 @@ export const courseImportSlice = {
     undoCourseImport,
     exportCourse,
   ],
-  contributes: [importsIntoPools("course_imports")],
+  contributes: [importsIntoPools("course_imports", { except: "scorm" })],
   migrations,
   withinSections: [
     {

@@ -7,7 +7,7 @@ import { CarriedRow } from "./carried-rows.ts";
 /** The rows of an item, checked and with their new ids. */
 const PlannedRows = z.object({
   rows: z.array(CarriedRow),
-  /** The ids in them that name something, each with the id of the item that it is or belongs to. */
+  /** Maps each id in the rows that refers to something to the id of the item that it is or belongs to. */
   itemIds: z.record(z.string(), z.string()),
   /** Whether the preview has left out some rows, or something that they name. */
   isIncomplete: z.boolean(),
@@ -19,7 +19,7 @@ export const PlannedItem = z.object({
   item: PortableItem,
   key: z.string(),
   fingerprint: z.string(),
-  /** Whether the outline has it. */
+  /** Whether the item has a place in the course outline. */
   isPlaced: z.boolean(),
   /** Its column in the gradebook, unless that has the usual settings. */
   column: z.object({ categoryId: z.string().nullable(), counts: z.boolean() }).exactOptional(),

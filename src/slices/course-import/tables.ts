@@ -69,7 +69,7 @@ export const courseImportTables = declareTables({
     personal: [],
   }),
 
-  /** Remembers where something came from, for as long as the course exists. */
+  /** Remembers which item of a package each imported item came from, for as long as the course exists. */
   imported_items: table({
     columns: {
       /** The course's id and the item's key, with a colon between them. */

@@ -42,7 +42,7 @@ export const enrollmentStarted = eventType<
 export const enrollmentRoleChanged = eventType<EnrollmentFacts & { role: string }>("enrollment.role_changed");
 type AnnouncementFacts = { announcementId: string; courseId: string };
 export const announcementPosted = eventType<AnnouncementFacts & { postedBy: string }>("announcement.posted");
-/** The same for one that is only for some students. The course's topic must not carry it. */
+/** An announcement was posted to only some students. It's a separate event, because the course's topic must not carry it. */
 export const announcementPostedToSome = eventType<AnnouncementFacts & { postedBy: string }>(
   "announcement.posted_to_some",
 );

@@ -42,7 +42,8 @@ export const coursesNotifications = [
       // People who were added to a draft haven't heard of it yet.
       if ("publishedBy" in facts)
         return { ...course, to: { roles: ["student", "observer"], except: facts.publishedBy } };
-      // The first time has the same key as publishing, so that it's one notification, whichever is handled first.
+      // A first enrollment uses the same deduplication key as publishing the course, so the student gets one notification,
+      // whichever event is handled first.
       return { ...course, to: { personId: facts.personId }, ...(!facts.isFirst && { oncePer: position }) };
     }),
     async meantFor(database, courseId, personIds) {
@@ -74,7 +75,8 @@ export const coursesNotifications = [
   }),
   notification({
     kind: "student_reset_created",
-    // Not about the course, or its instructor could hide this by unpublishing it or removing the student.
+    // The subject is the account, not the course. Otherwise the instructor could hide this notification by unpublishing the
+    // course or removing the student.
     about: accountSubject,
     reachesNonMembers: true,
     when: on([studentResetCreated], ({ courseId, personId }, position) => ({

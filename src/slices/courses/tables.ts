@@ -127,7 +127,7 @@ export const coursesTables = declareTables({
     personal: [],
   }),
 
-  /** The students and staff of sections. A row outlasts the enrollment, so that restoring that restores this too. */
+  /** The students and staff of sections. A row outlasts the enrollment, so that a restored enrollment gets its sections back. */
   section_members: table({
     columns: { section_id: text, person_id: text, course_id: text },
     key: ["section_id", "person_id"],
@@ -242,7 +242,7 @@ export const coursesTables = declareTables({
       notes: json(z.array(CopyNote).readonly()).withDefault([]),
     },
     key: ["id"],
-    // It says why a copy failed, after the unfinished course is gone.
+    // The row is kept after the unfinished course is deleted, because it says why the copy failed.
     outlivesCourse: true,
     indexes: { course_copies_by_person: ["asked_by", "id"], course_copies_by_end: ["ended_at", "id"] },
     personal: ["asked_by"],

@@ -262,6 +262,18 @@ eachCourse("queries of the class", slices, (built) => {
     assert.equal(await refusal(built(), "instructor", "getAttachment", { attachmentId }), "done");
     assert.equal(await refusal(built(), "classmate", "getAttachment", { attachmentId }), "not_found");
     assert.equal(await refusal(built(), "student", "createThread", theirs), "invalid_input", "sent already");
+
+    await run(built(), "student", "setThreadVisibility", { threadId, visibility: "class", anonymous: true });
+    for (const [who, fileName] of [
+      ["classmate", "file.txt"],
+      ["instructor", "table.txt"],
+    ] as const) {
+      assert.equal(
+        (await run(built(), who, "getThread", { threadId })).attachments[0]?.file.fileName,
+        fileName,
+      );
+      assert.partialDeepStrictEqual(await run(built(), who, "getAttachment", { attachmentId }), { fileName });
+    }
   });
 
   test("what is taken from the class is gone for it at once", async () => {

@@ -53,7 +53,7 @@ export const editThread = operation({
     await tx.updateTable("threads").set(changes).where("id", "=", row.id).execute();
     const assignmentId = gradedAs(row);
     if (assignmentId !== null && teaches(access))
-      await replaceTask({ tx, actor, now, emit }, assignmentId, { before: row.body, after: changes.body });
+      await replaceTask({ tx, actor, now, emit }, assignmentId, row, changes);
     if (input.assignTo !== undefined) {
       if (row.kind !== "discussion" || assignmentId !== null)
         throw invalidField(

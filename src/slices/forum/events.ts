@@ -2,7 +2,7 @@
 import { eventType } from "#kernel/declare/event.ts";
 
 type ThreadFacts = { threadId: string; courseId: string };
-/** `askerId` is null if the question is anonymous. It's then the student who asked `threadId`. */
+/** `askerId` is null if the question is anonymous. Subscribers then look up who asked `threadId`. */
 type AskerFacts = ThreadFacts & { askerId: string | null };
 
 export const threadCreated = eventType<AskerFacts>("thread.created");
@@ -17,7 +17,7 @@ export const peopleMentioned = eventType<ThreadFacts & { postId: string; mention
 export const threadAnswered = eventType<AskerFacts & { replyId: string }>("thread.answered");
 /** The student added a follow-up, so it is open again. */
 export const threadFollowedUp = eventType<AskerFacts & { replyId: string }>("thread.followed_up");
-/** The student will find the answers to another question in theirs. */
+/** The question `threadId` was merged into `intoThreadId`, so its asker now gets the answers to that one. */
 export const threadMerged = eventType<AskerFacts & { intoThreadId: string }>("thread.merged");
 export const threadUnmerged = eventType<ThreadFacts & { fromThreadId: string }>("thread.unmerged");
 /** Its text or visibility has changed, or the reply `replyId` has. */

@@ -75,7 +75,7 @@ async function changesFor(db: Db, id: string): Promise<SourceChange[]> {
   if ((await pageOfReply(db, row.id, replyId)) === 1)
     return [{ ...replacing, part: replyId, entries: [] }, await firstPage()];
   const replies = await db.selectFrom("replies").selectAll().where("id", "=", replyId).execute();
-  // Without the title, it stays right when the thread is edited or erased.
+  // The entry leaves out the thread's title, so that it stays correct when the thread is edited or erased.
   return [{ ...replacing, part: replyId, entries: entriesOf(replies, "") }];
 }
 

@@ -23,7 +23,7 @@ export const forumNotifications = [
     when: on([threadCreated], ({ courseId, threadId: id, askerId }) => ({
       courseId,
       id,
-      to: { roles: staffRoles, except: askerId ?? "" },
+      to: { roles: staffRoles, except: askerId },
     })),
     mail: "digest",
     line: (title) => `New question: ${title}`,
@@ -48,7 +48,7 @@ export const forumNotifications = [
     when: on([threadFollowedUp], ({ courseId, threadId: id, askerId, replyId }) => ({
       courseId,
       id,
-      to: { roles: staffRoles, except: askerId ?? "" },
+      to: { roles: staffRoles, except: askerId },
       oncePer: replyId,
     })),
     mail: "digest",

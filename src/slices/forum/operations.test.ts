@@ -101,6 +101,7 @@ const scenarios: readonly Row[] = [
         anonymous: false,
         sameCount: 0,
         isSameAsMine: false,
+        isDraft: false,
         isDeleted: false,
         kind: "question",
         isByStaff: false,

@@ -72,7 +72,7 @@ export function decideAskSame(access: CourseAccess, facts: ThreadFacts): Decisio
     : denyForbidden("Only other students in the course can do this.");
 }
 
-/** Whether someone may merge queries and endorse answers. */
+/** Whether someone may merge questions and endorse answers. */
 export function decideTeach(access: CourseAccess, facts: ThreadFacts): Decision {
   const seen = decideSee(access, facts);
   if (!seen.allowed) return seen;
@@ -177,7 +177,10 @@ export const followsUp = ofThread(asksOn.claim, onlyInQuestions(decideOwn));
 /** The student who asked, and instructors. */
 export const settlesThread = ofThread("asked the question, or teaches its course", decideSettle);
 
-/** The same people, for who can see a question. Staff of the whole course also publish a discussion that was imported as a draft. */
+/**
+ * Who can change a question's visibility: the student who asked, and instructors. Staff of the whole course can also publish a
+ * discussion that was imported as a draft.
+ */
 export const sharesThread = ofThread(settlesThread.claim, (access, facts) =>
   facts.visibility === "staff" && !isLimited(access)
     ? decideSettle(access, facts)

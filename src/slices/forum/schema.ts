@@ -171,6 +171,7 @@ export const Thread = z
     hasPoll: z.boolean(),
     isHidden: z.boolean().meta({ description: "Whether a moderator hid it from the class." }),
     ...voteFields,
+    isDraft: z.boolean().meta({ description: "Whether it's a discussion that hasn't been published." }),
     isDeleted: z.boolean().meta({ description: "Whether only other people's replies are left of it." }),
   })
   .meta({ id: "Thread" });

@@ -26,6 +26,7 @@ import { startDiscussion } from "./discussions/start-discussion.ts";
 import { updateForumSettings } from "./discussions/update-forum-settings.ts";
 import { voteForPost } from "./discussions/vote-for-post.ts";
 import { voteInPoll } from "./discussions/vote-in-poll.ts";
+import { followWorkTitle, gradedDiscussions } from "./discussions/work-title.ts";
 import { editThread } from "./edit-thread.ts";
 import { followUpThread } from "./follow-up-thread.ts";
 import { getThread } from "./get-thread.ts";
@@ -107,6 +108,7 @@ export const forumSlice = {
   ],
   migrations,
   schedules: [dropUnsent],
+  subscribers: [followWorkTitle],
   withinSections: [
     {
       reason: "The forum is for the whole course.",
@@ -153,6 +155,7 @@ export const forumSlice = {
   person: forumPerson,
   contributes: [
     discussionPrompts,
+    gradedDiscussions,
     staffReplies,
     discussionFiles,
     discussionsOfWork,

@@ -194,7 +194,7 @@ export const forumTables = declareTables({
   forum_ballots: table({
     columns: {
       ...markColumns,
-      /** The positions of the chosen options as In order. */
+      /** The positions of the chosen options, in order. */
       choices: json(z.array(z.number())),
     },
     key: ["id"],

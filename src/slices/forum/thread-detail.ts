@@ -41,7 +41,9 @@ export async function threadDetailOf(
   const person = (personId: string) => ({ personId, name: nameOf(personId) });
   return {
     thread,
-    attachments: (await threadFiles.list(db, { thread_id: row.id, reply_id: null })).map(attachmentOf),
+    attachments: (await threadFiles.list(db, { thread_id: row.id, reply_id: null })).map((file) =>
+      attachmentOf(file, thread.asker !== null),
+    ),
     replies: replies.slice(0, shown.length).sort((one, other) => (one.replyId < other.replyId ? -1 : 1)),
     endorsedElsewhere: replies.slice(shown.length),
     page,

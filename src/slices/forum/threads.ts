@@ -3,6 +3,7 @@ import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import { ownIdOf, seesPrivateRows } from "#kernel/access/view.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
+import { activitiesByIds } from "#slices/activities/api.ts";
 import { loadAccessByCourse, teaches } from "#slices/courses/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { isDeleted } from "./deleting/deleted-threads.ts";
@@ -46,7 +47,7 @@ function isAskerKnown(row: ThreadsTable, viewer: Viewer): boolean {
   return !row.anonymous || row.asker_id === viewer.personId || viewer.teaches(row.course_id);
 }
 
-/** The questions for the API as the viewer sees them, with all names in one thread. */
+/** The questions for the API as the viewer sees them, with all names loaded in one query. */
 export async function threadsOf(db: Db, rows: readonly ThreadsTable[], viewer: Viewer): Promise<Thread[]> {
   if (rows.length === 0) return [];
   const people = await peopleByIds(
@@ -66,6 +67,12 @@ export async function threadsOf(db: Db, rows: readonly ThreadsTable[], viewer: V
   const targets = await targetsOf(db, rows);
   const discussions = rows.filter(({ kind }) => kind === "discussion");
   const votesFor = await loadVotes(db, discussions, viewer.marksOf);
+  const workIds = discussions.flatMap((row) => (viewer.teaches(row.course_id) && row.assignment_id) || []);
+  const drafts =
+    workIds.length === 0 ? [] : (await activitiesByIds(db, workIds)).filter((work) => !work.published);
+  const isDraft = (row: ThreadsTable) =>
+    (row.visibility_before_hiding ?? row.visibility) === "staff" ||
+    drafts.some(({ id }) => id === row.assignment_id);
   return rows.map((row) => {
     const target = row.merged_into === null ? undefined : targets.get(row.merged_into);
     return {
@@ -100,6 +107,7 @@ export async function threadsOf(db: Db, rows: readonly ThreadsTable[], viewer: V
       hasPoll: row.poll !== null,
       isHidden: row.visibility_before_hiding !== null,
       ...votesFor(row.id),
+      isDraft: row.kind === "discussion" && isDraft(row),
       isDeleted: isDeleted(row),
     };
   });

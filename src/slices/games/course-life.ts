@@ -32,12 +32,12 @@ const games = activityPartFor<GamesTables>()({
       number: reset(0),
       phase_started_at: reset(0),
       locked: reset(false),
-      // No one here has agreed that it may reveal the questions of graded work.
+      // No one in the importing course has agreed that the game may reveal the questions of graded work.
       confirmed_work: reset<string[]>([]),
     }).extend({ published: reset(false), ended_at: reset(null) }),
     // It repeats the questions that a class has missed.
     isExported: ({ practice_of }) => practice_of === null,
-    async adapt({ tx, courseId }, row) {
+    async adapt({ tx, courseId, note }, row) {
       const items = await currentItems(tx, courseId, itemIdsIn(row.questions));
       const questions = row.questions.map((question) => {
         if (!isItem(question)) return question;
@@ -49,6 +49,7 @@ const games = activityPartFor<GamesTables>()({
           );
         return { ...question, version: item.version, imageIds: imageIdsIn(item.content) };
       });
+      note("It arrives unplayed. Students see it once you start it.");
       return { ...row, questions, pace: row.settings.pace };
     },
   },
@@ -64,7 +65,7 @@ const games = activityPartFor<GamesTables>()({
       question_count: questions.length,
       scored_count,
       points_max_hundredths: 100 * scored_count,
-      // No one has agreed that it may reveal what became graded work since then.
+      // Keep the original's creation time, which dates the confirmation. No one has agreed to reveal work that became graded after that.
       created_at: original.created_at,
     };
   },

@@ -14,7 +14,10 @@ const erasePlayer = rowErasureFor<GamesTables>()(async ({ tx, count }, [id = ""]
   return false;
 });
 
-/** By what counts in the gradebook. With the same number of correct answers, finished homework wins. */
+/**
+ * Whether `one` did better than `other`, by what counts in the gradebook. With the same number of correct answers, finished
+ * homework wins.
+ */
 async function didBetter(
   db: Kysely<GamesTables>,
   one: GamePlayersTable,

@@ -13,7 +13,7 @@ import type { GradesTables } from "./tables.ts";
 import { courseLife, coursePart, gradesTables } from "./tables.ts";
 import { problemOfLetters } from "./update-grading-scheme.ts";
 
-/** Another scheme would change the totals of what the course has. */
+/** Refuses to import a grading scheme into a course that has graded work, because that would change its totals. */
 async function requireEmptyGradebook({ tx, courseId }: ArrivalStep<GradesTables>): Promise<void> {
   if ((await activitiesIn(tx, [courseId])).some(({ graded }) => graded))
     throw new Refusal(

@@ -6,6 +6,7 @@ import type { ColumnQuestion, GradeStanding, TotalsQuestion, WorkRecord } from "
 import { gradebookFacts } from "#contributions/gradebook.ts";
 import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import { countedPoints } from "#shared/grade-totals/cell-states.ts";
 import { activityGradeChanged } from "#slices/activities/api.ts";
 import { cellChanged, columnUpdated } from "./events.ts";
 import { loadAfterCurve, loadBook, loadLines } from "./gradebook.ts";
@@ -53,7 +54,8 @@ async function totalsOfStudents(
         const { columnId, pointsMax } = column;
         const key = gradeKey(columnId, studentId);
         const grade = standingIn(columnId);
-        const percent = cell.points === null || pointsMax === 0 ? null : (100 * cell.points) / pointsMax;
+        const points = countedPoints(cell);
+        const percent = points === null || pointsMax === 0 ? null : (100 * points) / pointsMax;
         const gradedAt = cell.isOverride || column.work === null ? enteredAt.get(key) : grade.gradedAt;
         return [
           {

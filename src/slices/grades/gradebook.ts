@@ -15,6 +15,7 @@ import type { Activity, Standing, StandingsQuestion } from "#slices/activities/a
 import {
   activitiesIn,
   extraLateDaysIn,
+  isAttendance,
   isDue,
   loadStandings,
   pathsOf,
@@ -78,7 +79,7 @@ async function loadCurves(db: Db, courseId: string) {
   return new Map(rows.map((row) => [row.column_id, row]));
 }
 
-/** For lists of work, which show grades without loading a gradebook. */
+/** Returns a function that applies a column's curve to points. For lists of work, which show grades without loading a gradebook. */
 export async function loadAfterCurve(database: Database, courseId: string): Promise<AfterCurve> {
   const curves = await loadCurves(tablesOf<GradesTables>(database), courseId);
   return ({ id, points_max_hundredths: max }, points) =>
@@ -103,7 +104,7 @@ export interface Line {
   readonly cells: readonly GradeCell[];
   readonly total: GradeTotal;
   readonly lateDaysLeft: number | null;
-  /** How many they have for the term, with any extra ones. */
+  /** How many late days the student has for the term, including any extra ones. */
   readonly lateDaysInAll: number | null;
   /** The student's standing in a column. */
   standingIn(columnId: string): Standing;
@@ -131,6 +132,9 @@ export async function loadLines(
   const hiddenIds = new Set(
     book.columns.flatMap(({ posted, columnId }) => (isStaff || posted ? [] : columnId)),
   );
+  const attendanceIds = new Set(
+    book.activities.flatMap(({ id, declared }) => (isAttendance(declared) ? id : [])),
+  );
   const calculate = calculator(book);
   return new Map(
     question.studentIds.map((studentId) => {
@@ -148,7 +152,8 @@ export async function loadLines(
           requireColumn(book, id).replaces?.activityIds.includes(column.columnId);
         if (own.makeUpId !== undefined && hiddenIds.has(own.makeUpId) && isOriginal(own.makeUpId))
           return { ...cellOf(column, own, isStaff), hasHiddenMakeUp: true };
-        if (own.hundredths !== null || own.isAssigned) return cellOf(column, own, isStaff);
+        if (own.hundredths !== null || own.isAssigned)
+          return cellOf(column, own, isStaff, { canBeOwed: !attendanceIds.has(column.columnId) });
         return isStaff ? { ...cellOf(column, own, isStaff), isUnassigned: true } : [];
       });
       const override = overrides.get(studentId);
@@ -165,7 +170,12 @@ export async function loadLines(
   );
 }
 
-function cellOf({ columnId, assignmentId }: GradeColumn, own: Standing, isStaff: boolean): BareCell {
+function cellOf(
+  { columnId, assignmentId }: GradeColumn,
+  own: Standing,
+  isStaff: boolean,
+  { canBeOwed = true } = {},
+): BareCell {
   const isOpen = own.hundredths === null && !own.isExcused;
   // Students can't tell work that isn't graded from a grade that isn't released.
   const isToGrade = isStaff
@@ -185,7 +195,7 @@ function cellOf({ columnId, assignmentId }: GradeColumn, own: Standing, isStaff:
     ...(own.isZeroForMissing && { isZeroForMissing: true }),
     ...(isStaff && own.hasNoPaper && { hasNoPaper: true }),
     ...(own.isLate && { isLate: true }),
-    ...(isOpen && !own.isSubmitted && isExpected && !own.isOptional && { isOwed: true }),
+    ...(canBeOwed && isOpen && !own.isSubmitted && isExpected && !own.isOptional && { isOwed: true }),
     ...(own.isOptional && { isOptional: true }),
     ...(own.lateDays?.spent && { lateDays: own.lateDays.spent }),
     ...(own.earlierHundredthsMax !== null && { earlierPointsMax: own.earlierHundredthsMax / 100 }),

@@ -24,7 +24,10 @@ const GradeCellChange = z
   })
   .meta({ id: "GradeCellChange" });
 
-/** While the work hides names, it only has what was entered in the gradebook. `changedBy` is empty for what Lyceum did. */
+/**
+ * While the work hides names, the list only has changes that were entered in the gradebook. `changedBy` is empty for automatic
+ * changes.
+ */
 export const listGradeChanges = operation({
   name: "grades.listGradeChanges",
   summary: "Lists the changes to a gradebook cell and who made them, latest first.",

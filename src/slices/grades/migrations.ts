@@ -168,7 +168,7 @@ export const migrations = [
           in_total = activities.in_total * saved.counts
         from grade_columns as saved where saved.id = activities.id`,
     },
-    // Such work had no weight. It stays that way until an instructor accepts the corrections.
+    // In weighted courses, work without a category had no weight. It stays that way until an instructor accepts the corrections.
     {
       moveRows: `update activities set skips_default_category = 1
         where graded = 1 and course_id in (select course_id from grading_schemes where method = 'weighted')
@@ -252,7 +252,7 @@ export const migrations = [
         where skips_default_category = 1 and (category_id in (select id from grade_categories)
           or course_id not in (select course_id from grading_schemes where method = 'weighted'))`,
     },
-    // A migration has no random numbers, so the category's id is the course's as another version of UUID.
+    // A migration can't generate random ids, so the category's id is the course's id with its UUID version digit changed to 8.
     {
       moveRows: `update activities set category_id = substr(course_id, 1, 14) || '8' || substr(course_id, 16)
         where skips_default_category = 1`,

@@ -37,7 +37,7 @@ function unusedTitle(wanted: string, categories: readonly { readonly title: stri
   return title;
 }
 
-/** Turning weights on would change the totals of what the course already has. */
+/** Whether an import may turn weights on. In a gradebook that is already in use, that would change the existing totals. */
 const canStartWeights = ({ columns, scheme }: Book) =>
   columns.length === 0 && scheme.categories.every(({ weight }) => weight === 0);
 

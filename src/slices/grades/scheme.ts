@@ -69,7 +69,7 @@ export function categoryIn(
   return (activity) => {
     const originalId = originalIdOf(replacements.get(activity.id));
     const original = originalId === undefined ? undefined : activities.find(({ id }) => id === originalId);
-    const category = byId.get((original ?? activity).category_id ?? "") ?? lookUp(byId, defaultCategoryId);
+    const category = lookUp(byId, (original ?? activity).category_id) ?? lookUp(byId, defaultCategoryId);
     return {
       categoryId: category?.categoryId ?? null,
       isWeightless: method === "weighted" && !category?.weight,

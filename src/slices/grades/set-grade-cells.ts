@@ -65,7 +65,7 @@ export const setGradeCells = operation({
       const after = {
         hundredths: request.points === null ? null : Math.round(request.points * 100),
         excused: request.excused,
-        // A 0 that stays can't become one that goes away, because the history wouldn't show that.
+        // A permanent 0 can't become a temporary 0 for missing work, because the history wouldn't show that change.
         is_for_missing:
           request.isForMissing && request.points === 0 && (before?.hundredths !== 0 || before.is_for_missing),
       } as const;

@@ -30,7 +30,7 @@ export const gradesTables = declareTables({
       shows_total: flag,
       /** With weights, where work without a category counts. If it's null or has no weight, the first with one does. */
       default_category_id: text.orNull,
-      /** What each student has for the term, and the most for one assignment. */
+      /** The late days that each student has for the term, and (`late_days_each`) the most that they can use on one assignment. */
       late_days: integer.withDefault(0),
       late_days_each: integer.orNull,
       /** Null if absences don't lower the total. */
@@ -51,7 +51,7 @@ export const gradesTables = declareTables({
       title: text,
       weight: integer,
       drop_lowest: integer,
-      /** From the best grade down. Null if its points are added up. */
+      /** Weights for the category's grades by rank, from the best grade down. Null if its points are simply added up. */
       rank_weights: json(z.array(z.number())).orNull,
       position: integer,
     },

@@ -115,7 +115,7 @@ export const updateGradingScheme = operation({
   },
 });
 
-/** It's stored, so that putting the categories in another order moves no work. */
+/** Decides the default category. The choice is stored, so that reordering the categories doesn't move any work to another one. */
 function defaultOf(
   {
     categories,

@@ -20,12 +20,12 @@ interface Adjustment {
 
 const attemptOf = ({ work_id, attempt }: Score) => `${work_id} ${attempt}`;
 
-/** Returns a function that gives that for a grader's score. `scores` has all scores of its submission. */
+/** Returns a function that gives the `Adjustment` of a grader's score. `scores` must have all scores of that score's submission. */
 export async function loadAdjustments(database: Database, activity: ActivityRow, scores: readonly Score[]) {
   const rubrics = scores.some((each) => each.rubric_version !== null)
     ? await selectRubrics(database).where("activity_id", "=", activity.id).execute()
     : [];
-  // 0.4 scaled the scores first, and left the maximum to its job.
+  // Version 0.4 scaled the scores first and updated the activity's maximum later in a job, so the maximum can be out of date.
   const isMaximumBehind = rubrics.some(
     (each) => each.state === "applying" && each.points_max_hundredths !== activity.points_max_hundredths,
   );
@@ -67,7 +67,7 @@ function pointsByLevels(score: Score, rubric: RubricRow, tests: number) {
     (sum, { points, isBetweenLevels }) => sum + toHundredths(points) * (isBetweenLevels ? 1 : factor),
     addsToTests(rubric) ? tests : 0,
   );
-  // The score and each of those can be off by half a hundredth, before scaling and after it.
+  // The score and each value between levels can be off by half a hundredth from rounding, both before and after scaling.
   const roundings = factor === 1 ? 0 : 1 + levels.filter((level) => level.isBetweenLevels).length;
   return {
     hundredths: Math.round(exact),
@@ -75,7 +75,7 @@ function pointsByLevels(score: Score, rubric: RubricRow, tests: number) {
   };
 }
 
-/** In a tie it's the highest, because members more often get less than their group than more. */
+/** The most common value. In a tie, the highest wins, because members more often get less than their group than more. */
 function mostCommon(values: readonly number[]): number | undefined {
   const countOf = (value: number) => values.filter((each) => each === value).length;
   return values.toSorted((one, other) => countOf(other) - countOf(one) || other - one)[0];

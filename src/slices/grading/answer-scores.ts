@@ -37,7 +37,7 @@ export async function saveAnswerScore(
   score: AnswerScore | null,
   change: AnswerChange,
 ): Promise<void> {
-  // Not by the key, which has another student while two accounts are being merged.
+  // Delete by work and part instead of by the full key, whose student id can differ while two accounts are being merged.
   await deleteFrom(step.tx, "scores", place.work_id, place.part_id);
   const onlyForSubmissions = {
     replaces_tests: false,

@@ -12,7 +12,7 @@ import type { GradingTables } from "./tables.ts";
 const portions = {
   /** An essay takes a while to read. */
   one: { count: 1, lastsMs: 30 * minuteMs },
-  /** Scanned answers go quickly, so two load behind the one on the screen. */
+  /** Scanned answers are graded quickly, so the next two are preloaded while one is on the screen. */
   several: { count: 3, lastsMs: 5 * minuteMs },
 } as const;
 

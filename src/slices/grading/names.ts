@@ -88,7 +88,7 @@ export function hiddenNames(key: string): NameView {
 
 const sealedVersionMin = 2 ** 52;
 
-/** The same for the same version, and a whole number that JSON can carry. */
+/** Disguises a version with a keyed hash. The same version always gives the same result, an integer small enough for JSON. */
 function sealedVersion(key: string, version: string): number {
   const bytes = createHmac("sha256", Buffer.from(key, "hex")).update(`version ${version}`).digest();
   return sealedVersionMin + bytes.readUIntBE(0, 6);

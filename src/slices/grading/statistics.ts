@@ -10,7 +10,7 @@ import { averagesOf, binsOf } from "#shared/grade-totals/statistics.ts";
 
 /** With fewer students, correlations are mostly chance. */
 export const studentsMin = 10;
-/** With fewer, they're only a hint. */
+/** With fewer students than this, correlations are only a hint. */
 export const studentsEnough = 30;
 
 const varies = (values: number[]) => values.length >= studentsMin && sampleVariance(values) > 1e-12;

@@ -23,7 +23,7 @@ export const gradingTables = declareTables({
       course_id: text,
       /** With `comment`, a grader has left the points to the answer key, and `hundredths` means nothing. */
       source: text.as<"grader" | "tests" | "comment">(),
-      /** Less its deductions, so it can be negative. `startOf` gives the points before them. */
+      /** The points after deductions, so it can be negative. `startOf` gives the points before them. */
       hundredths: integer,
       /** What the work was worth when these points were given or scaled. */
       hundredths_max: integer,
@@ -91,7 +91,7 @@ export const gradingTables = declareTables({
       version: integer.orNull,
       /** Before any late deduction. Null if an answer's points were removed, or left to the key. */
       hundredths: integer.orNull,
-      /** What a submission had before. */
+      /** The points that a submission had before this change. */
       from_hundredths: integer.orNull,
       /** Only entries from before 0.5 have a late deduction. Their `from_hundredths` is after it too. */
       late_percent: integer.withDefault(0),
@@ -184,7 +184,7 @@ export const gradingTables = declareTables({
       activity_id: text,
       /** The question. Empty if the activity is graded as a whole. */
       part_id: text,
-      /** From 0. It decides the key, so it never changes. */
+      /** From 0. It decides the deduction's keyboard shortcut, so it never changes. */
       position: integer,
       title: text,
       hundredths: integer,
@@ -240,7 +240,7 @@ export const gradingTables = declareTables({
       theirs: ["student_id"],
       authored: ["answered_by", "updated_by"],
       shown: "Regrade requests",
-      // The grade may be hidden again by the time of the export.
+      // The points are left out of a person's export, because the grade may be hidden again by then.
       leaveOut: ["points_hundredths", "answered_by", "updated_by"],
       inView: true,
     },

@@ -16,7 +16,7 @@ export type KnownAs = z.output<typeof KnownAs>;
 export const Credential = z.object({
   /** `password`, `address`, or the id of a passkey or of an external identity. */
   id: z.string(),
-  /** Differs as soon as someone else could hold it. */
+  /** Changes whenever the credential changes in a way that could put it in someone else's hands. */
   version: z.string(),
   /** The key that last signed for an external identity. It stays trusted if the settings change. */
   key: z.string().exactOptional(),

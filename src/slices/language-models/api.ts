@@ -16,4 +16,4 @@ export { modelTrial, runTrial } from "./trials/trial.ts";
 /** A stream that calls `modelsFor` lists these in its `commands`. */
 export const modelCommands = [beginCall, settleCall] as const;
 
-export { jobOffer, modelOffer } from "./calls/model-offer.ts";
+export { defaultModelOf, jobOffer, modelOffer } from "./calls/model-offer.ts";

@@ -59,7 +59,7 @@ export const languageModelsSlice = {
     removeAdapter,
     reportDownload,
   ],
-  staysOpen: [{ reason: "Consent to hosted models, which applies to all courses." }],
+  staysOpen: [{ reason: "Consent to AI services outside the school, which applies to all courses." }],
   migrations,
   withinSections: [
     { reason: "Their own consent." },

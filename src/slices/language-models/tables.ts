@@ -100,7 +100,8 @@ export const languageModelsTables = declareTables({
     person: {
       theirs: ["person_id"],
       shown: { never: "Admins can export a person's data, and must not learn who sent which request." },
-      // No account can read its own, and admins would notice which ones disappear.
+      // These rows move in a merge. No account can read its own requests, and if they were deleted, admins would notice which
+      // ones disappear.
       whenMerged: "moved",
       isPrivate: true,
     },
@@ -113,7 +114,7 @@ export const languageModelsTables = declareTables({
       model: text,
       /** New for each run. */
       id: text,
-      /** For the model in the node's settings, which can change and keep its name. Otherwise empty. */
+      /** Identifies the model in the node's settings, which can be replaced by another with the same name. Empty for other models. */
       fingerprint: text,
       /** `paused`: the model didn't answer, and the test continues later. */
       state: text.as<TestState>(),

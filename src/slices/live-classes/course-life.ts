@@ -74,7 +74,7 @@ const scheduledClasses = part({
           id: newIdOf(row.id),
           course_id: courseId,
           description: relinked(row.description),
-          // Last term's students still have this link.
+          // The meeting link isn't copied, because last term's students still have it.
           meeting_url: "",
           starts_at: shift(row.starts_at),
           ends_at: shift(row.ends_at),
@@ -161,7 +161,7 @@ export const liveClassesLife = courseLifeFor<LiveClassesTables>()({
     const row = await selectClasses(tx).where("course_id", "=", courseId).limit(1).executeTakeFirst();
     if (row === undefined) return false;
     if (row.live_since !== null) {
-      // First, so that the room can't add rows afterward.
+      // Stop the class first, so that its room can't add rows afterward.
       await tx.updateTable("live_classes").set({ live_since: null }).where("id", "=", row.id).execute();
       await classRoom.reload(tx, row.id);
     }

@@ -1,4 +1,5 @@
 /** Live classes for tests, created through the operations, and a media server that lives in memory. */
+import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { hourMs } from "#base/time-units.ts";
 import {
@@ -27,7 +28,7 @@ export async function buildClass(
       ...input,
     },
   );
-  return items[0]?.classId ?? "";
+  return present(items[0], "a class was created").classId;
 }
 
 /** Like LiveKit, it accepts a token again after its holder was disconnected. `npm run prove -- class` uses the real one. */

@@ -38,7 +38,7 @@ const eraseVote = erasure(async ({ tx, count }, [classId = "", subjectId = "", p
   return false;
 });
 
-/** The vote still counts, or the change in the totals would reveal it. */
+/** Detaches a vote from its voter instead of deleting it, because the change in the totals would reveal how they voted. */
 const disownVote = erasure(async ({ tx, newId }, [class_id = "", subject_id = "", person_id = ""]) => {
   await tx
     .updateTable("live_class_votes")

@@ -51,7 +51,10 @@ export const followsClass: Policy<{ readonly classId: string }, FoundRow<ClassRo
 /** Instructors and teaching assistants. */
 export const hostsClass = classRows.policy("teaches the course of the class", onlyStaff);
 
-/** Hosts can clear its marks, so its rows don't always show that a class has taken place. */
+/**
+ * Only instructors and admins can delete a class that has ended. We go by `ended_at`, because hosts can clear the marks that show
+ * it took place.
+ */
 export const mayDeleteClass = classRows.policy(
   "teaches the course of the class, and manages it once the class is over",
   (found) => (found.row.ended_at === null ? onlyStaff : onlyManagers)(found),

@@ -108,9 +108,9 @@ export const liveClassesSlice = {
       reason: "Joining a class that some of their students have.",
       only: [getClass, downloadSlides, getBoard, joinMedia, muteStudents, getClassResults, classRoom],
       async students(_found, { database, input }: Question<{ classId?: string; id?: string }>) {
-        const [row] = await classesByIds(tablesOf<LiveClassesTables>(database), [
-          input.classId ?? input.id ?? "",
-        ]);
+        const classId = input.classId ?? input.id;
+        if (classId === undefined) return [];
+        const [row] = await classesByIds(tablesOf<LiveClassesTables>(database), [classId]);
         return row === undefined ? [] : [...(await assignedStudents(database, row.course_id, row.id))];
       },
     },

@@ -233,7 +233,8 @@ export const migrations = [
     },
     { createIndex: "lti_link_completions_by_course", on: "lti_link_completions", columns: ["course_id"] },
     { createIndex: "lti_link_completions_by_person", on: "lti_link_completions", columns: ["person_id"] },
-    // In 0.3 only the modules knew who had done a link. The migration of materials has moved that.
+    // In version 0.3, only the modules recorded who had completed a link. The materials slice's migration has moved that to
+    // `activity_facts`.
     {
       moveRows: `insert into lti_link_completions (link_id, person_id, course_id)
         select link.id, facts.owner_id, link.course_id

@@ -108,7 +108,7 @@ export const ltiSlice = {
     selectionEndpoint,
   ],
   staysOpen: [
-    { reason: "Arriving from another LMS, which may link to the exam." },
+    { reason: "Following a link to the exam from another learning platform." },
     { reason: "The list of tools, which only has titles.", only: [listToolLinks] },
   ],
   migrations,
@@ -118,7 +118,7 @@ export const ltiSlice = {
   ],
   openInExamRoom: [
     {
-      reason: "Arriving from another LMS, which may link to the exam.",
+      reason: "Following a link to the exam from another learning platform.",
       only: [completeLaunch, getArrival],
       alsoFor: "other_sign_ins",
     },

@@ -15,7 +15,7 @@ export const ltiTables = declareTables({
     columns: {
       id: text,
       public_key: json(PublicKey),
-      /** The same, sealed with the master key. */
+      /** The private half of the key, sealed with the master key. */
       private_key: text,
       created_at: integer,
     },

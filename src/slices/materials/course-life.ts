@@ -69,7 +69,7 @@ const materialRows = part({
     for (const { page_text, isHidden, ...row } of rows) {
       const id = newIdOf(row.id);
       const moduleId = newIdIfCopied(row.module_id);
-      // It was hidden with its module, so it must not appear without it.
+      // A material that was hidden with its module becomes a draft if that module isn't copied, so that it doesn't appear.
       const becomesDraft =
         (isHidden && moduleId === null) || hasOldDate(shift(row.publish_at), shift(row.available_from), now);
       const published = !becomesDraft && row.published;

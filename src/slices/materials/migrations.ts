@@ -234,7 +234,8 @@ export const migrations = [
     },
   ]),
   migration("materials/0002-move-submitted-work", [
-    // It keeps modules open until each kind has recorded its facts.
+    // Copies past submissions into `activity_facts`, so that modules stay unlocked until each kind of activity has recorded its
+    // own facts.
     {
       moveRows: `insert into activity_facts (activity_id, owner_id, course_id, is_waiting, is_started, is_in_progress,
           is_submitted, to_grade)
@@ -268,7 +269,8 @@ export const migrations = [
   migration("materials/0005-quotes-students", [
     { addColumn: "quotes_students", to: "materials", as: "flag not null default 0" },
     {
-      // The notes of live classes so far, also in copied courses: by their title, or by what only they write.
+      // Flags the existing notes of live classes, also in copied courses. They're recognized by their title, or by text that only
+      // such notes contain.
       moveRows: `update materials set quotes_students = 1 where kind = 'page' and (title like 'Notes: %' or id in
         (select material_id from material_page_texts
           where text like '%answered)*%' or text like '%## Chat\n%' or text like '%[The whiteboard of the class]%'))`,
@@ -276,7 +278,8 @@ export const migrations = [
   ]),
   migration("materials/0006-removed-prerequisites", [
     {
-      // Until now, these locked nothing, and students must not lose what they can open.
+      // Until now, removed materials locked nothing as prerequisites. Delete those rules, so that students don't lose access to
+      // what they can open.
       moveRows: `delete from material_prerequisites
         where required_id in (select id from materials where removed_at is not null)`,
     },

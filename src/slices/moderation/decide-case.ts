@@ -37,7 +37,8 @@ export const decideCase = operation({
       const found = await findContent(tx, slices, { courseId, kind: row.kind, contentId: row.content_id });
       await found?.source.setHidden(context, { courseId, id: row.content_id }, isHidden);
     }
-    // Admins read the audit trail, and the id of a case says when it was opened, which points to the post.
+    // Admins must not learn who is in distress. They read the audit trail, and a case's id contains the time when it
+    // was opened, from which they could identify the post.
     if (row.concern === "distress") context.skipAudit();
     const { version } = await updateCase(tx, row, {
       state: input.state,

@@ -99,7 +99,7 @@ export const moderationNotifications = [
   notification({
     kind: "support_requested",
     about: caseSubject,
-    // Its time would point to the post.
+    // The time of this notification would reveal which post it's about.
     isPrivate: true,
     showsWhileLocked: true,
     reachesNonMembers: true,

@@ -3,7 +3,7 @@
 import { personLifeFor, personSectionFor, rowErasureFor } from "#kernel/declare/person-life.ts";
 import { caseTexts, type ModerationTables } from "./tables.ts";
 
-/** Leaves out what was only reported. A direct message has one reader, so its case would say who reported it. */
+/** The export leaves out posts that were only reported. A direct message has one reader, so its case would reveal who reported it. */
 const moderatedPosts = personSectionFor<ModerationTables>()({
   name: "cases",
   title: "Posts that were flagged or hidden",
@@ -21,7 +21,7 @@ const moderatedPosts = personSectionFor<ModerationTables>()({
   },
 });
 
-/** The notes of its reports are about the author too. */
+/** Erases a case together with its reports, because their notes are about the post's author too. */
 const eraseCase = rowErasureFor<ModerationTables>()(async ({ tx, count }, [id = ""], personId) => {
   const row = await tx
     .selectFrom("moderation_cases")
@@ -44,7 +44,10 @@ const eraseCase = rowErasureFor<ModerationTables>()(async ({ tx, count }, [id = 
   return false;
 });
 
-/** Moderators keep the case. Without its flag, distress isn't exported. Admins can see the other concerns anyway. */
+/**
+ * Keeps a case for moderators, but clears the flagged text of a distress case, so that the person's export leaves it out. Admins
+ * can see the other concerns anyway.
+ */
 const disownCase = rowErasureFor<ModerationTables>()(async ({ tx }, [id = ""]) => {
   await tx
     .updateTable("moderation_cases")
@@ -55,7 +58,7 @@ const disownCase = rowErasureFor<ModerationTables>()(async ({ tx }, [id = ""]) =
   return false;
 });
 
-/** Both are private, because they can say that someone was in distress. */
+/** Cases and reports are both private, because they can say that someone was in distress. */
 export const moderationPerson = personLifeFor<ModerationTables>()({
   sections: [moderatedPosts],
   erase: { moderation_cases: eraseCase },

@@ -25,7 +25,10 @@ export interface CaseAccess {
   readonly filter: (row: ExpressionBuilder<ModerationTables, "moderation_cases">) => Expression<SqlBool>;
 }
 
-/** A peer review involves two students, who are often in different sections. */
+/**
+ * Whether someone moderates this kind of content. Assistants who are limited to their sections don't moderate coursework, because
+ * a peer review often involves students of different sections.
+ */
 export const moderatesKind = (access: CourseAccess, { isCoursework }: ModeratedContent) =>
   !(isCoursework && isLimited(access));
 

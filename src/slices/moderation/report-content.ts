@@ -41,7 +41,7 @@ export const reportContent = operation({
     const found = await findContent(context.tx, slices, input);
     const seen = await found?.source.seenBy({ database: context.tx, actor, now }, courseId, [contentId]);
     if (found === null || !seen?.has(contentId)) {
-      // A friend could signal answers into an exam by deleting a post.
+      // During an exam, don't reveal that the post is gone. Otherwise a friend could signal answers by deleting posts.
       if (await examLockOf({ database: context.tx, actor, now, origin: context.origin, slices })) return {};
       throw refusalOfDecision(denyNotFound("post"));
     }

@@ -22,7 +22,10 @@ export const moderationTables = declareTables({
       body: text,
       /** The passage that the classifier flagged. Null if it didn't. */
       flagged_text: text.orNull,
-      /** Whether a decision teaches the classifier. Hidden spam says nothing about abuse. */
+      /**
+       * Whether the decision on this case trains the classifier. A report of spam doesn't set this, because hiding
+       * spam doesn't mean that its text is abusive.
+       */
       is_example: flag,
       opened_at: integer,
       decided_by: text.orNull,
@@ -34,7 +37,7 @@ export const moderationTables = declareTables({
     indexes: { moderation_cases_by_state: ["course_id", "concern", "state", "id"] },
     distributedBy: "course_id",
     personal: ["author_id", "body", "flagged_text", "decided_by"],
-    // They can be copies of direct messages.
+    // These texts can be copies of direct messages.
     encrypted: ["body", "flagged_text"],
     person: { theirs: ["author_id"], authored: ["decided_by"], shown: { by: "cases" }, isPrivate: true },
   }),

@@ -12,7 +12,10 @@ export interface Budget {
   readonly lastPushAt: number | null;
 }
 
-/** What is left after the last 24 hours. Chat and other minor news can never use all of it. */
+/**
+ * How many pushes and emails the person can still get, given the last 24 hours. Chat and other minor news can never use up the
+ * whole budget.
+ */
 export async function budgetOf(
   db: Kysely<NotificationsTables>,
   personId: string,

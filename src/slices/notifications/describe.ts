@@ -43,7 +43,7 @@ export async function describe(
   const rows = stored.map((row) => ({ ...row, declared: kindNamed(slices, row.kind) }));
   const { own, seen } = await subjectsSeen({ ...viewing, slices }, rows);
   const courses = await courseNames(database, [...new Set(own.map((row) => row.course_id))]);
-  // Otherwise a classmate could pass answers into an exam in a title.
+  // Titles are hidden during closed-book work. Otherwise a classmate could use a title to pass answers into an exam.
   const pausable = own.filter(({ id, declared }) => !(declared.about.keepsTitle ?? seen.get(id)?.keepsTitle));
   const closed = await closedAmong(
     { ...viewing, slices },

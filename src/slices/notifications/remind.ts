@@ -76,7 +76,7 @@ export const remindStudents = job({
       );
       if (page.personIds.length === 0) break;
       for (const { kind, when } of remindersOf(services.slices)) {
-        // Just before the date, however late the job runs.
+        // Look at the work as of just before the due date, however late the job runs.
         const looking = (database: Database) => ({ database, slices: services.slices, now: dueAt - 1 });
         const owing = await read((db) => when.owing(looking(db), { id, courseId, dueAt }, page.personIds));
         const news = newsOf(kind, { courseId, id, oncePer: dueAt });

@@ -92,7 +92,7 @@ async function contentOf(
   if (mail === undefined || mail.ended_at !== null) return null;
   const person = await personById(db, mail.person_id);
   if (person === null || !person.active) return null;
-  // An address that an admin chose gets no more than a locked session.
+  // If the address isn't trusted, such as one that an admin entered, the email only has what a locked session could see.
   const lock = !(await hasTrustedAddress(db, person.id)) && ({ isLocked: true } as const);
   const reader = { ...readerOf(person), ...lock };
   const rows = await (await selectNotifications(db, slices, { personId: person.id, actor: reader }))

@@ -60,7 +60,7 @@ async function trimSome({ tx, now }: Step<NotificationsTables>): Promise<boolean
   return [notifications, mails].some(({ numDeletedRows }) => Number(numDeletedRows) === chunkMax);
 }
 
-/** They only count toward the budget of one day. */
+/** Deletes old records of pushes. They're only needed for one day's budget. */
 async function trimPushes({ tx, now }: Step<NotificationsTables>): Promise<boolean> {
   const { numDeletedRows } = await tx
     .deleteFrom("notification_pushes")

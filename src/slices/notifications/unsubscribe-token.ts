@@ -4,7 +4,7 @@ import { dayMs } from "#base/time-units.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
 
 const purpose = "notifications.unsubscribe";
-/** People find old emails. */
+/** The link is valid for a year, because people also unsubscribe from old emails. */
 const validMs = 365 * dayMs;
 
 const Claims = z.strictObject({ personId: z.string(), kinds: z.array(z.string()) });

@@ -26,7 +26,7 @@ export const observersSlice = {
     getObservers,
     listObserved,
   ],
-  staysOpen: [{ reason: "Choosing their observers, which belongs to the account." }],
+  staysOpen: [{ reason: "Choosing who can follow their progress." }],
   migrations,
   withinSections: [{ reason: "Their own family." }],
   tables: observersTables,

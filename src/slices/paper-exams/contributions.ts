@@ -46,7 +46,7 @@ const evidenceFor = (about: Subject) =>
     about,
     async ofStudents(database, { courseIds, studentIds }) {
       const exams = new Map(
-        // Staff see skills by name.
+        // Leave out work that hides names, because staff see skills by student name.
         (await activitiesIn(database, courseIds, about.kind))
           .filter((row) => !row.hides_names)
           .map((row) => [row.id, row]),
@@ -58,6 +58,7 @@ const evidenceFor = (about: Subject) =>
         .selectAll()
         .where("student_id", "in", studentIds)
         .where("exam_id", "in", [...exams.keys()])
+        .$narrowType<{ student_id: string }>()
         .execute();
       const papers = new Map(
         rows
@@ -81,7 +82,7 @@ const evidenceFor = (about: Subject) =>
         const shownFrom = returned_at ?? Infinity;
         return {
           courseId,
-          studentId: student_id ?? "",
+          studentId: student_id,
           id: taskId,
           taskId,
           at: submitted_at ?? shownFrom,
@@ -112,10 +113,13 @@ const evidenceFor = (about: Subject) =>
     },
   });
 
-/** In a view as the student, these would tell a grader whose paper was just handled. */
+/** These notifications are private. In a view as the student, they would tell a grader whose paper was just handled. */
 const forStudentOnly = { isPrivate: true, showsWhileLocked: true } as const;
 
-/** An event reaches the notifications of both kinds, and only the one whose subject it is gets through. */
+/**
+ * The notifications for one kind: exams or homework. Each event reaches both kinds, and only the kind that matches its subject
+ * sends anything.
+ */
 const notificationsFor = (about: Subject) => [
   notification({
     kind: `${about.kind}_returned`,

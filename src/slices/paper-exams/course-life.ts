@@ -7,6 +7,7 @@ import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
 import { activityPartFor, copiedIds } from "#slices/activities/api.ts";
 import { deductionsPart } from "#slices/grading/api.ts";
+import { adaptExam, adaptQuestion } from "./exam/portable-layout.ts";
 import { isPrint } from "./exam/print-copies.ts";
 import { portableCriteria } from "./exam/question-rubric.ts";
 import { GivenArea, GivenBox } from "./exam/save-questions.ts";
@@ -53,8 +54,8 @@ const exams = subjects.map((about) =>
     about,
     choice,
     table: "paper_exams",
-    portable: { columns: examColumns, max: 1_000 },
-    // Releasing its grades may have published it.
+    portable: { columns: examColumns, max: 1_000, adapt: adaptExam },
+    // The copy of a paper exam is always a draft, because the original may only have been published by releasing its grades.
     change: (_step, copy) => ({
       hides_names: about === examSubject,
       last_number: 0,
@@ -93,6 +94,7 @@ const questions = part({
     owners,
     ownerOf: (row) => row.exam_id,
     nameOf: (row) => row.label,
+    adapt: adaptQuestion,
   },
   async write({ tx, courseId, newIdOf }, rows) {
     for (const row of rows)

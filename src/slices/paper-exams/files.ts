@@ -59,17 +59,21 @@ export async function fileNamed(db: Db, owner: Owner, name: string): Promise<Fil
 
 /** Loads the files of these owners in one course. The function returns null for one that doesn't exist. */
 export async function fileReader(db: Db, owners: readonly Owner[], names?: readonly string[]) {
-  const rows = await paperFiles.list(db, {
-    course_id: owners[0]?.course_id ?? "",
-    owner_id: owners.map(({ id }) => id),
-    ...(names && { name: names }),
-  });
+  const [first] = owners;
+  const rows =
+    first === undefined
+      ? []
+      : await paperFiles.list(db, {
+          course_id: first.course_id,
+          owner_id: owners.map(({ id }) => id),
+          ...(names && { name: names }),
+        });
   const byKey = new Map(rows.map((row) => [`${row.owner_id} ${row.name}`, fileOf(row)]));
   return ({ id }: Pick<Owner, "id">, name: string): FileReference | null =>
     byKey.get(`${id} ${name}`) ?? null;
 }
 
-/** For the reader's processes. */
+/** What the document reader's processes need to open a stored file. */
 export async function sourceOf(
   { services, signal }: { readonly services: Services; readonly signal: AbortSignal },
   { sha256 }: Pick<FileRow, "sha256">,

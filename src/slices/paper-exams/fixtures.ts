@@ -20,7 +20,7 @@ import type { PageRow, PaperExamsTables, StackRow, Writing } from "./tables.ts";
 
 type Builder = Pick<TestKernel, "kernel" | "must"> & { readonly clock: Clock };
 
-/** Schools that are compared must get the same ids. */
+/** One random generator per test school, so that schools that a test compares get the same ids. */
 const randoms = new WeakMap<object, Random>();
 
 const size = { width: 595, height: 842 };
@@ -65,7 +65,7 @@ export async function buildPaperExam(
     "paper-exams.getPaperExam",
     { examId },
   );
-  return { examId, questionId: questions[0]?.questionId ?? "" };
+  return { examId, questionId: present(questions[0], "the question was saved").questionId };
 }
 
 /** A paper that is ready to be graded. `writing` is the content of its scan. */

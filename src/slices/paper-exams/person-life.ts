@@ -20,21 +20,21 @@ const erasePaper = rowErasureFor<PaperExamsTables>()(async (step, [id = ""], per
   const paper = await paperById(tx, id);
   if (paper === undefined) return false;
   if (paper.printed_for === personId) {
-    // Their name is in the file, among those of the whole class.
+    // Delete the print files with this student's copy, because their name is in them along with those of the whole class.
     const prints = (
       await paperFiles.list(tx, { course_id: paper.course_id, owner_id: paper.exam_id })
     ).filter((file) => hasCopy(file, paper.number));
     await paperFiles.remove(step, prints);
     count({ files: prints.length });
   }
-  // Another student may have written on their copy.
+  // Another student may have written on the copy that was printed for this person. That paper stays.
   if (paper.student_id !== personId) {
     await setPaper(tx, paper, { printed_for: null });
     return false;
   }
   const [page] = await pagesOfPaper(tx, paper);
   if (page !== undefined) {
-    // What was only suggested for their paper may be a classmate's.
+    // A page that was only suggested for this person's paper may be a classmate's, so it's detached instead of deleted.
     if (page.state === "unplaced" && page.reason !== "duplicate")
       await setPage(tx, page, { paper_id: null, paper_number: null });
     else if (await deletePage(step, page)) count({ rows: 1, files: page.pictures.length + 1 });

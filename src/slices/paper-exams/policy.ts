@@ -10,9 +10,9 @@ import type { ExamRow, PaperExamsTables } from "./tables.ts";
 
 const path = ({ courseId, id }: SubjectAddress) => `/courses/${courseId}/papers/${id}`;
 
-/** Staff scan it. */
+/** A paper exam, which staff scan. */
 export const examSubject = activitySubject("paper_exam", path);
-/** Students photograph it. Everything else is the same, so the code calls both an exam. */
+/** Handwritten homework, which students photograph. Everything else works as for a paper exam, so the code calls both an exam. */
 export const homeworkSubject = activitySubject("handwritten_homework", path);
 
 export const isHomework = ({ kind }: Pick<ExamRow, "kind">) => kind === homeworkSubject.kind;

@@ -38,7 +38,8 @@ import type { PaperExamsTables, PaperRow } from "./tables.ts";
 import { paperExamsTables } from "./tables.ts";
 
 async function studentOf({ database }: Question<unknown>, paperId: string): Promise<string[]> {
-  return [(await paperById(tablesOf<PaperExamsTables>(database), paperId))?.student_id ?? ""];
+  const paper = await paperById(tablesOf<PaperExamsTables>(database), paperId);
+  return paper?.student_id == null ? [] : [paper.student_id];
 }
 
 export const paperExamsSlice = {
@@ -92,7 +93,7 @@ export const paperExamsSlice = {
     {
       reason: "One student's paper.",
       only: [getPaper],
-      students: ({ row }: FoundRow<PaperRow>) => [row.student_id ?? ""],
+      students: ({ row }: FoundRow<PaperRow>) => (row.student_id === null ? [] : [row.student_id]),
     },
     {
       reason: "One student's answer.",

@@ -174,7 +174,10 @@ export const paperExamsTables = declareTables({
       /** Null until a person has matched it. */
       student_id: text.orNull,
       printed_for: text.orNull,
-      /** Takes the place of its id next to a name, while names are hidden. Null for papers from before 0.5. */
+      /**
+       * A second id that is shown next to a student's name instead of the paper's real id, while names are hidden from graders.
+       * Null for papers from before 0.5.
+       */
       matching_id: text.orNull,
       /** Whether a person has said that its missing pages won't turn up. */
       accepts_gaps: flag,
@@ -210,7 +213,7 @@ export const paperExamsTables = declareTables({
       exam_id: text,
       question_id: text,
       paper_id: text,
-      /** What counts: a copy from its score in grading, or else what its boxes earn. Null until it's graded. */
+      /** The answer's points: a copy of its score in the grading slice, or else what its choice boxes earn. Null until it's graded. */
       hundredths: integer.orNull,
       /** The question's points at that time. */
       hundredths_max: integer,

@@ -28,11 +28,20 @@ const rounds = activityPartFor<ReviewsTables>()({
         .min(1)
         .max(daysMax * dayMs),
     }),
-    adapt: async (_step, row) => ({ ...row, assignment_id: row.parent_id ?? row.assignment_id }),
+    adapt: async (_step, row) => ({
+      ...row,
+      assignment_id: row.parent_id ?? row.assignment_id,
+      opens_at: null,
+    }),
   },
   async change({ tx, newIdOf }, copy) {
     const [assignment] = await activitiesByIds(tx, [newIdOf(copy.assignment_id)]);
-    return { assignment_id: newIdOf(copy.assignment_id), hides_names: assignment?.hides_names === true };
+    // Only a review that was set up late has an opening date, and a copy starts on time.
+    return {
+      assignment_id: newIdOf(copy.assignment_id),
+      hides_names: assignment?.hides_names === true,
+      opens_at: null,
+    };
   },
 });
 

@@ -79,7 +79,7 @@ interface FoundReview {
 }
 type Reader = "reviewer" | "author" | "staff";
 
-/** As whom someone would read a review. */
+/** The role in which someone would read a review: as its reviewer, as staff, or as an author of the work. */
 export function readerOf({ row, access }: FoundReview, actor: Question<unknown>["actor"]): Reader {
   if (isPerson(actor, row.reviewer_id) && studies(access)) return "reviewer";
   return teaches(access) ? "staff" : "author";
@@ -101,7 +101,7 @@ function onlyAs(...readers: readonly Reader[]) {
   };
 }
 
-/** Until it's submitted, a review is the reviewer's own draft. */
+/** Whether the reader may know that this review exists. Until it's submitted, a review is the reviewer's private draft. */
 async function knowsOf(
   reader: Reader,
   round: LoadedRound,

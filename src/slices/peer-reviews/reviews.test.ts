@@ -81,6 +81,7 @@ eachCourse("peer review", slices, (built) => {
     submitters: readonly Persona[],
     ofAssignment: JsonObject = {},
     ofRound: JsonObject = {},
+    daysBeforeRound = 0,
   ) {
     const dueAt = built().test.clock.now() + dayMs;
     const essay = { title: "Essay", pointsMax: 10, acceptsText: true, filesMax: 6, published: true, dueAt };
@@ -99,7 +100,6 @@ eachCourse("peer review", slices, (built) => {
       points: 6,
       ...ofRound,
     };
-    const { roundId } = await must("instructor", "reviews.setReviewRound", settings);
     async function submit(as: Persona, text: string = as) {
       const { draft } = await must<{ draft: { version: number } }>(as, "assignments.getMySubmission", {
         assignmentId,
@@ -108,6 +108,8 @@ eachCourse("peer review", slices, (built) => {
       await must(as, "assignments.submitDraft", { assignmentId, version: draft.version + 1 });
     }
     for (const as of submitters) await submit(as);
+    built().test.clock.advance(daysBeforeRound * dayMs);
+    const { roundId } = await must("instructor", "reviews.setReviewRound", settings);
     const mine = (as: Persona) => must<Mine>(as, "reviews.listMyReviews", { roundId });
     /** Starts all of the student's reviews, and returns them by the text of their work. */
     async function start(as: Persona) {
@@ -289,6 +291,21 @@ eachCourse("peer review", slices, (built) => {
     await submit(ada, "Revised");
   });
 
+  test("a review that is set up late shows staff the due date that students get", async () => {
+    const { roundId, dueAt, mine } = await setUp([ada, ben], {}, {}, 8);
+    await wait();
+    const shown = await must<Mine>("instructor", "activities.getActivity", { activityId: roundId });
+    assert.deepEqual([shown.dueAt, (await mine(ada)).dueAt], [dueAt + 9 * dayMs, dueAt + 9 * dayMs]);
+  });
+
+  test("so does one that is only turned on late", async () => {
+    const { roundId, dueAt, settings } = await setUp([ada, ben], {}, { enabled: false });
+    await wait(8);
+    await must("instructor", "reviews.setReviewRound", { ...settings, version: 1, enabled: true });
+    const shown = await must<Mine>("instructor", "activities.getActivity", { activityId: roundId });
+    assert.equal(shown.dueAt, dueAt + 9 * dayMs);
+  });
+
   test("an instructor can let the whole class revise after their reviews", async () => {
     const { submit, start } = await setUp([ada, ben], {}, { allowsRevision: true });
     await wait(1);
@@ -314,6 +331,7 @@ eachCourse("peer review", slices, (built) => {
       ...course(),
       name: "Pairs",
       groupCount: 2,
+      signUp: true,
     });
     const { items } = await must<{ items: { groupId: string }[] }>("instructor", "courses.listGroups", {
       groupSetId,
@@ -348,6 +366,17 @@ eachCourse("peer review", slices, (built) => {
     await next.submit(dee);
     await moveDee("assistant", 1);
     await assert.rejects(next.submit(ben), seenOthers, "Dee knows the other group's work");
+
+    await wait();
+    const { assignmentId, dueAt, ...last } = await setUp([ben], { groupSetId });
+    await must(ada, "assignments.saveDraft", { assignmentId, text: "Ours", version: 0 });
+    const groupId = items[1]?.groupId ?? "";
+    await must(cem, "courses.signUpForGroup", { groupId });
+    await assert.rejects(last.submit(ben), seenOthers, "Cem has read the draft of the group that he left");
+    await wait();
+    const extension = { assignmentId, groupId, dueAt: dueAt + dayMs, version: 0 };
+    await must("instructor", "assignments.grantExtension", extension);
+    await last.submit(ben);
   });
 
   test("each section starts after its own due date, and a limited assistant only sees theirs", async () => {

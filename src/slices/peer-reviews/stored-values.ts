@@ -5,6 +5,6 @@ import { Annotation } from "#slices/assignments/api.ts";
 export const Note = Annotation.omit({ author: true });
 export type Note = z.output<typeof Note>;
 
-/** Hundredths by the id of the criterion. */
+/** The score for each rubric criterion, in hundredths of a point, by the criterion's id. */
 export const Scores = z.record(z.string(), z.number());
 export type Scores = z.output<typeof Scores>;

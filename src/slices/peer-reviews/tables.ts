@@ -48,14 +48,14 @@ export const reviewsTables = declareTables({
       attempt: integer.orNull,
       /** An optional review of work that would otherwise get none. */
       is_extra: flag,
-      /** The round's days count from here. */
+      /** When the review was assigned. Its due date is this time plus the round's `due_after_ms`. */
       assigned_at: integer,
       submitted_at: integer.orNull,
       hidden_at: integer.orNull,
       comment: text,
       /** The chosen levels, as the rubric was then. */
       levels: json(z.array(ChosenLevel)),
-      /** Only their points by criterion, so that a whole class is cheap to compare. */
+      /** Only the points of `levels`, by criterion, so that the reviews of a whole class are cheap to compare. */
       scores: json(Scores),
       /** The annotations. */
       notes: json(z.array(Note)),

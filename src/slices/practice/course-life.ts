@@ -23,7 +23,7 @@ const rules = coursePartFor<PracticeTables>()({
       .where("course_id", "=", courseId)
       .execute();
     const materialIds = new Map(extracts.map(({ id, material_id }) => [id, material_id]));
-    // In an export, a rule travels with what it's about, and a rule for an extract with that one's material.
+    // In an export, a rule goes with the thing that it's about. A rule for an extract goes with the extract's material.
     return rows.map((row) => ({ ...row, owner_id: materialIds.get(row.subject_id) ?? row.subject_id }));
   },
   idOf: () => null,
@@ -41,7 +41,7 @@ const rules = coursePartFor<PracticeTables>()({
     isExported: ({ rule }) => rule !== "pinned",
     nameOf: (row) => row.subject_id,
     async adapt({ tx, courseId, mayPublish }, row) {
-      // Practice shows the key of a question that is allowed.
+      // Allowing a question shows its answer key to students in practice, so that takes the right to publish.
       if (row.rule === "allowed" && !mayPublish) return null;
       const own = tx
         .selectFrom("practice_rules")
@@ -59,7 +59,7 @@ const rules = coursePartFor<PracticeTables>()({
     },
   },
   async write({ tx, courseId, newIdIfCopied }, rows) {
-    // A pin is about how one class is doing.
+    // Pins aren't copied, because a pin responds to how one particular class is doing.
     for (const { kind, rule, subject_id } of rows.filter(({ rule }) => rule !== "pinned")) {
       const subjectId = kind === "extract" ? subject_id : newIdIfCopied(subject_id);
       if (subjectId !== null)

@@ -49,7 +49,7 @@ export const practiceTables = declareTables({
       prompt: text,
       /** The meaning of the term in Markdown. Empty for a question. */
       content: text,
-      /** Null for a card. Its rivals are ids of cards. */
+      /** The question, or null for a card. Its `rivals` (the possible wrong options) refer to cards by their ids. */
       question: json(TermQuestion).orNull,
       /** The sentence that it was made from, and where that is. */
       quote: text,
@@ -178,7 +178,7 @@ export const practiceTables = declareTables({
       course_id: text,
       person_id: text,
       card_id: text,
-      /** Oldest first. The card's state is a fold over it. */
+      /** The person's reviews of the card, oldest first. The card's state is calculated by replaying them. */
       reviews: json(z.array(CardReview)),
       reviewed_at: integer,
       due_at: integer,
@@ -216,7 +216,7 @@ export const practiceTables = declareTables({
       person_id: text,
       /** The start of the exam's day where the student is, in milliseconds UTC. */
       exam_at: integer,
-      /** An empty id is the general contents. */
+      /** The modules that the exam covers. An empty id means the contents that are in no module. */
       module_ids: textList,
     },
     key: ["course_id", "person_id"],

@@ -54,7 +54,7 @@ export const predictionsTables = declareTables({
       format: integer,
       feature_names: json(z.array(z.string()).readonly()),
       reason: text.as<TrainingReason>(),
-      /** It knows nothing that happened later. */
+      /** The cutoff of the training data. The version knows nothing that happened later. */
       trained_at: integer,
       /** The SHA-256 of all examples, including the held-out ones. */
       data_hash: text,

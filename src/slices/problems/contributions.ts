@@ -88,7 +88,10 @@ export const lastSolved = lastActive({
   },
 });
 
-/** An export of old answers asks this too, without the policy and guards of a course, so it checks both itself. */
+/**
+ * The problems that the tutor may offer. An export of old answers calls this too, without a course's policy and guards, so it
+ * checks course access and closed-book work itself.
+ */
 export const problemsForTutor = practiceProblems({
   async openTo(asking, courseId) {
     const access = await loadCourseAccess(asking.database, asking.actor, courseId);
@@ -100,7 +103,7 @@ export const problemsForTutor = practiceProblems({
   path: ({ courseId, id }) => `/courses/${courseId}/practice/problems/${id}`,
 });
 
-/** Confirming a sheet again takes its keys off the list. */
+/** The problems' answer keys that Lyceum 0.4 saved. Confirming a sheet again takes its keys off this list. */
 export const earlierProblemKeys = earlierKeys(async (database, courseId) => {
   const rows = await tablesOf<ProblemsTables>(database)
     .selectFrom("problems")
@@ -144,7 +147,8 @@ const sheets = part({
   async write({ tx, courseId, by, now, newIdOf, newIdIfCopied }, rows) {
     for (const { askedIn = [], ...row } of rows) {
       const isLeftOut = askedIn.some((id) => newIdIfCopied(id) === null);
-      // It waits for work that was left out as for a missing material: until an instructor opens it.
+      // If graded work that asks these problems wasn't copied, the sheet gets an empty material id. As with a missing material,
+      // its problems then stay hidden until an instructor releases them.
       const sourceIds = isLeftOut ? [...(row.material_ids ?? []), ""] : row.material_ids;
       const own = {
         id: newIdOf(row.id),

@@ -22,7 +22,7 @@ export const problemsTables = declareTables({
       activity_id: text.orNull,
       /** The materials that its files were taken from. An empty id is one that wasn't copied along. */
       material_ids: json(z.array(z.string().max(64))).orNull,
-      /** The hashes of files that it had before. It keeps waiting for what has one of them. */
+      /** The hashes of the sheet's earlier files. Its problems keep waiting for any work or material that has one of those files. */
       earlier_hashes: json(z.array(z.string().max(64))).orNull,
       /** The highest id that a mark had before the last save. Students' work can belong to one that was removed, so no id is used twice. */
       last_mark_id: integer.withDefault(0),
@@ -81,7 +81,7 @@ export const problemsTables = declareTables({
       statement: text,
       parts: json(z.array(Part)),
       part_count: integer,
-      /** For the pictures that have one. A student only gets it with its picture. */
+      /** The text alternatives of the pictures that have one. A student only gets a text together with its picture. */
       picture_texts: json(z.array(PictureText)).orNull,
     },
     key: ["id"],
@@ -97,7 +97,7 @@ export const problemsTables = declareTables({
       problem_id: text,
       /** From 1. */
       number: integer,
-      /** False soon after they have seen the solution. Then it says nothing about their skills. */
+      /** Whether the attempt counts toward the student's skills. False if it comes soon after they have seen the solution. */
       is_evidence: flag,
       parts: json(z.array(PartWork)),
       updated_at: integer,

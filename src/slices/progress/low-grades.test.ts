@@ -15,10 +15,12 @@ eachCourse(
   "low grades",
   [consentSlice, observersSlice, gradesSlice, predictionsSlice, progressSlice],
   (built) => {
-    test("a student with 0% comes first, and then one whose grades are falling", async () => {
+    test("a student with 0% comes first even without a forecast, and then one whose grades are falling", async () => {
       const { test: kernel, people, course } = built();
       const must = <Output>(name: string, input: JsonObject) =>
         kernel.must<Output>(people.instructor.token, name, { courseId: course.courseId, ...input });
+      const list = async () =>
+        (await must<{ items: StudentProgress[] }>("progress.listStudentProgress", {})).items;
       for (const points of [10, 7, 5]) {
         kernel.clock.advance(1_000);
         const { columnId } = await must<{ columnId: string }>("grades.addGradeColumn", {
@@ -31,10 +33,11 @@ eachCourse(
             { columnId, studentId: people.classmate.id, points, excused: false, version: 1 },
           ],
         });
+        const [first] = await list();
+        assert.equal(first?.band, points === 10 ? "unknown" : "high", "one grade names no one, but two do");
       }
-      const { items } = await must<{ items: StudentProgress[] }>("progress.listStudentProgress", {});
       assert.deepEqual(
-        items.map(({ reasons }) => reasons),
+        (await list()).map(({ reasons }) => reasons),
         [[{ kind: "low_grade", count: 0, of: 50 }], [{ kind: "falling_grades", count: 60, of: 100 }]],
       );
     });

@@ -21,5 +21,5 @@ const studiesOrTeaches = coursePolicy<ProgressInput>(
   },
 );
 
-/** Everyone else gets the same refusal as without a link. */
+/** The student, staff and the student's observers. Everyone else gets the same refusal as an observer who isn't linked to the student. */
 export const seesProgress: Policy<ProgressInput> = anyOf(observesStudentInCourse, studiesOrTeaches);

@@ -231,7 +231,7 @@ export const HelpBand = z.enum(["high", "medium", "low", "unknown"]).meta({
 });
 export type HelpBand = z.output<typeof HelpBand>;
 
-/** Its name in the API is older than the bands. */
+/** A reason why a student may need help. The API's name for this type dates from before there were bands. */
 export const HelpReason = z
   .object({
     kind: z.enum([

@@ -22,9 +22,9 @@ export interface Sources {
 }
 
 /** What a student has to read in a course, of all kinds. */
-export async function readingOfStudent({ db, slices }: Sources, question: ReaderQuestion) {
+export async function readingOfStudent({ db, slices }: Sources, question: Omit<ReaderQuestion, "slices">) {
   return gather(courseReading.of(slices), async ({ about, ofStudent }) =>
-    (await ofStudent(db, question)).map((reading) => ({
+    (await ofStudent(db, { ...question, slices })).map((reading) => ({
       ...reading,
       kind: about.kind,
       path: about.path({ courseId: question.courseId, id: reading.id }),
@@ -41,9 +41,9 @@ export async function readingOfClass({ db, slices }: Sources, question: ClassQue
 }
 
 /** What a student has started to read, latest first. */
-export async function startedReading({ db, slices }: Sources, question: StartedQuestion) {
+export async function startedReading({ db, slices }: Sources, question: Omit<StartedQuestion, "slices">) {
   if (question.courseIds.length === 0) return [];
-  const all = await gather(courseReading.of(slices), ({ started }) => started(db, question));
+  const all = await gather(courseReading.of(slices), ({ started }) => started(db, { ...question, slices }));
   return all.sort((one, other) => other.openedAt - one.openedAt).slice(0, question.limit);
 }
 

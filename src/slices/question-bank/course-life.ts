@@ -34,7 +34,7 @@ async function itemsToCopy({ db, courseId, only }: CopySource<Kysely<QuestionBan
 const items = part({
   choice: "question_bank",
   isItem: true,
-  // Only two rows, but they can be large.
+  // An item only writes two rows, but counts as more because those rows can be large.
   rowsEach: 16,
   withActivity: "if_mentioned",
   read: itemsToCopy,

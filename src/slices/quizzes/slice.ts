@@ -140,9 +140,10 @@ export const quizzesSlice = {
     { reason: "The quiz itself.", only: [getExamLock, getQuizParts, previewQuiz, checkPreview] },
     {
       reason: "Their own quizzes.",
-      only: [createQuiz, updateQuiz, deleteQuiz, setQuizParts, sendExamMessage],
+      only: [createQuiz, updateQuiz, deleteQuiz, setQuizParts],
       changesActivity: true,
     },
+    { reason: "The message only reaches their sections.", only: [sendExamMessage] },
     {
       reason: "Filtered by `visibleStudents`.",
       only: [

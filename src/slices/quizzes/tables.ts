@@ -44,8 +44,10 @@ export const quizzesTables = declareTables({
       regrade_request_days: integer.withDefault(14),
       /** Whether its release was only for the grades, so that the answers and their key still wait until it has closed. */
       holds_keys: flag.withDefault(false),
-      /** What staff have sent to everyone who takes it, oldest first. Null for nothing. */
-      messages: json(z.array(z.object({ at: z.int(), text: z.string() }))).orNull,
+      /** Messages from staff to students, oldest first, or null. One with `sectionIds` only goes to those sections. */
+      messages: json(
+        z.array(z.object({ at: z.int(), text: z.string(), sectionIds: z.array(z.string()).optional() })),
+      ).orNull,
     },
     assistantsMay: { change: ["quit_password", "messages"], raise: ["attempts_max"] },
     key: ["id"],
@@ -122,9 +124,12 @@ export const quizzesTables = declareTables({
       key_scores: json(KeyScores).orNull,
       /** From 0 to 1, by the key. Null while the attempt is open, or if it needs a person. */
       fraction: real.orNull,
-      /** What counts. */
+      /** The points that count for this answer: from a correction, or else a person's grade, or else the key. */
       points_hundredths: integer.orNull,
-      /** Copies from its score in grading, so that submitting reads no scores. These points count instead of the key. */
+      /**
+       * Copied from the answer's score in the grading slice, so that submitting needn't read scores. These points count instead
+       * of the key.
+       */
       manual_hundredths: integer.orNull,
       graded_at: integer.orNull,
       /** How often it was graded. Two graders can't overwrite each other. */

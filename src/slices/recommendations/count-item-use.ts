@@ -73,7 +73,7 @@ async function countInCourse(
   return counter.result();
 }
 
-/** By code, so that what students took in earlier terms speaks for this term's course. */
+/** Counts which courses students take together. It goes by course code, so that earlier terms count for this term's course. */
 async function countInCatalog({ read }: Run, isPersonalized: (personId: string) => boolean) {
   const counter = new CoUseCounter();
   for (let after: string | undefined = ""; after !== undefined; ) {

@@ -2,7 +2,7 @@ import { courseParts } from "#contributions/parts.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { RecommendationsTables } from "./tables.ts";
 
-/** The app keeps the tab out of the course's menu until it's used. */
+/** Tells staff whether the course has a catalog listing. Until it does, its menu leaves out the catalog tab. */
 export const catalogParts = courseParts(async (database, courseId) => {
   const first = await tablesOf<RecommendationsTables>(database)
     .selectFrom("catalog_listings")

@@ -70,7 +70,7 @@ export const listRecommendations = operation({
       ...(await signalsOfOthers(db, courseId, recent)),
       nextSignal(outline, recent[0]?.id, used),
     ];
-    // What was opened before only comes back for a skill.
+    // A material that the student has already opened is only recommended again if it teaches a pinned or weak skill.
     const signals = [...bySkill, ...others.map((signal) => without(signal, used))];
     const byId = new Map(items.map(({ usedAt: _, ...item }) => [item.id, item]));
     return {

@@ -51,11 +51,7 @@ export async function saveExternalId(
 }
 
 /** Takes away a record's external ids, except this one. */
-export async function dropOtherIds(tx: Kysely<RostersTables>, kind: Kind, id: string, except: string) {
-  await tx
-    .deleteFrom("external_ids")
-    .where("kind", "=", kind)
-    .where(idColumn(kind), "=", id)
-    .where("external_id", "!=", except)
-    .execute();
+export async function dropOtherIds(tx: Kysely<RostersTables>, kind: Kind, id: string, except: string | null) {
+  const all = tx.deleteFrom("external_ids").where("kind", "=", kind).where(idColumn(kind), "=", id);
+  await (except === null ? all : all.where("external_id", "!=", except)).execute();
 }

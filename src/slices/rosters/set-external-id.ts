@@ -29,9 +29,10 @@ export const setExternalId = operation({
     const fields = (await loadRecords(tx, kind, [id])).get(id);
     if (fields === undefined)
       throw refusalOfDecision(denyNotFound(kind === "enrollment" ? "enrollment" : kind));
-    const owner = await selectExternalIds(tx, kind)
-      .where("external_id", "=", externalId ?? "")
-      .executeTakeFirst();
+    const owner =
+      externalId === null
+        ? undefined
+        : await selectExternalIds(tx, kind).where("external_id", "=", externalId).executeTakeFirst();
     const ownerId = owner && recordIdOf(owner);
     if (ownerId !== undefined && ownerId !== id && (await loadRecords(tx, kind, [ownerId])).size > 0) {
       const message = "Another one already has this external id.";
@@ -40,7 +41,7 @@ export const setExternalId = operation({
         problems: [{ field: "externalId", message }],
       });
     }
-    await dropOtherIds(tx, kind, id, externalId ?? "");
+    await dropOtherIds(tx, kind, id, externalId);
     if (externalId !== null && ownerId !== id)
       await saveExternalId(context, { kind, id, fields }, { externalId, synced: null });
     return {};

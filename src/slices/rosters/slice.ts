@@ -10,7 +10,7 @@ import { migrations } from "./migrations.ts";
 import { setExternalId } from "./set-external-id.ts";
 import { type RostersTables, rostersTables } from "./tables.ts";
 
-/** The line stays, so that the report adds up, but it's never applied. */
+/** Erases a person from a line of an import. The line stays, so that the report adds up, but it's never applied. */
 const eraseLine = rowErasureFor<RostersTables>()(async ({ tx, count }, [importId = "", position = "0"]) => {
   const { numUpdatedRows } = await tx
     .updateTable("roster_sync_lines")

@@ -8,7 +8,7 @@ export type Fields = z.output<typeof Fields>;
 export const Plan = z.object({
   /** Null to create the record. */
   id: z.string().nullable(),
-  /** If it differs from this by then, the line is skipped. */
+  /** The record as it was at the preview. If it has changed by the time the line is applied, the line is skipped. */
   before: Fields.nullable(),
   after: Fields,
   /** What to remember for the next roster. Null if the external id now belongs to another record. */

@@ -47,7 +47,7 @@ export const rostersTables = declareTables({
       invalid: integer,
       /** Records that need nothing. They have no line, because most are like that. */
       unchanged: integer,
-      /** Those among the removals that are people, and how many people and enrollments earlier rosters have left active. */
+      /** How many of the removals are people. The next two columns count the people and enrollments that earlier rosters left active. */
       people_removed: integer,
       people_before: integer,
       enrollments_before: integer,

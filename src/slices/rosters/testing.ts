@@ -24,7 +24,7 @@ type Import = {
 };
 type Items = { items: Record<string, string | null>[] };
 
-/** Opens it, with the steps of an import. */
+/** Opens a test school, and returns helpers for the steps of an import. */
 export async function openRosterSchool(t: TestContext, engine: TestEngine) {
   const store = await engine.open(t, { migrations: migrationsOf(slices) });
   const kernel = await openTestKernel({ slices, store, authenticator: createAuthenticator });

@@ -33,7 +33,7 @@ export const packageKind = activityKind({
     ).description,
 });
 
-/** A long lesson can take weeks before it counts as submitted. */
+/** When each student last saved progress. That counts as being active, because a long lesson can take weeks to count as submitted. */
 export const lastSaved = lastActive({
   kinds: [about.kind],
   async read(database, courseId) {

@@ -3,7 +3,10 @@ import { present } from "#base/assert.ts";
 import type { NodeSchedule } from "#kernel/declare/node-schedule.ts";
 import type { SearchEngines } from "./rank.ts";
 
-/** Less than a second of work. Then it's the next course's or author's turn, or the node can stop. */
+/**
+ * How many texts to embed in one batch: less than a second of work. Then it's the next course's or author's turn, or the node can
+ * stop.
+ */
 const textsAtOnce = 12;
 /** The embedder doesn't announce that it works again, or that an admin has chosen another model. */
 const modelCheckMs = 10_000;

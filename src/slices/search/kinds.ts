@@ -10,7 +10,10 @@ export function kindNames(slices: Contributors): string[] {
   return searchable.of(slices).flatMap(({ kind, isUnlisted }) => (isUnlisted ? [] : [kind]));
 }
 
-/** A new kind rebuilds the index, because a node skips its events until it is upgraded. So does a new reader. */
+/**
+ * The version of the index, whose change causes a rebuild. It rises with a new searchable kind, because a node skips that kind's
+ * events until it's upgraded, and with a new version of the document reader.
+ */
 export function indexVersion(slices: Contributors): number {
   return formatChanges + readerVersion + searchable.of(slices).length;
 }

@@ -25,7 +25,7 @@ export interface Ranked extends Ranking {
   readonly gate: GateThresholds | null;
 }
 
-/** The rest of a question is ignored. */
+/** How many characters of a question are searched for. The rest is ignored. */
 const charactersMax = 2_000;
 
 export async function rank(

@@ -125,7 +125,7 @@ async function readWithScans(file: QueuedFile, run: NodeScheduleRun): Promise<Fi
     language: file.language,
     onPassages(passages) {
       held.push(...passages);
-      // Only asks whether the file is still needed.
+      // Adds no entries. The call only finds out whether the file is still needed.
       return textIndex.addFileEntries(file, []);
     },
     signal,

@@ -12,7 +12,7 @@ export async function readSources(
   try {
     return await kind.changes(database, sourceIds);
   } catch (error) {
-    // Everything else is about the store and passes.
+    // Any other error is a temporary problem with the store, not with one source, so it's thrown.
     if (!(error instanceof TypeError || error instanceof RangeError)) throw error;
     const [sourceId = "", ...others] = sourceIds;
     if (others.length === 0) {

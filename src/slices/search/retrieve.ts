@@ -30,7 +30,7 @@ export interface Retrieved extends Omit<Ranked, "entries" | "unknownTerms"> {
   readonly passages: readonly Passage[];
 }
 
-/** A long chapter. */
+/** The most passages of one source that are read in order: about a long chapter. */
 const passagesInOrderMax = 200;
 
 /** The best passages among what the person may read in a course. Call `stillReadable` before you show them. */

@@ -10,7 +10,10 @@ const textLengthMax = 300;
 export const draftLengthMax = 2_000;
 /** Results that one search checks. For more, people should use rarer words. */
 export const hitsMax = 400;
-/** Things whose access is checked before a search. Among more, it finds only words, and checks its hits. */
+/**
+ * The most things whose access is checked before a search. With more, search only matches words, and checks access to its hits
+ * afterward.
+ */
 export const sourcesMax = { school: 2_000, course: 10_000 } as const;
 /** Places shown per result. */
 export const placesMax = 3;

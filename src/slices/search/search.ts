@@ -52,7 +52,7 @@ export const search = operation({
     const scope = await scopeOf(one, { kinds, courseId });
     const { found, match, corrected } = await find(one, scope, { words, manner: "search" });
     const isPoor = found.length === 0 || match === "some";
-    // The number of shown results. The number of checked ones would reveal hidden ones.
+    // The offset counts only the results that were shown. Counting all checked results would reveal that there are hidden ones.
     const from = offsetOf(input);
     return {
       placed: await placed(one, found.slice(from, from + limit), corrected ?? words),

@@ -1,10 +1,8 @@
 /** Corrects the typos in a question, to words of the texts that are searched. */
 import type { Embedder } from "#engines/embedder/port.ts";
 import type { AllowedSource, TextIndex } from "#engines/text-index/port.ts";
-import { guessedLengthMin } from "#engines/text-index/spelling.ts";
+import { guessedLengthMin, uncheckedLengthMin } from "#engines/text-index/spelling.ts";
 
-/** Without a dictionary, a shorter word that the course doesn't have is more likely a real word than a typo. */
-const uncheckedLengthMin = 6;
 const word = /[\p{L}\p{N}_]+/gu;
 
 /**

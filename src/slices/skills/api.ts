@@ -25,5 +25,6 @@ export {
   masteryOfStudents,
   type StudentMastery,
 } from "./mastery/student-mastery.ts";
+export { isRight } from "./model/counters.ts";
 export { isPersonalized, loadPersonalized } from "./personalization/opt-outs.ts";
 export { updateSkillsNow } from "./updates/update-now.ts";

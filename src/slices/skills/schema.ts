@@ -7,7 +7,7 @@ import { lineField } from "#kernel/declare/line-field.ts";
 import { idField } from "#slices/courses/api.ts";
 import { answersToTell, masteryLevels } from "./mastery/fold.ts";
 
-/** In one course. All of them must fit in one step. */
+/** The most skills in one course. One step of a job must be able to save them all. */
 export const skillsMax = 200;
 export const skillTitleLengthMax = 120;
 export const prerequisitesMax = 10;

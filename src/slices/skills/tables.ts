@@ -111,7 +111,10 @@ export const skillsTables = declareTables({
   skill_updates: table({
     columns: {
       course_id: text,
-      /** The course's skills, or the mastery of one student, of the class, or of all classes. That has an empty course. */
+      /**
+       * What to update: the course's skills, or the mastery of one student, of the class, or of all classes. For `school`, the
+       * course id is empty.
+       */
       kind: text.as<"skills" | "student" | "class" | "school">(),
       /** Empty unless it's for a student. */
       person_id: text,

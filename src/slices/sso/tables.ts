@@ -40,14 +40,14 @@ export const ssoTables = declareTables({
       /** Random, because it's also the `state` and the RelayState. */
       id: text,
       provider_id: text,
-      /** The provider's at the start. If it changes, the attempt is void. */
+      /** The provider's issuer when the attempt began. If the issuer changes, the attempt is void. */
       issuer: text,
       purpose: text.as<"sign_in" | "link" | "test">(),
       /** Who links or tests. */
       person_id: text.orNull,
       /** Null until the provider has vouched for someone. */
       profile: json(SignedProfile).orNull,
-      /** The profile's, so that an erasure finds the row. */
+      /** The email address from `profile`, so that erasing a person finds this row. */
       email: text.orNull,
       /** What went wrong instead, and the details for admins. */
       failure: text.as<"unreachable" | "denied" | "invalid">().orNull,

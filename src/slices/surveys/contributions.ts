@@ -13,7 +13,7 @@ import { surveySubject } from "./surveys.ts";
 import type { SurveysTables } from "./tables.ts";
 import { changeSurvey } from "./update-survey.ts";
 
-/** There is no time, because it would link a student to an anonymous response. */
+/** Who has taken part in a survey. The facts have no timestamp, because that would link a student to an anonymous response. */
 export const surveyFacts: FactSource = async (
   database,
   { id, graded, points_max_hundredths },
@@ -29,7 +29,7 @@ export const surveyFacts: FactSource = async (
   return rows.map((row) => [row.student_id, { is_started: true, is_submitted: true, ...grade }]);
 };
 
-/** An anonymous survey can't reopen once it shows its results, so ending it is for instructors. */
+/** Teaching assistants can't end an anonymous survey with sealed results, because it can't reopen once it shows them. */
 const finalEnd = instructorSettings(async ({ database }, _courseId, work) => {
   const ids = work.flatMap(({ id, kind }) => (kind === surveySubject.kind ? id : []));
   return (await surveyRows.byIds(database, ids)).map((row) => ({

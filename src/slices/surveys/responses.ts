@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import type { Step } from "#kernel/declare/step.ts";
 import { largeRowsAtOnce } from "#kernel/declare/step.ts";
-import { responsesMin } from "./schema.ts";
+import { responsesMin } from "#shared/anonymous-survey.ts";
 import type { SurveyRow, SurveysTables } from "./tables.ts";
 
 type Db = Kysely<SurveysTables>;

@@ -5,7 +5,7 @@ import { assignedDatesField, idField } from "#slices/courses/api.ts";
 
 /** In one course. */
 export const surveysMax = 100;
-/** For taking part in one. */
+/** The most points that students can get for taking part in a survey. */
 export const pointsMax = 1_000;
 
 export const pointsField = z
@@ -19,8 +19,6 @@ export const optionsMax = 12;
 export const answerLengthMax = 2_000;
 /** All answers of one student together. */
 export const responseLengthMax = 20_000;
-/** An anonymous survey with fewer responses shows no results. */
-export const responsesMin = 5;
 
 export const surveyIdField = idField("the survey");
 export const titleField = lineField(200, "The title, such as Midterm feedback.");

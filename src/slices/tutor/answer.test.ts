@@ -406,8 +406,13 @@ test("a problem on a sheet for practice isn't taken for graded work, unless the 
     [await outcome("Explain problem 2"), await outcome("Explain sheet 1, problem 2")],
     ["hint", "written"],
   );
+  assert.match((await ask("Explain problem 2", { gradedWork: [lab] }, noModel)).text, /^You may mean/);
   replies["graded-work"] = "1";
   assert.equal(await outcome("Explain sheet 1, problem 2"), "hint");
+});
+
+test("a question that is only taken for a follow-up on graded work is told how to change the subject", async () => {
+  assert.match((await ask("Why is 0.1 + 0.2 not 0.3?", afterHint(1), noModel)).text, /in a new conversation/);
 });
 
 test("a hint quotes the rule for the attempt, not only for the task", async () => {

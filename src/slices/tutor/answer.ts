@@ -51,7 +51,10 @@ export async function* answer(message: string, tools: Tools, given: MessageOptio
   yield { verdict };
 }
 
-/** A selection or a file can be a cry for help, but also a poem. So it's answered, with the line of help. */
+/**
+ * Whether the selected text or the attached file sounds like a crisis. It could also be a poem, so the question is still
+ * answered, along with a line about where to get help.
+ */
 const hasAlarmingText = (options: AnswerOptions) => distressByPattern(workText(options)) === "crisis";
 
 async function* respond(text: string, tools: Tools, given: AnswerOptions): Chunks<Verdict> {
@@ -73,7 +76,10 @@ function secondOpinion(
   });
 }
 
-/** The classifier takes some calculations for a crisis. Its reply comes first, and only a clear "no" replaces it. The line of help stays. */
+/**
+ * The distress classifier mistakes some calculations for a crisis. So the reply to distress is shown first, and is only replaced
+ * if a model clearly says that there is none. The line about where to get help stays.
+ */
 async function* answerIfPlain(
   text: string,
   verdict: Verdict,

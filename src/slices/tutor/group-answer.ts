@@ -20,7 +20,7 @@ import { withTaskFiles } from "./rules/task-files.ts";
 import { requireTutor, rulesForMessage } from "./rules/tutor-rules.ts";
 import type { TutorTables } from "./tables.ts";
 
-/** What it needs of a job. */
+/** The parts of a running job that answering needs. */
 interface Run {
   readonly read: <Result>(work: (database: Database) => Promise<Result>) => Promise<Result>;
   readonly services: Services;
@@ -73,7 +73,7 @@ export async function* answerForGroup(run: Run, asked: GroupQuestion): AsyncGene
       if (citations.length > 0) yield shown(`${explanation}\n\n*Not checked yet…*`, citations);
     }
     const { explanation, flags, text, citations, verdict } = wholeAnswer(chunks);
-    // A message that stays has no way to mark an explanation as doubtful or unchecked.
+    // The final message can't mark an explanation as doubtful or unchecked, so in those cases it has the quotation instead.
     const kept = verdict?.isChecked === true && flags.length === 0 ? explanation : text;
     if (kept !== "") return yield shown(kept, citations);
     const quoted = wholeAnswer(
@@ -121,7 +121,7 @@ async function optionsFor(
     return {
       courseTitle: (await courseName(reading.database, courseId)).title,
       switches: common.switches,
-      // Instructors read along, so a suspicion is left to moderation.
+      // Instructors can read this conversation, so a mere suspicion of distress is left to moderation.
       distress: { ...check, isSuspected: false },
       supportContact: common.supportContact || undefined,
       gradedWork: [...openWork.values()].map((work) => ({

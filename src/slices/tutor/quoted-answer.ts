@@ -77,7 +77,7 @@ export async function* firstReply(
   const isAboutText = Boolean(options.selectedText || options.attachmentText || options.photo);
   const place = isAboutText || intent === "practice" ? null : placeNamedIn(text);
   const problem = isAboutText || place !== null ? undefined : await currentProblem(tools, options);
-  // After an answer, it's about that answer. With a problem, so is "Where do I start?"
+  // "I'm lost" right after an answer refers to that answer. With a practice problem, it and "Where do I start?" refer to the problem.
   const isStuck = problem
     ? intent === "lost" || intent === "overview"
     : intent === "lost" && subjectTurns({ history: options.history?.slice(-1) }).length > 0;
@@ -159,7 +159,7 @@ async function* addModel(
   if (languages !== null && (!isQuoted || verdict.offersInstructor))
     return yield* afterQuotation(verdict, { tools, options }, async function* ({ model }) {
       const translate = () => translatedQuestion(model, questionText(message.text), languages.course);
-      // Its text isn't shown, because the check for graded work comes later.
+      // The translation isn't shown, because it hasn't been checked for graded work yet.
       const translation = yield* traced(tools, "translate", translate);
       yield { restart: { reason: `Translated into ${languages.course} to search the course.` } };
       return yield* quotedAnswer(translation, tools, options, {
@@ -198,7 +198,8 @@ export async function* hint(
   options: AnswerOptions,
 ): Chunks<Verdict> {
   const { verdict, wording } = yield* giveHint(graded, text, tools, options);
-  // Without an attempt, the search often misses the rule, and a small model would recommend it anyway.
+  // Level 2 is about the student's own mistake. The other levels have no attempt to search with, so the rule that was found is
+  // often the wrong one. A small model would recommend it anyway, so those levels need the harder trial.
   const ability = wording?.kind === 2 ? "hint" : "hint_example";
   if (wording === null || !canExplain(tools, options) || !tools.can?.(ability)) return verdict;
   if (!(await mayRead(tools, [wording.rule]))) return verdict;

@@ -36,7 +36,10 @@ const fields = {
 };
 type Settings = z.output<z.ZodObject<typeof fields>>;
 
-/** It's checked again for every message, because a name can point somewhere else later. */
+/**
+ * Refuses a URL that Lyceum may not call. The URL is checked again for every message, because its host name can point elsewhere
+ * later.
+ */
 async function checkUrl({ input, services }: PrepareContext<WebhooksTables, Settings>): Promise<void> {
   await services.outbound.check(input.url).catch((error: unknown) => {
     throw error instanceof OutboundFailure ? invalidField("url", error.message) : error;
@@ -152,7 +155,7 @@ export const pauseWebhook = operation({
   },
 });
 
-/** Its messages are no longer sent, and `cleanUp` deletes them in their time. */
+/** The webhook's messages are no longer sent. `cleanUp` deletes them once they are old enough. */
 export const removeWebhook = operation({
   name: "webhooks.removeWebhook",
   summary: "Removes a webhook.",

@@ -24,7 +24,10 @@ const failingMsMax = 3 * dayMs;
 const timeoutMs = 15_000;
 export const testEventType = "webhook.test";
 
-/** They mostly wait. A copy of the school must not send anything again. */
+/**
+ * These jobs mostly wait for the network, so several run at a time. They wait while the school is closed, so that a restored copy
+ * sends nothing again.
+ */
 const lane: Lane = { name: "webhooks", runningMax: 8, waitsWhileClosed: true };
 
 const Address = z.strictObject({ webhookId: z.string(), messageId: z.string() });
@@ -110,7 +113,7 @@ async function attempt({
     if (webhook === undefined || message?.job_id !== jobId) return withheld("It's no longer waiting.");
     if (message.type === testEventType) return { webhook, message };
     if (webhook.paused_because !== null) return withheld("The webhook was paused.");
-    // Asked again, because days may have passed.
+    // Access is checked again before each attempt, because days may have passed since the message was created.
     const actor = await actorOfToken(database, webhook.access_token_id, now);
     const offer = offersByType(services.slices).get(message.type);
     const isVisible =
@@ -154,7 +157,7 @@ async function record(step: Step<WebhooksTables>, address: Address, outcome: Out
   if (outcome.isWithheld || webhook === undefined)
     return changeMessage(tx, address, { ...ended, state: "failed" });
 
-  // Also after a failure, because the receiver may have read it anyway.
+  // The disclosure is logged even after a failure, because the receiver may have read the message anyway.
   if (message.person_id !== null)
     await logDisclosure(step, {
       kind: "webhook",

@@ -14,7 +14,7 @@ export const webhooksTables = declareTables({
       id: text,
       url: text,
       event_types: textList,
-      /** Decides what it may be told. */
+      /** The webhook only gets events about things that this token can read. */
       access_token_id: text,
       /** The token's owner. */
       person_id: text,
@@ -43,7 +43,7 @@ export const webhooksTables = declareTables({
       type: text,
       /** The ids that are sent. */
       data: json(anyJsonObject),
-      /** Those among them by which it's deleted. */
+      /** The course and the person that the message is about, so that it's deleted along with them. */
       course_id: text.orNull,
       person_id: text.orNull,
       occurred_at: integer,

@@ -16,7 +16,7 @@ import type { WebhooksTable, WebhooksTables } from "./tables.ts";
 
 export const webhookIdField = idField("the webhook");
 
-/** Otherwise a stolen token could have the messages of a better one sent anywhere. */
+/** Admins only, and not with an access token. Otherwise a stolen token could redirect the webhook of a token with more rights. */
 export const managesWebhooks = notByToken(hasRole("admin"));
 
 export function findWebhook(db: Kysely<WebhooksTables>, id: string): Promise<WebhooksTable | undefined> {
@@ -34,7 +34,7 @@ export async function changeWebhook(tx: Kysely<WebhooksTables>, id: string, chan
   await tx.updateTable("webhooks").set(changes).where("id", "=", id).execute();
 }
 
-/** The offer for each type of event. */
+/** Maps each event type to the `WebhookOffer` with which its slice makes it available to webhooks. */
 export function offersByType(slices: Contributors): ReadonlyMap<string, WebhookOffer> {
   return new Map(webhookOffers.of(slices).flatMap((offer) => offer.events.map(({ type }) => [type, offer])));
 }

@@ -18,9 +18,12 @@ import { getWebsite } from "./website/get-website.ts";
 import { titleOf } from "./website/websites.ts";
 
 const kind = "web_page";
-/** Only a page of nothing but headings has more. */
+/** The most passages of one page that are indexed. Only a page of nothing but headings has more. */
 const passagesMax = 1_000;
-/** Paragraphs and rows. A page with a character in each would block the event loop for most of a second. */
+/**
+ * The most paragraphs and table rows of one page that are indexed. A page with one character in each would otherwise block the
+ * event loop for most of a second.
+ */
 const blocksMax = 8_000;
 
 /** The articles in courses. Those of the library are only found in the courses that add them. */
@@ -91,7 +94,7 @@ const pagesToStudy = studyItems({
       .execute(),
 });
 
-/** Every page of a course watches this, so it doesn't read the pages, which change throughout a run. */
+/** Every screen of a course watches this query, so it avoids the table of web pages, which changes throughout a run. */
 const websiteParts = courseParts(async (database, courseId) => {
   const checked = await tablesOf<WebsitesTables>(database)
     .selectFrom("websites")

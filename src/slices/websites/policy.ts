@@ -69,9 +69,8 @@ async function decideAbout(
   { websiteId, ...about }: { websiteId: string | undefined; noun: string },
   rule: Rule,
 ): Promise<Decision<FoundWebsite>> {
-  const website = await keptWebsites(question.database)
-    .where("id", "=", websiteId ?? "")
-    .executeTakeFirst();
+  if (websiteId === undefined) return denyNotFound(about.noun);
+  const website = await keptWebsites(question.database).where("id", "=", websiteId).executeTakeFirst();
   if (website === undefined) return denyNotFound(about.noun);
   const decision = await decideInPlace(question, { ...about, courseId: website.course_id }, rule);
   return decision.allowed ? { ...decision, found: { ...decision.found, website } } : decision;

@@ -5,7 +5,7 @@ import { fetchProblems } from "#engines/crawler/port.ts";
 import { idField } from "#slices/courses/api.ts";
 
 export const websitesMax = { course: 50, library: 200 } as const;
-/** Search checks each page of a course before it ranks them. */
+/** The most web pages in a course. They are limited because search checks each one before it ranks them. */
 export const coursePagesMax = 2_000;
 /** For the raw copies of one website. */
 export const websiteBytesMax = 250_000_000;

@@ -25,7 +25,7 @@ const pageContentColumns = {
   etag: text,
   last_modified: text,
   title: text,
-  /** These two are empty if `text` is. The first is the same for duplicates, the second changes with any edit. */
+  /** Two hashes, both empty if `text` is. `fingerprint` is the same for duplicate pages, and `edition` changes with any edit. */
   fingerprint: text,
   edition: text,
   author: text,
@@ -33,7 +33,7 @@ const pageContentColumns = {
   language: text,
   license: text,
   topics: textList,
-  /** LIX. */
+  /** The LIX readability score: higher is harder to read. */
   difficulty: integer.orNull,
   /** The article in Markdown. Empty for sitemaps, feeds, duplicates and pages without one. */
   text: text,

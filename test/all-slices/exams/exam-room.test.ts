@@ -233,6 +233,14 @@ test("a later attempt on another device shows on the monitor, unless it has its 
   assert.deepEqual(flags, [false, false, true]);
 });
 
+test("so does a later attempt from another tab at the same address", async () => {
+  const { quizId, attemptId, browser } = await sit({ attemptsMax: 2 });
+  await browser.must("quizzes.submitAttempt", { attemptId });
+  const later = await browser.must("quizzes.startAttempt", { quizId, tab: "other" });
+  await browser.must("quizzes.submitAttempt", { attemptId: later.attemptId, tab: "other" });
+  assert((await teach("quizzes.monitorExam", { quizId })).students.some((each) => each.hasChangedDevice));
+});
+
 test("a second device only gets an answer's file once the proctor knows of it", async () => {
   const item = await buildItem(built, { type: "file_upload", text: "Draw it." });
   const { attemptId, browser, options } = await sit({}, item.itemId);

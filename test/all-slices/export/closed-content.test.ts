@@ -326,7 +326,11 @@ test("a package can't have letters, a section's dates or a survey that the opera
     activityId: dueId,
     assignTo: { everyoneElse: false, assignees: [{ kind: "section", id }] },
   });
+  const page = { courseId, title: "Circle", text: "It's B.", published: true };
+  const { materialId } = await teach("materials.createPage", page);
   const file = await exportOf(courseId, "instructor", (items) => {
+    const rule = { material_id: materialId, kind: "material", required_id: materialId };
+    items.find(({ title }) => title === "Circle")?.rows.push({ part: "material_prerequisites", row: rule });
     for (const { part, row } of items.flatMap(({ rows }) => rows)) {
       if (part === "grading_scheme") row.letters = ["A", "B"].map((letter) => ({ letter, from: 9_000 }));
       if (part === "survey") Object.assign(row.row ?? {}, { published: true, is_exam: true, graded: true });
@@ -349,4 +353,7 @@ test("a package can't have letters, a section's dates or a survey that the opera
   });
   assert.match(String(lineOf("Due")?.notes), /don't fit its own/);
   assert.match(String(lineOf("Backwards")?.reason), /out of order/);
+  assert.match(String(lineOf("Circle")?.notes), /wait for each other/);
+  const arrived = { materialId: lineOf("Circle")?.path?.split("/").at(-1) ?? "" };
+  assert.partialDeepStrictEqual(await teach("materials.getMaterial", arrived), { state: "draft" });
 });

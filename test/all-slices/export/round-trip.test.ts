@@ -7,7 +7,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { slices as product } from "#app/slices.ts";
 import { present } from "#base/assert.ts";
-import { canonicalJson, type JsonObject } from "#base/json.ts";
+import { canonicalJson, isJsonObject, type JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
 import { copyChoice } from "#contributions/course-setup.ts";
 import { tablesOf } from "#engines/store/port.ts";
@@ -172,9 +172,15 @@ test("an import in another school writes the same rows as a copy", async () => {
   const { preview, apply, linesOf } = await newCourse("SAME");
   const imported = await addedBy(to.test, async () => {
     const lines = await linesOf(await apply(await preview(file)));
+    const isPublished = ({ rows }: OwnItem) =>
+      rows.some(({ row: { row } }) => isJsonObject(row) && row.published === true);
+    const hidden = items.filter(
+      (item) => item.kind === "game" || (item.kind === "paper_exam" && isPublished(item)),
+    );
+    const changed = lines.filter(({ status, outcome }) => status !== "added" || outcome !== "exact");
     assert.deepEqual(
-      lines.filter(({ status, outcome }) => status !== "added" || outcome !== "exact"),
-      [],
+      changed.map(({ title, status, notes }) => [title, status, notes.length]).sort(),
+      hidden.map(({ title }) => [title, "added", 1]).sort(),
     );
   });
   const [game, ...otherGames] = imported.get("games") ?? [];

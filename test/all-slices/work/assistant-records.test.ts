@@ -6,8 +6,10 @@ import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { hourMs, minuteMs } from "#base/time-units.ts";
 import { codeOf, openTestKernel } from "#kernel/testing.ts";
+import { zipOf } from "#slices/course-import/fixtures.ts";
 import { type BuiltCourse, buildCourse, type Persona } from "#slices/courses/fixtures.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
+import { sampleManifest } from "#slices/scorm/fixtures.ts";
 import { actions, recitalsSlice } from "./recitals-slice.ts";
 
 type Ids = Record<
@@ -185,6 +187,14 @@ test("an assistant can't import questions while a graded quiz is drawing from th
   const { importId } = await must("assistant", "question-bank.uploadItemImport", { courseId, uploadId });
   await built.test.kernel.settle();
   assert.equal(await tries("question-bank.applyItemImport", { importId }), "forbidden");
+  const lesson = await zipOf({ "imsmanifest.xml": sampleManifest("Safety"), "index.html": "<p>Hello</p>" });
+  const scorm = await must("assistant", "course-import.uploadCourseImport", {
+    courseId,
+    uploadId: await built.test.upload(`person:${built.people.assistant.id}`, "lesson.zip", lesson),
+  });
+  await built.test.kernel.settle();
+  assert.equal(await tries("course-import.applyCourseImport", { importId: scorm.importId }), "done");
+  await built.test.kernel.settle();
   built.test.clock.advance(2 * hourMs);
   assert.equal(await tries("question-bank.applyItemImport", { importId }), "done");
 });

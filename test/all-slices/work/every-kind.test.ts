@@ -8,6 +8,7 @@ import { addCourse } from "#app/releases/term/course.ts";
 import { doEveryKind, doing } from "#app/releases/term/do-work.ts";
 import { day, type Student } from "#app/releases/term/term.ts";
 import { slices } from "#app/slices.ts";
+import { present } from "#base/assert.ts";
 import { activityKind } from "#slices/activities/api.ts";
 import { buildPaper, buildPaperExam } from "#slices/paper-exams/fixtures.ts";
 import { agreedStates, ask, requireFactsRecorded, termFor } from "./pages.ts";
@@ -179,7 +180,9 @@ test("every kind of work", async (t) => {
   });
 
   await t.test("stops when its course is archived", async () => {
-    const total = await totalOf("dev");
+    const { percent, letter, ...before } = present(await totalOf("dev"), "a total");
+    // Work that is due after the end will never be missing, so submitting nothing more no longer lowers the total.
+    const total = { ...before, percent, letter, ifNothingMore: { percent, letter } };
     await term.teach("courses.archiveCourse", { courseId });
     await term.skipTo(day(50));
     assert.partialDeepStrictEqual(await agreedStates(course, "dev"), { "Project 1": "closed" });

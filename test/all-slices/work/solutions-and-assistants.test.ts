@@ -101,8 +101,10 @@ for (const way of ["an extension", "a date"])
       call("activities.updateActivity", { activityId, assignTo: { everyoneElse: true, assignees } });
     await assign([]);
     await wait(2);
-    if (way === "an extension") await call("activities.setExtension", extension(activityId, "classmate"));
-    else await assign([{ kind: "student", id: built.people.classmate.id, closesAt: inHours(3) }]);
+    if (way === "an extension") {
+      const { warnings } = await call("activities.setExtension", extension(activityId, "classmate"));
+      assert.match(warnings.join(), /already have seen the correct answers/);
+    } else await assign([{ kind: "student", id: built.people.classmate.id, closesAt: inHours(3) }]);
     for (const extraAttempts of [0, 1])
       await assert.rejects(
         call("activities.setExtension", { ...extension(activityId, "student"), extraAttempts }, "assistant"),
@@ -173,6 +175,9 @@ test("an assistant can't reopen a graded game through one student's dates", asyn
     ),
     { code: "forbidden" },
   );
+  await assert.rejects(call("activities.setExtension", extension(gameId, "classmate"), "assistant"), {
+    code: "forbidden",
+  });
 });
 
 test("a solution opens when all papers are returned, and students can ask about it", async () => {
@@ -184,6 +189,10 @@ test("a solution opens when all papers are returned, and students can ask about 
   assert.equal(await isLocked(materialId), true);
   await call("paper-exams.returnPapers", { examId });
   assert.equal(await isLocked(materialId), false);
+  await call("materials.recordReading", { materialId }, "student");
+  assert.equal((await call("materials.listRecentReading", { courseId }, "student")).items.length, 1);
+  const progress = JSON.stringify(await call("progress.getCourseProgress", { courseId }, "student"));
+  assert.ok(progress.includes(materialId) && !progress.includes('"state":"locked"'));
   await call("forum.createThread", { courseId, materialId, title: "Step 2", body: "Why pi?" }, "student");
   await built.test.kernel.settle();
   const { items } = await call("search.search", { courseId, text: "telescope" }, "student");

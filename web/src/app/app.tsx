@@ -24,7 +24,10 @@ import { router } from "./frame/routes.tsx";
 import { loadAheadOfLinks } from "./head-start/links.ts";
 import { handOver, loadFrame } from "./head-start/run.ts";
 
-/** Drawing a page once is faster than drawing it for each answer. After this time, people see placeholders. */
+/**
+ * How long the page stays blank while its data loads, because drawing it once is faster than after each answer. Then people see
+ * placeholders.
+ */
 const blankMsMax = 200;
 
 const SignedOut = lazyPart(async () => (await import("../client/offline/signed-out.tsx")).SignedOut);

@@ -26,7 +26,7 @@ export interface FieldProblem {
 /** A failed call, with the server's answer. */
 export class CallError extends Error {
   override readonly name = "CallError";
-  // Only declared, because the sign-in page has no bytes to spare.
+  // `declare` emits no code for these fields, which keeps the sign-in page within its size limit.
   declare readonly status: number;
   declare readonly code: string;
   declare readonly problems: readonly FieldProblem[];
@@ -84,7 +84,7 @@ export const sessionHeaders = { "lyceum-session": "cookie", "accept-language": l
 const hintMsMax = 10_000;
 
 let position: string | undefined;
-/** A cookie has the position of the last response. Those from live updates need this header. */
+/** The header with a position that a live update announced. Positions from ordinary responses travel in a cookie instead. */
 let announced: { readonly "lyceum-position"?: string } = {};
 
 /** The latest position that this page has heard of. */
@@ -144,7 +144,7 @@ export interface ReadAnswer<Name extends ReadName> {
   readonly digest: string | null;
 }
 
-/** The same, with the digest. */
+/** Like `read`, but also returns the answer's digest. */
 export let readAnswer: typeof readOnce = (name, input, signal) =>
   patiently(() => readOnce(name, input, signal), signal);
 

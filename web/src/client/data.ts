@@ -81,7 +81,7 @@ async function load<Name extends ReadName>(
   const read = () => readAnswer(name, input, signal);
   const sent = liveQueries.takeSent(queryKey, (input as { readonly cursor?: unknown }).cursor);
   try {
-    // An answer that came with its change takes the usual way too, so that it's saved for use offline.
+    // An answer that the node sent along with a live update also goes through `read`, so that it's saved for use offline.
     const { output, digest } = await (takeAnswer(name, input) ??
       (sent === undefined ? read() : fetchingWith(async () => sent, read)));
     // Heavy reads have no digest, and the node then refuses to watch them.
@@ -153,7 +153,10 @@ export const cacheReader: Reader = {
   pages: (name, input) => queryClient.fetchInfiniteQuery(pagesQuery(name, input)),
 };
 
-/** The same for a page that may be opened next. What the current page shows stays as it is, because a form may hold it. */
+/**
+ * Like `cacheReader`, for a page that may be opened next. It doesn't reload what the current page shows, because a form may
+ * depend on that.
+ */
 export const readerAhead: Reader = {
   read: (name, input) => shownOr([name, input], () => cacheReader.read(name, input)),
   pages: (name, input) => shownOr([name, input, "pages"], () => cacheReader.pages(name, input)),
@@ -165,7 +168,10 @@ function shownOr<Output>(queryKey: QueryKey, read: () => Promise<Output>): Promi
 }
 
 interface CommandOptions {
-  /** For a page that is too large to check after each command. It must show the output itself, and the rest follows live. */
+  /**
+   * Skips the refresh after the command, for pages too large for that. The page must show the command's output itself, and live
+   * updates bring the rest.
+   */
   readonly showsOutput?: boolean;
 }
 

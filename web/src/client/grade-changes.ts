@@ -43,7 +43,8 @@ export function askingAboutGrades(send: typeof command): typeof command {
         const changes = error instanceof CallError ? error.gradeChanges : undefined;
         if (changes === undefined || !(await ask(changes))) throw error;
         seenGradeChanges = changes.digest;
-        // The same steps give the same key, so trying again after a lost answer doesn't run it twice.
+        // The new idempotency key is derived from the old one and the changes, so a retry after a lost answer doesn't run the
+        // command twice.
         usedKey = key && `${usedKey}:${changes.digest.slice(0, 8)}`;
       }
     }

@@ -98,7 +98,10 @@ export function queued(): Queued {
   return { key: crypto.randomUUID(), problem: null };
 }
 
-/** The state for another try. The school gives the same refusal for the same key, but after any other error it may have the entry. */
+/**
+ * The state for another try. A refused entry gets a new key, or it would get the same refusal. After other errors the key stays,
+ * because the entry may have arrived.
+ */
 export function requeued({ key, problem }: Queued): Queued {
   return problem?.isRefusal ? queued() : { key, problem: null };
 }

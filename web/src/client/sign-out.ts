@@ -28,7 +28,7 @@ export async function finishSignOut(): Promise<void> {
     if (!hasEnded) throw error;
   });
   setCookie(0);
-  // Until now, the saved app was needed to say that people are signed out. It has nothing of theirs.
+  // The cached app was kept until now, to show offline that the person is signed out. It contains none of their data.
   if (isSecureContext) await caches.delete(cacheNames.app).catch(() => {});
 }
 

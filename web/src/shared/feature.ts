@@ -14,7 +14,7 @@ import type { NewKind } from "./work/new-kind.ts";
 
 type ByName<Value> = Readonly<Record<string, Value>>;
 
-/** The places of a course, in their order. `people` and `settings` stand apart from the six. Label: `place.<name>`. */
+/** The places of a course, in their order. `people` and `settings` are shown apart from the other six. Label: `place.<name>`. */
 export type Place = "home" | "content" | "work" | "study" | "discuss" | "grades" | "people" | "settings";
 
 export interface CourseTab {
@@ -49,12 +49,12 @@ type NewWork = {
   readonly needsWholeCourse?: boolean;
 } & (
   | {
-      /** What it puts into the first form, which all work shares. */
+      /** Loads what this kind adds to the short form with which all new work begins. */
       readonly fills: () => Promise<NewKind>;
     }
   | {
-      /** For work that is made from something else, such as a file: a page, by what follows the course's path, or a dialog. */
-      readonly opens: string | (() => Promise<ComponentType<NewWorkProps>>);
+      /** For work that is made from something else, such as a file: its own dialog. */
+      readonly opens: () => Promise<ComponentType<NewWorkProps>>;
     }
 );
 

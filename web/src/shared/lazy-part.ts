@@ -3,7 +3,7 @@ import { type ComponentType, createElement, type ReactNode, useEffect, useState 
 import { findNode, openHereAnew } from "../client/nodes.ts";
 
 const openedAnewKey = "lyceum-opened-anew";
-/** If a part is missing again this soon, it doesn't exist. */
+/** If a part fails to load again this soon after a reload, reloading doesn't help, so we stop trying. */
 const againMs = 20_000;
 
 /** The component that `load` returns. It doesn't use `Suspense`, which shows a placeholder for at least 300 ms. */

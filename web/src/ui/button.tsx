@@ -45,7 +45,10 @@ export function IconButton({ icon, label, look = "quiet", ...rest }: IconButtonP
   );
 }
 
-/** React Aria announces a busy button by its id, and keeps that for seconds. Without the button, it's a nameless image. */
+/**
+ * Removes React Aria's announcement of a busy button when the button goes away. It refers to the button by id and stays for
+ * seconds, so it would be an image without a name.
+ */
 function useAnnouncementCleanUp(isPending = false): void {
   const wasPending = useRef(false);
   wasPending.current ||= isPending;

@@ -1,4 +1,5 @@
 /** Joins CSV that an operation returns in chunks, and saves it as a file. */
+import { saveFile } from "./save-file.ts";
 
 export interface CsvChunk {
   readonly csv: string;
@@ -26,10 +27,5 @@ export function saveText({
   mediaType,
   text,
 }: Readonly<Record<"fileName" | "mediaType" | "text", string>>): void {
-  const address = URL.createObjectURL(new Blob([text], { type: mediaType }));
-  const link = document.createElement("a");
-  link.href = address;
-  link.download = fileName;
-  link.click();
-  URL.revokeObjectURL(address);
+  saveFile(new Blob([text], { type: mediaType }), fileName);
 }

@@ -52,6 +52,8 @@ export interface ConfirmDialogProps extends Pick<DialogProps, "isLive"> {
   readonly confirmLabel: string;
   readonly cancelLabel: string;
   readonly isDanger?: boolean;
+  /** Set while there is nothing to confirm. */
+  readonly isDisabled?: boolean;
   /** Gets the command's key. If it throws, the dialog stays open and shows the error. */
   readonly onConfirm: (key: string) => Promise<void>;
 }
@@ -77,6 +79,7 @@ function Confirmation({
   confirmLabel,
   cancelLabel,
   isDanger = false,
+  isDisabled = false,
   onConfirm,
 }: ConfirmDialogProps) {
   const [error, setError] = useState<unknown>(null);
@@ -107,7 +110,12 @@ function Confirmation({
         <Button onPress={onClose} autoFocus>
           {cancelLabel}
         </Button>
-        <Button look={isDanger ? "danger" : "primary"} isPending={isPending} onPress={() => void confirm()}>
+        <Button
+          look={isDanger ? "danger" : "primary"}
+          isPending={isPending}
+          isDisabled={isDisabled}
+          onPress={() => void confirm()}
+        >
           {confirmLabel}
         </Button>
       </div>

@@ -111,7 +111,7 @@ function chosenLocale(): string {
   // Some systems return names that aren't valid BCP 47.
   const regional = new RegExp(`^${language}(-[a-z\\d]+)*$`, "i");
   const tag = navigator.languages.find((each) => regional.test(each)) ?? language;
-  // Titles, course codes and the server's texts have these digits and this calendar too.
+  // Arabic gets Western digits and the Gregorian calendar, to match titles, course codes and the server's texts.
   return new Intl.Locale(
     tag,
     language === "ar" ? { numberingSystem: "latn", calendar: "gregory" } : {},

@@ -174,6 +174,11 @@ test("a larger rubric leaves the tests their points, and says when it would repl
   });
   await ines.getByText(say("rubric.addsTests", { points: 6 })).click();
   await ines.getByText(say("rubric.replacesTests")).waitFor();
+
+  await button(ines, say("rubric.removeCriterion", { number: 1 })).click();
+  await button(ines, say("rubric.template.code")).click();
+  await ines.locator(`input[value="${say("rubric.name.design")}"]`).waitFor();
+  assert.equal(await ines.locator(`input[value="${say("rubric.name.correctness")}"]`).count(), 0);
 });
 
 test("leaving the page cancels a recording", async () => {

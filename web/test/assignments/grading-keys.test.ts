@@ -189,3 +189,45 @@ test("Release says when points are typed but not saved, and a grader is told wha
   await dialog.getByRole("button", { name: say("grading.releaseConfirm") }).waitFor();
   assert.equal(await dialog.getByText(say("work.unsaved")).count(), 0);
 });
+
+test("a quiz says when it closes and why its answers wait, and a regrade only asks about what its preview didn't show", async () => {
+  const { courseId } = demo;
+  const content = { type: "numeric", text: "How many tides a day?", numbers: [{ value: "2" }] };
+  const { itemId } = await demo.call<Ids>("ines", "question-bank.createItem", { courseId, content });
+  const quiz = { courseId, title: "Tide count", published: true, parts: [{ slots: [{ itemId }] }] };
+  const { quizId } = await demo.call<Ids>("ines", "quizzes.createQuiz", quiz);
+  async function miss(who: "lena" | "mira") {
+    const { attemptId } = await demo.call<Ids>(who, "quizzes.startAttempt", { quizId });
+    await demo.call(who, "quizzes.submitAttempt", { attemptId });
+  }
+  await miss("mira");
+  const ines = await demo.openAs("ines", `/courses/${courseId}/quizzes/${quizId}/results`, laptop);
+  await ines.getByText(say("results.keysWait", { title: quiz.title })).waitFor();
+  await ines.goto(`/courses/${courseId}/quizzes/${quizId}/grading`);
+  await ines.getByRole("button", { name: say("regrade.title", { title: content.text }) }).click();
+  await ines.getByLabel(say("regrade.how")).click();
+  await ines.getByRole("option", { name: say("regrade.action.full_credit") }).click();
+  const previewOf = (count: number) =>
+    ines.getByText(say("regrade.changes", { count, raised: count, lowered: 0 }));
+  const regrade = ines.getByRole("button", { name: say("regrade.go"), exact: true });
+  await previewOf(1).waitFor();
+  await miss("lena");
+  await regrade.click();
+  await ines
+    .getByRole("alertdialog", { name: say("gradeChanges.grades", { count: 2 }) })
+    .getByRole("button", { name: say("cancel") })
+    .click();
+  await previewOf(2).waitFor();
+  await regrade.click();
+  await ines.getByText(say("regrade.started")).waitFor();
+
+  const soon = await demo.call<Ids>("ines", "quizzes.createQuiz", {
+    ...quiz,
+    closesAt: Date.now() + 600_000,
+  });
+  const lena = await demo.openAs("lena", `/courses/${courseId}/quizzes/${soon.quizId}`);
+  await lena.getByRole("button", { name: say("take.start"), exact: true }).click();
+  await lena.getByRole("timer").waitFor();
+  await lena.getByText(say("take.due", { date: "" })).waitFor();
+  assert.equal(await lena.getByText(say("quiz.noTimeLimit")).count(), 0);
+});

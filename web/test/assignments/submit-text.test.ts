@@ -69,7 +69,36 @@ for (const order of ["before", "after"] as const)
     await page.getByText("All of it.").waitFor({ state: "attached" });
     assert.equal(await answer.count(), 0);
     assert.partialDeepStrictEqual(await mine(), { draft: { text: "" } });
+    await page.getByRole("button", { name: say("submit.submitAgain") }).click();
+    await page.getByText(say("submit.startsEmpty")).waitFor();
   });
+
+test("a graded discussion has no form of its own, whose text the next reply would replace", async () => {
+  const { courseId } = demo;
+  const { assignmentId, threadId } = await demo.call<Record<"assignmentId" | "threadId", string>>(
+    "ines",
+    "forum.startDiscussion",
+    {
+      courseId,
+      title: "Why look up?",
+      body: "Say why.",
+      grading: { pointsMax: 5, dueAt: null },
+    },
+  );
+  const page = await demo.openAs("mira", `/courses/${courseId}/assignments/${assignmentId}`);
+  await page.getByText(say("submit.noReply")).waitFor();
+  const answer = page.getByRole("textbox", { name: say("submit.answer") });
+  assert.equal(await answer.count(), 0);
+  await demo.call("mira", "forum.replyToThread", { threadId, body: "To see." });
+  await page.getByRole("heading", { name: say("submit.attempts") }).waitFor();
+  assert.equal(
+    await page
+      .getByRole("button", { name: say("submit.withdraw") })
+      .or(answer)
+      .count(),
+    0,
+  );
+});
 
 test("right before the deadline, a slow submission isn't sent again", async () => {
   const { page, submit, answer } = await openDesk({ dueAt: Date.now() + 19_000 });

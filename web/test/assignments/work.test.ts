@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, afterEach, before, test } from "node:test";
 import type { Page } from "playwright-core";
 import { people } from "../../../src/app/demo/school.ts";
+import { buildSurvey } from "../../../src/slices/surveys/fixtures.ts";
 import { say } from "../app-text.ts";
 import { findings } from "../axe.ts";
 import { type Demo, openDemo } from "../demo.ts";
@@ -47,6 +48,11 @@ test("an instructor shifts dates, gives more time, duplicates, deletes and resto
   await press(page, say("workDates.later"));
   assert.equal(await dateIn(page.getByLabel(say("work.date.dueAt"))), "2040-03-12T09:00");
   await page.getByText(/^Your time: /).waitFor();
+  const closes = page.getByLabel(say("work.date.closesAt"));
+  await fillDate(closes, "2040-03-01T09:00");
+  await press(page, say("workDates.save"));
+  await page.locator("[data-date=closesAt] .field-error").waitFor();
+  await fillDate(closes, "2040-04-01T09:00");
   await press(page, say("workDates.save"));
   await page.getByText(say("workDates.saved")).waitFor();
 
@@ -84,4 +90,47 @@ test("on a phone, what is due is on the home page's first screen", async () => {
     .getByRole("link")
     .first();
   assert(((await first.boundingBox())?.y ?? 700) < 450);
+});
+
+test("the grader sees a team's names and its total after the late deduction, and a survey warns of too few students", async () => {
+  const courseId = await addCourse("TIDE-9");
+  await demo.call("ines", "courses.enrollPerson", { courseId, email: people.jonas.email, role: "student" });
+  const { groupSetId } = await demo.call<{ groupSetId: string }>("ines", "courses.createGroupSet", {
+    courseId,
+    name: "Teams",
+    groupCount: 1,
+  });
+  await demo.call("ines", "courses.distributeGroupMembers", { groupSetId, seed: 1 });
+  const { assignmentId } = await demo.call<{ assignmentId: string }>("ines", "assignments.createAssignment", {
+    courseId,
+    groupSetId,
+    title: "Late essay",
+    instructions: "",
+    pointsMax: 10,
+    dueAt: Date.parse("2020-03-05T09:00Z"),
+    latePolicy: "fixed",
+    latePercent: 25,
+    acceptsText: true,
+    published: true,
+  });
+  await demo.call("mira", "assignments.saveDraft", { assignmentId, version: 0, text: "Two tides." });
+  await demo.call("mira", "assignments.submitDraft", { assignmentId, version: 1 });
+  const page = await demo.openAs("ines", `/courses/${courseId}/assignments/${assignmentId}/grade`);
+  await page.getByRole("textbox", { name: say("grading.points") }).fill("8");
+  await page.getByText(say("gradeTotal.beforeLate", { points: 8 })).waitFor();
+  assert.equal(
+    await page.locator(".grade-total").innerText(),
+    say("grading.pointsOf", { points: 6, max: 10 }),
+  );
+  assert.match(await page.getByRole("heading", { level: 1 }).innerText(), /Jonas.*Mira|Mira.*Jonas/);
+  await page.getByText(say("grading.waive")).click();
+  await page.getByText(say("grading.lateFree")).waitFor();
+
+  const surveyId = await buildSurvey((name, input) => demo.call("ines", name, input), {
+    courseId,
+    published: false,
+  });
+  await page.goto(`/courses/${courseId}/quizzes/surveys/${surveyId}`);
+  await press(page, say("work.publish"));
+  await page.getByText(say("surveys.smallClass", { number: 2 })).waitFor();
 });

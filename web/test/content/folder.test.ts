@@ -65,7 +65,7 @@ test("a ZIP becomes modules of drafts once it's accepted, adds nothing twice, an
   const week = page.getByRole("region", { name: "Week 2" });
   await week.getByRole("button", { name: say("materials.publishAll", { count: 2 }) }).click();
   const question = page.getByRole("alertdialog");
-  await question.getByText("key", { exact: true }).click();
+  await question.getByText("notes", { exact: true }).click();
   await question.getByRole("button", { name: say("publishDrafts.confirm", { count: 1 }) }).click();
   await student.goto(`/courses/${courseId}`);
   await student.getByRole("link", { name: "notes" }).waitFor();

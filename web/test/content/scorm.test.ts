@@ -8,6 +8,7 @@ import { sampleManifest } from "../../../src/slices/scorm/fixtures.ts";
 import { say } from "../app-text.ts";
 import { findings } from "../axe.ts";
 import { type Demo, openDemo } from "../demo.ts";
+import { chooseNew } from "../navigation/work-menus.ts";
 
 let demo: Demo;
 before(async () => {
@@ -56,7 +57,9 @@ test("a package reports its score and resumes, but reaches neither cookies nor t
     "pages/test.html": '<button onclick="parent.finish()">Finish</button>',
     "worker.js": "",
   });
-  const teacher = await demo.openAs("ines", `/courses/${demo.courseId}/imports`);
+  const teacher = await demo.openAs("ines", `/courses/${demo.courseId}/work`);
+  await chooseNew(teacher, "scorm_package");
+  await teacher.getByRole("dialog").getByText(say("scorm.dropHint")).waitFor();
   await teacher
     .locator("input[type=file]")
     .setInputFiles({ name: "safety.zip", mimeType: "application/zip", buffer });

@@ -4,6 +4,7 @@ import { after, afterEach, before, test } from "node:test";
 import type { Page } from "playwright-core";
 import { say } from "../app-text.ts";
 import { type Demo, openDemo } from "../demo.ts";
+import { follow } from "../navigation/follow.ts";
 
 let demo: Demo;
 
@@ -57,10 +58,25 @@ test("a student reports a reply, and a moderator hides it from the queue", async
   assert.equal(await rude.count(), 0);
 });
 
-test("an instructor sees their own discussion while questions are waiting", async () => {
+test("an instructor sees their own discussion while questions are waiting, and which one is a draft", async () => {
   const { courseId } = demo;
   const title = "Introduce yourself";
   await demo.call("ines", "forum.startDiscussion", { courseId, title, body: "Who are you?" });
+  const { assignmentId: activityId } = await demo.call<{ assignmentId: string }>(
+    "ines",
+    "forum.startDiscussion",
+    {
+      courseId,
+      title: "Two tides",
+      body: "Why?",
+      grading: { pointsMax: 5 },
+    },
+  );
+  await demo.call("ines", "activities.updateActivity", { activityId, published: false });
   const teacher = await demo.openAs("ines", `/courses/${courseId}/forum`);
   await teacher.getByRole("link", { name: title }).waitFor();
+  const row = teacher.getByRole("listitem").filter({ hasText: "Two tides" });
+  assert.deepEqual(await row.locator(".badge").allInnerTexts(), [say("forum.draft")]);
+  await follow(teacher, `/courses/${courseId}/work`);
+  await row.getByText(`${say("new.graded_discussion")} ·`).waitFor();
 });

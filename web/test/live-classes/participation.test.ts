@@ -55,6 +55,8 @@ test("a student signs in, finds the scanned code expired and types the next, and
   await choose(host, say("live-classes.attendance.late"));
   await host.getByRole("button", { name: people.mira.name }).click();
   await seesOwn("late");
+  await student.goto(`/courses/${demo.courseId}/live-classes`);
+  await seesOwn("late");
   await button(host, "live-classes.code.end").click();
   await host.getByText(say("live-classes.attendance.rest", { number: 0 })).waitFor();
   await look(host, "roll-call-names");

@@ -89,7 +89,11 @@ test("a new course has at most 18 links below its tabs, and old addresses lead t
 
 test("on a phone, the places stay one tap away inside an assignment, and the tutor gets most of the screen", async () => {
   const page = await demo.tabOf("mira", { width: 390, height: 844 });
-  await openSettled(page, `/courses/${demo.courseId}/home`);
+  await openSettled(page, `/courses/${demo.courseId}/live-classes`);
+  await soon(async () => {
+    const { x = 390, width = 1 } = (await page.locator(".place-tab[aria-current]").boundingBox()) ?? {};
+    assert(x + width <= 390, "the open tab is on the screen");
+  });
   await goTo(page, "activities");
   await page.getByRole("link", { name: "How far is the thumb?" }).click();
   await page.getByRole("heading", { level: 1, name: "How far is the thumb?" }).waitFor();
@@ -140,6 +144,10 @@ test("the palette reaches tabs, things and pages by name, and only those that on
   await page.waitForURL(`**/courses/${demo.courseId}/question-bank`);
   await choose(page, "how far is the thu", /^How far is the thumb/);
   await page.getByRole("heading", { level: 1, name: "How far is the thumb?" }).waitFor();
+  await page.keyboard.press("Control+k");
+  await page.getByRole("dialog").getByRole("combobox").fill("Syene");
+  await page.getByRole("option", { name: /^The size of the Earth, with a stick/ }).click();
+  await page.waitForURL(/#.*quote=/);
   await choose(page, "audit", /^Search everything/);
   await page.waitForURL("**/search?*");
   await soon(async () => assert.equal(await page.locator("#search-field").inputValue(), "audit"));

@@ -7,7 +7,9 @@ import { people } from "../../../src/app/demo/school.ts";
 import { say } from "../app-text.ts";
 import { findings } from "../axe.ts";
 import { demoPassword, openDemo } from "../demo.ts";
+import { follow } from "../navigation/follow.ts";
 import { openTab } from "../navigation/work-menus.ts";
+import { soon } from "../soon.ts";
 
 test("a student signs in inside Safe Exam Browser, gets more time from the proctor, and quits", async (t) => {
   const demo = await openDemo();
@@ -75,8 +77,15 @@ test("a student signs in inside Safe Exam Browser, gets more time from the proct
     .getByRole("timer")
     .getByText(/^01:0[1-4]:/)
     .waitFor();
+  await locked.getByRole("button", { name: say("take.ask") }).click();
+  await locked.getByLabel(say("take.askLabel")).fill("Which solar system?");
+  await locked.getByRole("button", { name: say("take.askSend"), exact: true }).click();
+  await locked.getByText(say("take.asked")).waitFor();
+  await proctor
+    .getByRole("region", { name: say("monitor.questions") })
+    .getByText(people.mira.name)
+    .waitFor();
   await locked.goBack();
-  await row.getByText(say("monitor.offline")).waitFor();
   assert.deepEqual(await findings(proctor), []);
 
   const quit = locked.getByRole("link", { name: say("take.examBrowser.quit") });
@@ -87,8 +96,23 @@ test("a student signs in inside Safe Exam Browser, gets more time from the proct
   await proctor.getByRole("dialog").getByRole("textbox").fill("Question 1 means our own solar system.");
   await proctor.getByRole("button", { name: say("monitor.send"), exact: true }).click();
   await locked.getByText("our own solar system").waitFor();
+  // Another page of the app keeps Mira online, and leaving the app doesn't.
+  assert.equal(await row.getByText(say("monitor.started")).count(), 1);
+  await locked.goto("about:blank");
+  await row.getByText(say("monitor.offline")).waitFor();
+  await locked.goBack();
+  await row.getByText(say("monitor.started")).waitFor();
   await usual.goto(`${demo.url}/`);
   await usual.getByRole("link", { name: say("take.backToExam") }).waitFor();
+  // Each of these pages has several paused parts.
+  for (const address of ["/", `/courses/${courseId}/forum`, `/courses/${courseId}/tutor`]) {
+    await follow(usual, address);
+    const notices = usual.getByRole("main").locator(".notice", { hasText: "Midterm" });
+    await soon(async () => assert.ok((await notices.count()) > 1, address));
+    assert.equal(await notices.filter({ visible: true }).count(), 1, address);
+  }
+  const refused: string[] = [];
+  locked.on("response", (response) => response.status() === 422 && refused.push(response.url()));
   await resume.click();
   await locked.getByRole("button", { name: say("take.submit") }).click();
   await locked
@@ -97,4 +121,5 @@ test("a student signs in inside Safe Exam Browser, gets more time from the proct
     .click();
   assert.equal(demo.url + (await quit.getAttribute("href")), quitUrl);
   await row.getByText(say("monitor.submitted")).waitFor();
+  assert.deepEqual(refused, []);
 });

@@ -149,6 +149,15 @@ test("on a phone, Undo stays in view, and a problem's pictures start enlarged", 
   await instructor
     .locator("input[type=file]")
     .setInputFiles({ name: "Sticks.pdf", mimeType: "application/pdf", buffer });
+  await instructor.getByText(say("sheet.addSolutions")).waitFor();
+  const warning = instructor.getByText(say("sheet.beforeReplacing"));
+  assert.equal(await warning.count(), 0);
+  await instructor.locator("input[type=file]").setInputFiles({
+    name: "Solutions.md",
+    mimeType: "text/markdown",
+    buffer: Buffer.from("Problem 1\n\nIt's long, because the Sun is low."),
+  });
+  await warning.waitFor();
   await instructor.getByLabel(say("sheet.label")).first().fill("A");
   await isInView(instructor.getByRole("button", { name: "Undo" }));
   await instructor.getByRole("button", { name: "Confirm for students" }).click();

@@ -254,11 +254,20 @@ groups:
 
   - name: lyceum-models
     rules:
+      # A counter appears with its first count, which `increase` can't see. So one that is younger than an hour counts in full.
+      - record: outcome:model_calls:increase1h
+        expr: |
+          (lyceum_model_call_duration_seconds_count unless lyceum_model_call_duration_seconds_count offset 1h)
+          or increase(lyceum_model_call_duration_seconds_count[1h])
+      - record: outcome:provider_calls:increase1h
+        expr: |
+          (lyceum_provider_calls_total unless lyceum_provider_calls_total offset 1h)
+          or increase(lyceum_provider_calls_total[1h])
       - alert: LyceumChatModelFailing
         expr: |
-          sum by (namespace) (rate(lyceum_model_call_duration_seconds_count{outcome!~"ok|canceled"}[1h]))
-          / sum by (namespace) (rate(lyceum_model_call_duration_seconds_count[1h])) > 0.25
-          and sum by (namespace) (increase(lyceum_model_call_duration_seconds_count{outcome!~"ok|canceled"}[1h])) >= 3
+          sum by (namespace) (outcome:model_calls:increase1h{outcome!~"ok|canceled"})
+          / sum by (namespace) (outcome:model_calls:increase1h) > 0.25
+          and sum by (namespace) (outcome:model_calls:increase1h{outcome!~"ok|canceled"}) >= 3
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -266,9 +275,9 @@ groups:
           runbook_url: "{{ $externalLabels.lyceum_docs }}/operate/alerts.md#lyceumchatmodelfailing"
       - alert: LyceumProviderFailing
         expr: |
-          sum by (namespace, service) (rate(lyceum_provider_calls_total{outcome="failed"}[1h]))
-          / sum by (namespace, service) (rate(lyceum_provider_calls_total[1h])) > 0.25
-          and sum by (namespace, service) (increase(lyceum_provider_calls_total{outcome="failed"}[1h])) >= 3
+          sum by (namespace, service) (outcome:provider_calls:increase1h{outcome="failed"})
+          / sum by (namespace, service) (outcome:provider_calls:increase1h) > 0.25
+          and sum by (namespace, service) (outcome:provider_calls:increase1h{outcome="failed"}) >= 3
         for: 15m
         labels: { severity: warning }
         annotations:

@@ -131,7 +131,7 @@ function servedType(mediaType: string): string {
   return mediaType.startsWith("text/") ? `${mediaType}; charset=utf-8` : mediaType;
 }
 
-/** The message is the same for every reason and reveals nothing about the file. */
+/** Refuses if the link no longer gives access to the file. The message is always the same, so it reveals nothing about the file. */
 async function demandGiven(
   { demandStillGiven }: Pick<Kernel, "demandStillGiven">,
   file: GivenFile,
@@ -151,7 +151,7 @@ async function send(
 ): Promise<FastifyReply> {
   const range = wantedRange(request, file);
   const length = range === null ? file.bytes : range.end - range.start + 1;
-  // First, so that an error isn't sent with the file's length.
+  // Open the file before setting Content-Length, so that an error response isn't sent with the file's length.
   const body = request.method === "HEAD" ? undefined : await blobs.open(file.sha256, range ?? undefined);
   reply.header("content-length", String(length));
   if (range !== null)

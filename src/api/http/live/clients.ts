@@ -23,7 +23,7 @@ const reconnectsPerMs = 2;
 /** A WebSocket or a stream of server-sent events. */
 export interface Transport {
   readonly stream: Writable;
-  /** Sends the text of both as one message. */
+  /** Sends `shared` (the same for many clients), followed by `personal`, as one message. */
   write(shared: string, personal: string): void;
   /** Asks for a sign of life. Returns false if the last one never came. */
   ping(): boolean;

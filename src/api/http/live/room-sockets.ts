@@ -1,6 +1,6 @@
 /**
  * `/api/v1/rooms`: one WebSocket for one room. Thousands of phones open it in the same second, so its handshake doesn't
- * take the way of other requests. It has the same limit for each address, and the same rules for cookies.
+ * go through the normal routing of requests. It has the same limit for each address, and the same rules for cookies.
  */
 
 import { type IncomingMessage, STATUS_CODES } from "node:http";
@@ -23,7 +23,7 @@ import { createSocketServer, SocketTransport } from "./socket.ts";
 
 export const roomsPath = "/api/v1/rooms";
 
-/** Guests need no account, so one address must leave some of the connections to everyone else. */
+/** The share of all connections that one IP address may use. Guests need no account, so one address could otherwise take them all. */
 const addressShareMax = 0.75;
 
 export interface RoomSocketDependencies {

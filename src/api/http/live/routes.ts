@@ -95,7 +95,10 @@ export function addLive(
   return clients;
 }
 
-/** Makes handshakes for live updates take the way of requests. Returns them, each with the bytes that came after it. */
+/**
+ * Sends WebSocket handshakes for live updates through the normal routing of requests. Returns a map from each handshake to the
+ * bytes that came after it.
+ */
 function routeUpgrades({ server }: FastifyInstance, toRoom: Upgrade): WeakMap<IncomingMessage, Buffer> {
   const upgrades = new WeakMap<IncomingMessage, Buffer>();
   // Some programs offer HTTP/2 with every request. Those stay normal requests.

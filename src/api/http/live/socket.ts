@@ -77,7 +77,7 @@ export class SocketTransport implements Transport {
     if (this.#pingedAt !== null) return false;
     this.#pingedAt = this.#clock.monotonic();
     this.#extraFrames = 0;
-    // The heartbeat that follows goes out in the same write.
+    // Buffer the ping, so that it's sent in one write with the heartbeat that follows.
     if (this.stream.writableCorked === 0) this.stream.cork();
     this.#socket.ping();
     return true;

@@ -54,7 +54,7 @@ export async function seedHistory(caller: DemoCaller): Promise<void> {
   await seedPrivacy(history);
 }
 
-/** Nothing of these weeks is news anymore. */
+/** Moves the course's enrollments and materials into the past, and deletes its notifications, which would look new. */
 async function backdateCourse({ caller, courseId, weeks, now }: DemoHistory): Promise<void> {
   await backdateEnrollments(caller.kernel, courseId, now - (startedDaysAgo + 2) * dayMs);
   await caller.kernel.store.write(async ({ database }) => {

@@ -37,7 +37,7 @@ export async function seedPrivacy({ caller, courseId, now }: DemoHistory): Promi
 
 async function seedCorrections(caller: DemoHistory["caller"]): Promise<void> {
   const { rowan, mira, jonas } = people;
-  // They belong to no course, so an interrupted start may have left them.
+  // Correction requests belong to no course, so they survive an interrupted start. Don't add them twice.
   const { items } = await caller.call<{ items: unknown[] }>(mira.email, "consent.listCorrections", {});
   if (items.length > 0) return;
   const { correctionId } = await caller.call<{ correctionId: string }>(

@@ -1,4 +1,5 @@
 /** Plays one student's weeks with the same operations that people use, and moves each result to its day. */
+import { present } from "#base/assert.ts";
 import { seededRandom } from "#base/random.ts";
 import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
@@ -65,7 +66,8 @@ export class SimulatedStudent {
       this.#succeeds(skill, gain) ? 0 : 1 + Math.round(this.#random()),
     );
     for (const [position, { item }] of questions.entries()) {
-      const response = { optionIds: [item.content.options[choices[position] ?? 0]?.id ?? ""] };
+      const option = present(item.content.options[choices[position] ?? 0], "a question has three options");
+      const response = { optionIds: [option.id] };
       await this.#caller.call(email, "quizzes.saveAnswer", { attemptId, position, sequence: 1, response });
     }
     await this.#caller.call(email, "quizzes.submitAttempt", { attemptId });

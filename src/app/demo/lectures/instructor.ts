@@ -8,7 +8,7 @@ import { callsOf } from "../seed-course.ts";
 import { lectureCourse } from "./course.ts";
 
 const pauseMs = 1_000;
-/** Counted in pauses, so that a laptop can sleep in between. */
+/** The timeout counts tries instead of elapsed time, so that it doesn't run out while a laptop sleeps. */
 const triesMax = (5 * minuteMs) / pauseMs;
 
 export type Instructor = ReturnType<typeof instructorOf>;

@@ -11,7 +11,7 @@ const topSpeed = { title: "Uses the final speed for the whole way", points: 3 };
 const noFriction = { title: "Friction isn't subtracted", points: 3 };
 const noDrawing = { title: "No drawing", points: 2 };
 
-/** For each of the written questions. */
+/** The deductions that graders can choose from, with one list for each written question. */
 export const deductions = [
   [topSpeed, noUnits],
   [noFriction, noDrawing, noUnits],

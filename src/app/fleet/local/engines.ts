@@ -68,7 +68,7 @@ export async function startSeaweed(program: string, { folder, ports, secret }: L
     command: [program, "server", ...flags],
     logFile: `${cwd}.log`,
     spawnOptions: { cwd },
-    // After SIGTERM, its parts keep waiting for each other. What it has confirmed survives this.
+    // After SIGTERM, SeaweedFS's servers keep waiting for each other. Writes that it has confirmed survive SIGKILL.
     stopSignal: "SIGKILL",
     isReady: () => isListening(ports.seaweed[0] ?? 0),
   });

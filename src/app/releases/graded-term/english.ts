@@ -1,4 +1,5 @@
 /** A course by points, without late days, that has every way of grading by hand. Kim is its teaching assistant. */
+import { present } from "#base/assert.ts";
 import { adding } from "../term/add-work.ts";
 import { addCourse, type Course } from "../term/course.ts";
 import { doing } from "../term/do-work.ts";
@@ -72,7 +73,7 @@ export async function* english(term: Term): Story {
     for (const who of ["ada", "ben"] as const) await staff.grade("Thesis", who, { points }, { by });
   await staff.grade("Thesis", "ada", { points: 70 }, { operation: "agreeGrade" });
   for (const title of ["Revised", "Moved", "Recalculated", "Play", "Thesis"]) await work.release(title);
-  // In 0.4, a deduction stays until someone recalculates it. Here it's too high, and there too low.
+  // In 0.4, a late deduction stays until someone recalculates it. These changes leave it too high in "Moved", and too low in "Play".
   await staff.extend("Moved", "ben", day(88));
   await staff.change("Play", { latePercent: 20 });
   await staff.change("Recalculated", { dueAt: day(85) });
@@ -113,7 +114,7 @@ async function gradeByRubric(course: Course): Promise<void> {
   const chosen = (...places: number[]) =>
     rubric.criteria.map(({ criterionId, levels }, at) => ({
       criterionId,
-      levelId: levels[places[at] ?? 0]?.levelId ?? "",
+      levelId: present(levels[places[at] ?? 0], "the criterion has this level").levelId,
     }));
   const deductionIds = [await staff.addDeduction("Sonnet", { title: "Thirteen lines", points: 2 })];
   await staff.grade("Sonnet", "ada", { levels: chosen(0, 1), feedback: "Read it aloud." });

@@ -54,7 +54,8 @@ export async function* physics(term: Term): Story {
 
   yield 88;
   await work.review("ada", "Review 1");
-  // Ben's days go to work without weight, Cleo's to work whose grade is typed, and Dev has too few.
+  // Ben's late days are spent on work without weight, and Cleo's on work whose grade was typed into the gradebook. Dev has too
+  // few late days.
   for (const title of ["Warm-up", "Sheet 2"]) await work.submit("ben", title);
   for (const who of ["cleo", "dev"] as const)
     for (const title of ["Sheet 1", "Sheet 2"]) await work.submit(who, title);

@@ -33,7 +33,7 @@ export function adding({ term, courseId, itemId, addQuestion, threads, note, idO
       }),
     survey: async (title: string, settings: JsonObject) =>
       note("survey", title, await buildSurvey(teach, { courseId, title, isAnonymous: false, ...settings })),
-    /** It has its own question, because it may not give away the answers of other graded work. */
+    /** A game gets a question of its own, because it must not give away the answers of other graded work. */
     game: async (title: string, settings: JsonObject) =>
       add("game", title, "gameId", "games.createGame", {
         ...{
@@ -71,7 +71,7 @@ export function adding({ term, courseId, itemId, addQuestion, threads, note, idO
       const linkId = await add("link", title, "linkId", "lti.addToolLink", { courseId, toolId });
       if (isPublished) await teach("lti.updateToolLink", { linkId, isPublished });
     },
-    /** The tool adds this one itself. */
+    /** A line item is a gradebook column that the LTI tool adds, and not the instructor. */
     async lineItem(label: string, { link, dueAt }: { readonly link?: string; readonly dueAt?: number }) {
       const item = {
         ...{ label, scoreMaximum: 25 },

@@ -10,7 +10,7 @@ interface Plan {
   readonly code: string;
   readonly title: string;
   readonly timeZone?: string;
-  /** Together they have all students. */
+  /** The members of each team. Together, the teams include all students. */
   readonly teams: readonly (readonly Student[])[];
 }
 

@@ -50,7 +50,7 @@ interface Keeping {
   readonly folder: string;
   readonly zip: string;
   readonly courses: readonly Course[];
-  /** Those that it had before this term. */
+  /** The courses that the school had before this term. */
   readonly earlierCourses: KeptTerm["courses"];
   readonly readings: readonly Reading[];
 }

@@ -1,4 +1,4 @@
-/** What is needed to read a school with a term's work that an earlier release has left. */
+/** Describes a fixture for upgrade tests: the people, courses and work of a term that an earlier release saved. */
 
 export type WorkKind =
   | "assignment"
@@ -23,12 +23,12 @@ export interface Work {
   readonly id: string;
   /** Unique in its course. */
   readonly title: string;
-  /** The other ids that it takes to read it, by their fields. */
+  /** The other ids that are needed to read this work, by the name of their input field. */
   readonly ids?: Readonly<Record<string, string>>;
 }
 
 export interface KeptTerm {
-  /** When the answers were recorded. */
+  /** The clock's time when the earlier release's API responses were recorded. */
   readonly now: number;
   /** By first name. The instructor is `grace`. */
   readonly people: Readonly<Record<string, { readonly id: string; readonly token: string }>>;
@@ -39,6 +39,6 @@ export interface KeptTerm {
     readonly students: readonly string[];
     readonly work: readonly Work[];
   }[];
-  /** What to write instead of each id. */
+  /** A readable name for each id, which replaces it in the recorded API responses. */
   readonly names: Readonly<Record<string, string>>;
 }

@@ -121,7 +121,7 @@ export function encryptedBucket(bucket: Bucket, { keys, currentKey }: BlobEncryp
       return true;
     },
     async link(key, servedAs) {
-      // Any other file that is still plain can be encrypted while its link is valid.
+      // Only recordings get links. Any other plain file could be encrypted while its link is still valid, and browsers can't decrypt.
       const isLinked =
         ((await bucket.stat(key))?.bytes ?? 0) > 0 &&
         (await isRecording(await headOf(key, recordingHeadBytes)));

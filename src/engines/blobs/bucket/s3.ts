@@ -21,7 +21,7 @@ import type { Bucket, Content } from "./port.ts";
 import { explainFailure, isAboutCredentials, isMissing, isNamed } from "./s3-failures.ts";
 import { checkedBytes } from "./verified.ts";
 
-/** Together, these bridge a restart of the storage without an error for anyone. */
+/** The pauses between retries. They add up to enough time for the storage to restart without anyone getting an error. */
 const retryDelaysMs = [100, 400, 1_000, 1_500];
 const connectMsMax = 3_000;
 const silenceMsMax = 30_000;
@@ -76,7 +76,7 @@ export function s3Bucket(address: S3Address, onProblem: (problem: string | null)
         note(null);
         return answer;
       } catch (error) {
-        // These come from the content, not from the bucket.
+        // These errors come from the content that is being sent, not from the bucket, so the request isn't repeated.
         if (error instanceof BlobError || error instanceof Unavailable) throw error;
         // The SDK renews credentials that say when they expire. Others are only read once by each client.
         if (isAboutCredentials(error)) {

@@ -21,7 +21,7 @@ export async function mediaTypeOf(file: Pick<PortFile, "read">, bytes: number): 
   return textTypeOf(new TextDecoder().decode(head));
 }
 
-/** Enough for `isRecording`. */
+/** How many bytes from the start of a file `isRecording` needs. */
 export const recordingHeadBytes = 64 * 1024;
 
 /** Whether a file that begins like this is audio or video. */

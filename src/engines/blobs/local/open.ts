@@ -241,7 +241,7 @@ class LocalBlobStore implements LocalBlobs {
     return readStoredBlob({ file, sha256, range, onDamage }, this.#encryption.keys);
   }
 
-  /** A single machine has no other copy. */
+  /** Always false: a single machine has no other copy to repair a blob from. */
   async mend(): Promise<boolean> {
     return false;
   }

@@ -62,7 +62,7 @@ export async function rewrapBlob(
     await file.write([bytes], position);
     await file.sync();
   }
-  // Unused files are collected by this time.
+  // Restore the modification time, because the cleanup of unused files goes by it.
   await file.setChangedAt(changedAt);
   return true;
 }

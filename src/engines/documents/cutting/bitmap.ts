@@ -5,9 +5,9 @@ import { encode } from "fast-png";
 import type { Picture } from "./cut.ts";
 import type { PageArea } from "./strips.ts";
 
-/** A poster is drawn smaller. */
+/** The most pixels on a side of the picture. A very large page, such as a poster, is drawn at a lower resolution. */
 const sideMaxDefault = 3_200;
-/** Shaded boxes and the noise of a scan are lighter. */
+/** Pixels darker than this count as ink. Shaded boxes and the noise of a scan are lighter. */
 const inkBelow = 190;
 /** Ink with less color than this, on a scale up to 255, counts as gray. */
 const chromaMin = 40;

@@ -5,9 +5,9 @@ import { type Bitmap, drawPage, pngOf } from "./bitmap.ts";
 import type { Cut } from "./cut.ts";
 import { withLineNumbers } from "./line-numbers.ts";
 
-/** Sharp on a phone, also when it's enlarged. */
+/** The resolution of a cut. It's high enough to look sharp on a phone, even when zoomed in. */
 const pixelsPerPoint = 2.5;
-/** In pixels. Providers make larger pictures smaller, and the numbers of the lines with them. */
+/** The most pixels on a side of a picture for a model. Providers scale larger pictures down, which would shrink the line numbers too. */
 const sideMaxForModel = 1_700;
 /** In points, above and below the ink. */
 const margin = 4;

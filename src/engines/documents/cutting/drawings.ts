@@ -6,9 +6,12 @@ import { boxAround, cornersOf, grow, type Point } from "../scans/geometry.ts";
 import type { Bitmap, Box } from "./bitmap.ts";
 
 export interface Drawings {
-  /** With their labels. A frame around text is no figure. */
+  /** The box around each figure, including its labels. A frame around text doesn't count as a figure. */
   readonly figures: readonly Box[];
-  /** In square points. Flat rules don't count, and next to text a frame doesn't. A circle around a word does. */
+  /**
+   * How much ink in the box isn't text, in square points. Horizontal lines don't count, and neither does a frame if the box has
+   * text. A circle around a word does.
+   */
   inkIn(box: Box, hasText: boolean): number;
 }
 
@@ -16,7 +19,7 @@ export interface Drawings {
 const cell = 3;
 /** Ink that is closer belongs to the same drawing. */
 const gapMax = 9;
-/** Lower ink is a rule, or the bar of a fraction. */
+/** Ink that is less tall than this is a horizontal line or the bar of a fraction, not a drawing. */
 const heightMin = 9;
 const figureSideMin = 30;
 /** How far from its figure a label can be. */
@@ -61,7 +64,7 @@ export function drawingsOf(bitmap: Bitmap, fragments: readonly Fragment[]): Draw
 
 /** The connected pieces of ink outside of glyphs. */
 function blotsOf(bitmap: Bitmap, fragments: readonly Fragment[]): Blot[] {
-  // A poster gets larger squares, as it gets fewer pixels.
+  // A very large page, such as a poster, gets larger squares, because it's drawn at a lower resolution.
   const side = Math.max(cell, Math.max(bitmap.width, bitmap.height) / 600);
   const [columns, rows] = [Math.ceil(bitmap.width / side) + 1, Math.ceil(bitmap.height / side) + 1];
   const square = (points: number, count: number) =>

@@ -21,7 +21,10 @@ const pixelsPerPoint = 1.6;
 const margin = 4;
 /** On a scan, rows of handwriting are at least this many points apart. */
 const scanGapMin = 3;
-/** A share of the page's height. Lower ink, such as an exponent, stays with its neighbor. */
+/**
+ * The smallest height of a strip, as a share of the page's height. A thinner band of ink, such as an exponent, stays with its
+ * neighbor.
+ */
 const stripHeightMin = 0.013;
 /** A page with fewer characters, and with ink on this share of it that is no text, is a scan. */
 const scanCharactersMax = 60;
@@ -70,7 +73,7 @@ interface Column {
   readonly right: number;
 }
 
-/** Two, if both halves have many long lines and few cross the middle. */
+/** The columns of a page. There are two if both halves have many long lines and few lines cross the middle. */
 function columnsOf(fragments: readonly Fragment[], width: number, isRightToLeft: boolean): Column[] {
   const long = fragments.filter(({ left, right }) => right - left > width / 4);
   const starts = long.map(({ left }) => left).filter((left) => left > 0.45 * width);
@@ -145,7 +148,10 @@ function stripsOfColumn(
   const starts = [...ofLines, ...others.map((top) => ({ line: null, top }))].sort(
     (one, other) => one.top - other.top,
   );
-  /** A rule in the margin before the line doesn't count, and neither does a frame. A scan has ink in almost every row. */
+  /**
+   * Whether a cut at `top` would go through ink. A rule in the margin before the line doesn't count, nor does a frame. Always
+   * false for a scan, which has ink in almost every row.
+   */
   const cutsInk = (top: number, start: Box) => {
     const left = isRightToLeft ? inked.left + margin : start.left;
     const right = isRightToLeft ? start.right : inked.right - margin;

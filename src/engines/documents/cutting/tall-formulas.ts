@@ -9,7 +9,10 @@ export function withUpperRows(
   bitmap: Bitmap,
   { isRightToLeft }: { readonly isRightToLeft: boolean },
 ): TextLine[] {
-  /** Such a row has no words, begins after the line does, and a bracket leads down to the line. */
+  /**
+   * Whether `row` is an upper row of a formula in `line`: it has no words, begins after the line does, and a bracket leads down
+   * to the line.
+   */
   function isUpperRow(row: TextLine, line: TextLine): boolean {
     const { size, start, highest } = line;
     const indent = isRightToLeft ? start.right - row.start.right : row.start.left - start.left;

@@ -11,14 +11,14 @@ export interface TextLine
   extends Pick<Strip, "text" | "style" | "font">,
     Readonly<Record<"baseline" | "size", number>> {
   readonly prose: string;
-  /** Around its first words. */
+  /** The box around the line's first words. */
   readonly start: Box;
   /** The baselines of its highest and lowest text, such as the two halves of a fraction. */
   readonly highest: number;
   readonly lowest: number;
 }
 
-/** As in "(iii)". */
+/** The most glyphs that a label can have, as in "(iii)". */
 const labelGlyphsMax = 5;
 const fontNameLengthMax = 40;
 /** A heading that isn't bold is at least this much larger than the usual text of its page. */
@@ -84,7 +84,7 @@ function textLineOf(unsorted: readonly Fragment[], direction: PageFacts): TextLi
   const baselines = fragments.map((each) => each.baseline);
   return {
     text: fragments.map(({ glyphs }) => textOf(glyphs)).join(" "),
-    // More than a label and its sentence are the cells of a table.
+    // A line with more fragments than a label and its sentence is a table row, so its fragments are separated by "|".
     prose: withGaps(
       marked.join(fragments.length > (first.glyphs.length <= labelGlyphsMax ? 2 : 1) ? " | " : " "),
     ),
@@ -95,7 +95,10 @@ function textLineOf(unsorted: readonly Fragment[], direction: PageFacts): TextLi
   };
 }
 
-/** Formulas have the same fonts everywhere, so a line that is mostly a formula has none. */
+/**
+ * The font of most of a line's letters. Undefined for a line that is mostly a formula, because formulas use the same fonts
+ * everywhere.
+ */
 function usualFontOf(glyphs: readonly PlacedText[]): string | undefined {
   const letters = glyphs.filter((glyph) => !isMath(glyph) && /\p{L}/u.test(glyph.text));
   const [usual = []] = [...Map.groupBy(letters, ({ font }) => font.name).values()].sort(

@@ -108,7 +108,7 @@ export function stripsOfMarkdown(markdown: string): Strip[] {
   });
 }
 
-/** Jupyter draws an environment without dollar signs around it. */
+/** Puts `$$` around LaTeX environments, which Jupyter shows as formulas even without dollar signs. */
 function withDollars(source: string): string {
   return source.includes("$$")
     ? source

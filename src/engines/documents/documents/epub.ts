@@ -44,7 +44,7 @@ async function chaptersOf(parts: DocumentParts): Promise<string[]> {
     .map(({ attribs }) => items.get(attribs.idref))
     .filter((item) => item?.["media-type"]?.includes("html"))
     .map((item) => partOf(packageName, item?.href));
-  // Fonts are often encrypted in books without copy protection.
+  // Only encrypted chapters mean copy protection. Fonts are often encrypted in books without it.
   const encryption = rootOf(await parts.text("META-INF/encryption.xml"));
   const encrypted = encryption === null ? [] : allIn(encryption, "CipherReference");
   if (encrypted.some(({ attribs }) => chapters.includes(partOf("", attribs.URI)))) throw new CopyProtected();

@@ -109,7 +109,7 @@ const constructs: Readonly<Record<string, (node: Xml) => Formula>> = {
     if (isStruck) throw new NotUnderstood("crossed out");
     return inside(childOf(node, "e"));
   },
-  // It only takes up space, unless it says that it is shown.
+  // A phantom with `show` turned off only takes up space, so it's left out. Otherwise its content is shown.
   phant: (node) => (property(node, "show", "1") === "0" ? nothing : inside(childOf(node, "e"))),
   f: (node) => {
     const kind = property(node, "type", "bar");
@@ -194,7 +194,7 @@ const constructs: Readonly<Record<string, (node: Xml) => Formula>> = {
     table(
       childrenOf(node, "e")
         .map(inside)
-        // The sign marks where lines are aligned.
+        // Remove "&", which only marks where the lines are aligned.
         .map(({ mathml, text }) => [
           { mathml: mathml.replaceAll("<mo>&amp;</mo>", ""), text: text.replaceAll("&", "") },
         ]),

@@ -81,7 +81,7 @@ export function readNotebook(json: Buffer, viewer: Viewer): ReadHtml {
       jupyter.outputs_hidden === true || collapsed === true || hides("output") ? [] : cell.outputs;
     const source = isSourceHidden ? "" : sourceOf(cell, language);
     const shown = outputs?.map(outputOf).join("") ?? element("p", noteOf("output"));
-    // One by one, so that an unclosed element ends with its cell.
+    // Each cell is parsed separately, so that an unclosed element ends with its cell.
     return shownPage(parsePage(source + shown), viewer);
   });
   return { html: html.join(""), isCut: cells.some(({ outputs }) => outputs === null) };

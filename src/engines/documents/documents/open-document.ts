@@ -13,7 +13,7 @@ import { allIn, attributeOf, childOf, childrenOf, nameOf, rootOf, textIn, type X
 
 /** Numbers, dates and footers are on every slide. */
 const runningClasses = ["page-number", "date-time", "footer", "header"];
-/** No sheet has more. */
+/** No spreadsheet has more columns than this. */
 const columnsMax = 16_384;
 
 export const readOpenText: ReadFormat = async (document) => {
@@ -102,7 +102,7 @@ export const readOpenSheets: ReadFormat = async (document) => {
   return { html: cleaned(html), isCut };
 };
 
-/** The cells with content. One row and one column more than fit tell that the sheet goes on. */
+/** The cells with content. One extra row and column beyond the limit are read, to tell whether the sheet goes on. */
 async function cellsOf(
   table: Xml,
   styles: OpenStyles,

@@ -142,7 +142,7 @@ export class OpenWriter {
   #isHidden(node: Xml, { styles }: Around): boolean {
     const isHidden =
       this.#styles.isSwitchedOff(node) ||
-      // These have styles of their own, but vanish with the text that they're in.
+      // Notes and frames have styles of their own, but are hidden along with the text that they're in.
       (["note", "frame"].includes(nameOf(node)) &&
         this.#styles.property(styles, "text", "display") === "none");
     if (isHidden) this.#viewer.hidden.push(textIn(node));
@@ -240,7 +240,7 @@ export class OpenWriter {
       if (shown !== null) return shown;
       if (image === undefined || !isShownImage(attributeOf(image, "href"))) return noteOf("embedded file");
     }
-    // A table comes with a picture of itself.
+    // A frame with a table also holds a preview picture of it. Use the table, not the picture.
     if (image === undefined || childOf(frame, "table"))
       return this.blocks(frame, { ...around, isInner: true });
     const name = attributeOf(image, "href");
@@ -304,7 +304,7 @@ export class OpenWriter {
       }
       case "frame":
         return this.#frame(node, { ...around, background: null });
-      // In a shape, which may be on anything.
+      // A paragraph here is inside a shape, which can lie on top of anything, so its background is unknown.
       case "p":
         return ` ${await this.inline(node, { ...around, background: null })} `;
       default:

@@ -11,7 +11,7 @@ export interface DocumentParts {
   bytes(name: string): Promise<Buffer | null>;
 }
 
-/** Thrown for an archive that unpacks to more than any real document. */
+/** Thrown for a file that unpacks to more than any real document or scan. */
 export class TooMuchInside extends Error {
   override readonly name = "TooMuchInside";
 }

@@ -17,7 +17,7 @@ export interface Workbook {
 }
 
 const daysFrom1900To1904 = 1_462;
-/** Excel shows these in the reader's own way. We use one that no one can misread. */
+/** Date and time formats that Excel shows differently in each locale. We replace them with ones that no one can misread. */
 const localFormats = [
   { ids: /^(14|2[7-9]|3[016]|5[0-478])$/, code: "yyyy-mm-dd" },
   { ids: /^22$/, code: "yyyy-mm-dd hh:mm" },

@@ -65,7 +65,10 @@ async function coloredRanges(sheet: Xml, name: string, parts: DocumentParts): Pr
     });
 }
 
-/** The cells with content that aren't in a hidden row or column. One row more than fits tells that the sheet goes on. */
+/**
+ * The cells with content that aren't in a hidden row or column. One extra row beyond the limit is read, to tell whether the sheet
+ * goes on.
+ */
 function cellsOf(
   sheet: Xml,
   colored: readonly Box[],

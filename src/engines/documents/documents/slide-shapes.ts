@@ -36,7 +36,7 @@ export function shapesOf(parts: SlideParts): Shape[] {
     fill === undefined ? white : colorIn(descend(fill, "bgPr", "solidFill") ?? childOf(fill, "bgRef"), parts);
   const painted = templates.flatMap((page) => drawnIn(page)).filter(({ node }) => !placeholderOf(node));
   const drawn = drawnIn(slide);
-  // An animation may take a cover away.
+  // On an animated slide, no shape counts as covering text, because an animation may remove it.
   const isAnimated = allIn(slide, "spTgt").length > 0;
   const covers = drawn.map(({ node, box, isHidden }) =>
     !isAnimated && !isHidden && isOpaque(node) ? box : null,
@@ -74,7 +74,7 @@ function isOpaque(shape: Xml): boolean {
 }
 
 function hides(cover: Box, [left, top, right, bottom]: Box): boolean {
-  // Text overflows a box that has no room for it.
+  // Text overflows a box that is too small for it, so it can be visible outside the box.
   const hasRoom = Math.min(right - left, bottom - top) > 2 * textInset;
   return (
     hasRoom &&

@@ -39,7 +39,7 @@ export const readSlides: ReadFormat = async ({ parts, viewer }) => {
   const write = imageWriter();
   let html = "";
   let number = 0;
-  // Sections list the slides again, without a relation.
+  // A presentation's sections list the slides a second time, but without `r:id`, so those entries match no slide.
   for (const { attribs } of allIn(presentation, "sldId")) {
     const name = names.get(attribs["r:id"] ?? "") ?? "";
     const slide = rootOf(await parts.text(name));

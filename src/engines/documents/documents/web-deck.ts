@@ -12,7 +12,7 @@ const slideSelector = ".reveal .slides section, [data-marpit-svg] section[id], d
 const notesSelector =
   ":is(.reveal, .slide, slide) :is(.notes, div.note, div.handout, [data-visibility=hidden]), .bespoke-marp-note";
 const frameSelector = "[data-marpit-svg] section > :is(header, footer), .bespoke-marp-osc, div.background";
-/** Fewer are more likely a carousel on an ordinary page. */
+/** A page with fewer slides is more likely an ordinary page with a carousel. */
 const slidesMin = 3;
 
 /**
@@ -33,7 +33,8 @@ export function arrangeSlides(page: Page): boolean {
   const characters = (nodes: Node[]) => DomUtils.innerText(nodes).replaceAll(/\s/g, "").length;
   const isMostOfPage = slides.length >= slidesMin && characters(slides) >= characters(page.children) / 2;
   if (!isMostOfPage && select("[data-marpit-svg]", page).length === 0) return false;
-  // Its style sheets hide all slides, until its script shows one. What they hide inside a slide stays hidden.
+  // A deck's style sheets hide all slides until its script shows one, so they're removed. Elements that they hide inside a slide
+  // are removed too.
   const styles = cascade(page, []);
   const inSlides = slides.flatMap((slide) => select("*", slide));
   const hidden = inSlides.filter((each) => styles.get(each)?.display === "none");

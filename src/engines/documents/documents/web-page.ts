@@ -21,7 +21,7 @@ import { noteOf } from "./objects.ts";
 
 /** The safe HTML that is left of a page. `sheets` are the style sheets that it links to. */
 export function shownPage(page: Page, viewer: Viewer, sheets: readonly string[] = []): string {
-  // Word's own conditions are no text.
+  // HTML comments count as hidden text, except Word's conditional comments, such as `[endif]`.
   for (const node of DomUtils.filter(({ type }) => type === "comment", page))
     if ("data" in node && !/^\[(?:if !\w+|endif)\]$/.test(node.data)) viewer.hidden.push(node.data);
   const nodes = convertHtml(treeOf(page.children, cascade(page, sheets)), {

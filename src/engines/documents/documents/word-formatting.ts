@@ -9,7 +9,10 @@ import { allIn, childOf, childrenOf, descend, nameOf, rootOf, textIn, type Xml }
 const namespace = `xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"`;
 /** Mammoth leaves these out with the text in them. */
 const wrappers = ["fldSimple", "dir", "bdo"];
-/** In half points. Text that is moved less only lines up with something. */
+/**
+ * How far text must be raised or lowered to be a superscript or subscript, in half points. A smaller shift only lines it up with
+ * something.
+ */
 const shiftMin = 4;
 const columnsMax = 63;
 /** The id of a style that we give to lines of code. */

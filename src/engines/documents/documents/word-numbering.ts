@@ -49,7 +49,7 @@ export function wordNumbering(root: Xml | null, styles: WordStyles): (paragraph:
     if (restart !== undefined) restarted.add(restart);
     // `lvlRestart` is the deepest level, from 1, after which a level starts again.
     const countsOn = (deeper: number) => level >= Number(settingOf(settings(deeper, "lvlRestart")));
-    // After a list that starts with 1.1 comes 2.
+    // Also start the levels above, so that in a list that starts with 1.1, the next top-level item is 2.
     for (let above = 0; above < level; above++)
       if (counter.current(above) === undefined) counter.next(above, startOf(above), () => true);
     counter.next(level, startOf(level), countsOn);

@@ -1,4 +1,5 @@
 /** The styles of a Word document, which paragraphs and runs inherit from (ECMA-376, part 1, 17.7). */
+import { lookUp } from "#base/look-up.ts";
 import { attributeOf, childrenOf, descend, type Xml } from "./xml.ts";
 
 const depthMax = 20;
@@ -21,7 +22,7 @@ export function wordStyles(sheet: Xml | null) {
   );
 
   function from(id: string | undefined, depth = 0): Xml[] {
-    const style = styles.get(id ?? "");
+    const style = lookUp(styles, id);
     return style && depth < depthMax ? [style, ...from(settingOf(descend(style, "basedOn")), depth + 1)] : [];
   }
 

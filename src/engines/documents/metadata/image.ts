@@ -1,7 +1,7 @@
 /** Keeps only the parts of a JPEG or PNG that are needed to draw it. The pixels aren't decoded, so they lose nothing. */
 import { imageSize } from "image-size";
 
-/** Returns nothing of any other bytes. Throws for a damaged image. */
+/** A JPEG or PNG without its metadata. Returns an empty buffer for any other format, and throws for a damaged image. */
 export function cleanImage(bytes: Buffer): Buffer {
   const start = bytes.toString("hex", 0, 4);
   if (start.startsWith("ffd8ff")) return cleanJpeg(bytes);

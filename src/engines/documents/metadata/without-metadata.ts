@@ -4,7 +4,7 @@ import { type DocumentReader, documentFormatOf } from "../port.ts";
 
 const program = new URL("./metadata-process.ts", import.meta.url);
 const documentFormats = ["docx", "pptx", "xlsx", "odt", "odp", "ods", "ipynb"];
-/** Programs write these, with keys that we don't know. */
+/** Data formats that we can't clean, because programs write them with keys that we don't know. */
 const dataLanguages = ["json", "xml", "yaml", "toml"];
 
 /** Whether `withoutMetadata` knows this type from `readingTypeOf`. Any format can look like text, so there the name must agree. */

@@ -2,33 +2,11 @@
  * A PDF can say which characters a group of glyphs shows (`ActualText`, ISO 32000-1, 14.9.4). Chrome and LibreOffice
  * do that for the syllables of Indic scripts, whose glyphs are joined and reordered, and can't be read otherwise.
  */
-import { registerHooks } from "node:module";
 import { garbled, type PlacedText } from "./glyphs.ts";
 
-const markedContent = `args[1] instanceof Dict ? args[1].get("MCID") : null`;
-const actualText = `args[1] instanceof Dict ? stringToPDFString(String(args[1].get("ActualText") ?? "")) : ""`;
 /** From Devanagari to Myanmar, and Khmer. */
 const shapedScript = /[\u0900-\u109f\u1780-\u17ff]/;
 const charactersPerGlyphMax = 8;
-
-/**
- * pdf.js drops that text, and has no option to keep it. So we add it to one line of its parser as that is loaded. Call
- * this before the process opens its first PDF. A test fails if a new version of pdf.js no longer has the line.
- */
-export async function keepActualText(): Promise<void> {
-  const parser = import.meta.resolve("pdfjs-dist/legacy/build/pdf.worker.mjs");
-  const hooks = registerHooks({
-    load(url, context, next) {
-      const loaded = next(url, context);
-      if (url !== parser) return loaded;
-      const { source } = loaded;
-      const code = typeof source === "string" ? source : new TextDecoder().decode(source);
-      return { ...loaded, source: code.replace(`${markedContent}];`, `${markedContent}, ${actualText}];`) };
-    },
-  });
-  await import(parser);
-  hooks.deregister();
-}
 
 /** One glyph in place of a group that shows `text`. Glyphs that can be read stay, because they are what is seen. */
 export function withActualText<Glyph extends PlacedText>(

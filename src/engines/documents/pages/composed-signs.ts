@@ -46,7 +46,10 @@ function withNegations(glyphs: readonly PlacedText[]): PlacedText[] {
   });
 }
 
-/** Unicode has such a vowel after its consonants. If no word starts with one, the page has that order already. */
+/**
+ * Moves Indic vowel signs that are drawn left of their consonants behind them, as Unicode requires. If no word starts with such a
+ * sign, the page has that order already.
+ */
 function withVowelsInOrder(glyphs: readonly PlacedText[]): readonly PlacedText[] {
   if (!glyphs.some(({ text, isAfterSpace }, at) => leftVowel.test(text) && (at === 0 || isAfterSpace)))
     return glyphs;

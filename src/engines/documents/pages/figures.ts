@@ -148,7 +148,7 @@ function isTitleOrCaption(text: Label, bodySize: number): boolean {
   return size > 1.25 * bodySize || isLong || isBold || lettersOf(text).includes(":");
 }
 
-/** The ornaments of a slide surround its title. */
+/** Whether the labels include a slide's title. Then the drawing is only the slide's decoration, and not a figure. */
 function hasTitle(labels: readonly Label[]): boolean {
   const [largest, ...others] = labels
     .filter(({ glyphs }) => glyphs.length > 5)

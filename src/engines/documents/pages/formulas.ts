@@ -111,7 +111,10 @@ export function withFractions(
   return rest;
 }
 
-/** As for a mean, a complement or a repeating decimal. It fits the few characters under it, and underlines none. */
+/**
+ * Whether a bar is an overline, as for a mean, a complement or a repeating decimal. It must fit the few characters under it, and
+ * not underline any.
+ */
 function isOverline(
   [left, y, right]: Box,
   above: readonly PlacedText[],
@@ -128,7 +131,7 @@ function isOverline(
   );
 }
 
-/** The border of a cell meets another line. */
+/** Whether a bar is the border of a table cell, which shows in that it meets another line. */
 function isBorder([left, y, right]: Box, rules: readonly Box[]): boolean {
   const meets = ([x, top, , bottom]: Box) =>
     bottom - top > 3 &&
@@ -138,7 +141,10 @@ function isBorder([left, y, right]: Box, rules: readonly Box[]): boolean {
   return rules.some(meets);
 }
 
-/** Both parts are centered on the bar and end with it, unlike an underlined word and the line below it. */
+/**
+ * Whether a bar is that of a fraction. Numerator and denominator are centered on it and end with it, unlike an underlined word
+ * and the line below it.
+ */
 function isFraction(
   [left, , right]: Box,
   above: readonly PlacedText[],

@@ -17,7 +17,7 @@ export interface Grid {
 
 /** In points. Lines this close are one. */
 const tolerance = 3;
-/** More are a chart or a map. */
+/** A page with more lines than this shows a chart or a map, not a table. */
 const bordersMax = 400;
 
 export const hasBorder = (borders: readonly Border[], at: number, along: number) =>
@@ -49,7 +49,7 @@ export function gridsIn(rules: readonly Box[]): Grid[] {
     .filter(({ xs, ys }) => xs.length > 2 && ys.length > 2);
 }
 
-/** The axes of a graph have only one long line across. */
+/** Whether at least two of the horizontal lines are long, as in a table. The axes of a graph have only one. */
 function hasRows(across: readonly Border[]): boolean {
   const [longest = 0, second = 0] = across.map(({ from, to }) => to - from).sort((a, b) => b - a);
   return second > longest / 2;

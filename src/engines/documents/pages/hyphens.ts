@@ -10,7 +10,7 @@ const word = /[\p{L}\p{M}]+(?:[-‐][\p{L}\p{M}]+)*/gu;
 /** The marks of bold type can come between the parts. */
 const lineBreak =
   /(?<![\p{L}\p{M}\p{N}‐-])([\p{L}\p{M}\p{N}‐-]*[\p{L}\p{M}\p{N}])[-‐](?:\*\*\n\*\*|\n)(?=([\p{L}\p{M}\p{N}‐-]+)( \S+)?)/gu;
-/** With fewer words, it says nothing if a word occurs only once. */
+/** In a document with fewer words than this, it proves nothing that a word occurs only once. */
 const wordsMin = 1_000;
 
 /** "And" and "or" in languages that write "pre- and post-war". */

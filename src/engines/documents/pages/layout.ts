@@ -85,7 +85,7 @@ export function layoutOf(pages: readonly PrintedPage[]) {
   };
 }
 
-/** A bold heading is often hardly larger than the text. */
+/** Whether a line is large enough for a heading. A bold line needs less, because bold headings are often hardly larger than the text. */
 function standsOut({ size, markdown }: Line, bodySize: number): boolean {
   return size >= bodySize * headingScaleMin[/^\*\*.*\*\*$/.test(markdown) ? "bold" : "plain"];
 }
@@ -108,7 +108,7 @@ function marginLines(pages: readonly PrintedPage[], bodySize: number): Set<Line>
   return new Set(outer);
 }
 
-/** Those that other pages have at the same height. Numbers may differ. */
+/** Finds running headers and footers: margin lines that other pages have at the same height, apart from their numbers. */
 function runningLines(margins: ReadonlySet<Line>, pageCount: number): Set<Line> {
   const alike = Map.groupBy(
     margins,
@@ -119,7 +119,7 @@ function runningLines(margins: ReadonlySet<Line>, pageCount: number): Set<Line> 
 
 /** The distance between the lines of a paragraph, in font sizes. */
 function usualSpacing(lines: readonly Line[]): number {
-  // Scripts without capitals only show by the line above that a sentence goes on.
+  // Whether a line continues the sentence above it. In scripts without capitals, only the line above can show that.
   const goesOn = ({ text }: Line, above: Line) =>
     /^\p{Ll}/u.test(text) ||
     (/^\p{Lo}/u.test(text) && above.right - above.left > 15 * above.size && !sentenceEnd.test(above.text));

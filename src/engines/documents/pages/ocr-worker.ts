@@ -29,7 +29,8 @@ export async function startWorker(): Promise<Tesseract.Worker> {
     // For names, code and English pages. The library only loads models from one folder, so we hand it the second one.
     const english = gunzipSync(await readFile(join(folderOf("eng"), "eng.traineddata.gz")));
     await worker.FS("writeFile", ["eng.traineddata", english]);
-    // Given names, it would look for both in that folder again. Given an object, it passes `data` to Tesseract as the names.
+    // Given language names, the library would look for both models in that one folder again. Given an object, it passes `data` to
+    // Tesseract as the names.
     await worker.reinitialize([{ code: "both", data: `${name}+eng` }]);
   }
   await worker.setParameters({ tessedit_pageseg_mode: PSM.AUTO });

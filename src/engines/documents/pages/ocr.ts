@@ -7,7 +7,7 @@ import { startWorker } from "./ocr-worker.ts";
 
 /** Out of 100. Below this, "text" is usually leaves, stars or handwriting. */
 const confidenceMin = 55;
-/** With so many doubtful characters, the page may be sideways or upside down. */
+/** A page needs this many characters to count as legible, or, if most are doubtful, as sideways or upside down. */
 const turnedCharactersMin = 30;
 
 export interface Recognized {

@@ -2,7 +2,7 @@
 import { handoutPlace, pagePlace } from "#shared/place-address.ts";
 import type { Line, PrintedPage } from "./layout.ts";
 
-/** Longer lines are footnotes. */
+/** A longer line in the margin is a footnote, and isn't searched for a page number. */
 const charactersMax = 100;
 
 /** Returns a function for the place of a page, with its printed number or with those of its slides. */

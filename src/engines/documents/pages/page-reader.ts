@@ -17,7 +17,7 @@ export interface OpenPdf {
 
 /** A scan can have a little real text, such as a stamp of the scanner's app. */
 export const scanCharactersMax = 100;
-/** The letters of a line. */
+/** How many of the shapes drawn just before a glyph are searched for its outline. That's enough for the letters of one line. */
 const outlinesMax = 200;
 
 /** Returns a function that reads one page after the other. `hidden` is what it left out. */
@@ -31,7 +31,7 @@ export function pageReader(pdf: OpenPdf, layers: { isVisible(layer: object): boo
     if (drawing === null) return { lines: [], hidden: [] };
     let { shown, hidden } = sortedGlyphs(drawing, legibleToStudents);
     const isScan = wasScan && shown.length < scanCharactersMax;
-    // White text may be on a photo.
+    // Text that seems hidden may be white text on a photo, so read the page again with its pictures.
     if (!isScan && hidden.some((glyph) => hasRoom(glyph, legibleToStudents))) {
       drawing = (await onPage(await pdf.withPictures(), number, drawn)) ?? drawing;
       ({ shown, hidden } = sortedGlyphs(drawing, legibleToStudents));

@@ -26,7 +26,7 @@ interface Gutter {
 const fragmentsMax = 2_000;
 /** In font sizes. After a larger step down, something new begins. */
 const stepMax = 3.6;
-/** In font sizes. The cells of a table are rarely as high. */
+/** How far the text must jump up to start a new column, in font sizes. The cells of a table are rarely that tall. */
 const jumpMin = 15;
 
 export function inReadingOrder(fragments: readonly Fragment[], layout: PageLayout): Stretch[] {
@@ -48,7 +48,10 @@ export function inReadingOrder(fragments: readonly Fragment[], layout: PageLayou
   ];
 }
 
-/** A single label next to a paragraph makes no gutter. It's smaller, stands apart, and is drawn after the next line. */
+/**
+ * Moves a lone label out of the paragraph next to it, because one label makes no gutter. Such a label is smaller, stands apart,
+ * and is drawn after the next line.
+ */
 function withLabelsLast(rows: readonly Row[]): readonly Row[] {
   const labels = rows.flatMap((row, at) => {
     const [text = row[0], ...others] = inDrawingOrder(row);
@@ -68,7 +71,7 @@ export function withInset(stretches: readonly Stretch[], inset: Stretch, [from, 
   const heightOf = (at: number) => all[at]?.at(-1)?.baseline ?? Number.NaN;
   const isInColumn = ({ left, right }: Fragment) => left < to && right > from;
   let place = all.findLastIndex((texts, at) => heightOf(at) < top && texts.some(isInColumn)) + 1;
-  // A paragraph can run past it.
+  // If a paragraph continues past the table or figure, insert it after that paragraph.
   const stepTo = (at: number) => (heightOf(at) - heightOf(at - 1)) / (all[at]?.[0]?.size ?? 0);
   while (stepTo(place) > 0 && stepTo(place) < 1.5) place++;
   return stretches.toSpliced(place, 0, inset);
@@ -158,7 +161,7 @@ function areColumns(rows: readonly Row[], x: number, layout: PageLayout): boolea
   return isProse(lefts) && isProse(rights);
 }
 
-/** Lines of prose fill their column, and end in the middle of a sentence. */
+/** Whether these lines are prose: they fill their column, and end in the middle of a sentence. */
 function isProse(lines: readonly Fragment[]): boolean {
   const widths = lines.map(({ left, right }) => right - left).sort((a, b) => b - a);
   const full = 0.7 * (widths[Math.floor(widths.length / 10)] ?? 0);

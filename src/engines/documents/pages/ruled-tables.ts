@@ -17,7 +17,10 @@ type Content = PlacedText[];
 const cellsMax = 3_000;
 /** A longer text in a frame is a column of the page. */
 const cellGlyphsMax = 800;
-/** A longer text stays in its first place, or it would multiply. It's no head either. */
+/**
+ * The text of a merged cell is repeated in each place that it covers, up to this length. A longer text only appears in the first
+ * place, and isn't used as a table head.
+ */
 const repeatedGlyphsMax = 150;
 
 const centerOf = (glyph: PlacedText) => [middleOf(glyph), glyph.baseline - 0.3 * glyph.size] as const;
@@ -72,7 +75,10 @@ function contentsOf({ xs, ys, borders }: Grid, glyphs: readonly PlacedText[]): C
   return contents;
 }
 
-/** Charts and forms have grids too, and some tables have several rows between two lines. */
+/**
+ * Whether a grid is a table with one row between each two lines. Charts and forms have grids too, and some tables have several
+ * rows between two lines.
+ */
 function isTable(contents: readonly Content[][], glyphs: readonly PlacedText[]): boolean {
   const cells = [...new Set(contents.flat())];
   const filled = cells.filter(({ length }) => length > 0);

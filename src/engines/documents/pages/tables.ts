@@ -38,7 +38,7 @@ export function tablesIn(rows: readonly Row[], layout: PageLayout): Stretch[] {
   });
 }
 
-/** Code, formulas, lists and tables of contents have wide gaps too. */
+/** Whether these rows are ordinary lines despite their wide gaps, as in code, formulas, lists and tables of contents. */
 function readsAsLines(rows: readonly Row[]): boolean {
   const [head = []] = rows;
   const cells = rows.flat();
@@ -109,7 +109,7 @@ function columnsOf(rows: readonly Row[]): Column[] {
   return columns.sort((a, b) => a.left - b.left);
 }
 
-/** The first row of a table names every cell below it, so in doubt, lines stay lines. */
+/** Whether these rows are a table. In doubt they aren't, because a table's first row is used to name every cell below it. */
 function isTable(rows: readonly Row[], columns: readonly Column[], layout: PageLayout): boolean {
   const [head] = rows;
   const full = rows.filter(({ length }) => length > 1).length;

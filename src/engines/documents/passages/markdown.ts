@@ -11,14 +11,10 @@ export function passagesOf(markdown: string): IndexEntry[] {
   return [...passagesOfBlocks(blocksOfMarkdown(markdown))];
 }
 
-export function blocksOfMarkdown(markdown: string): Generator<Block> {
-  return withDefinitionsJoined(blocksIn(markdown));
-}
-
-/** Joins a definition, which starts with a colon in Markdown, to the term above it, so that both are in one passage. */
-function* withDefinitionsJoined(blocks: Iterable<Block>): Generator<Block> {
+/** The blocks of a Markdown text. A definition, which starts with a colon, joins the term above it, so that both are in one passage. */
+export function* blocksOfMarkdown(markdown: string): Generator<Block> {
   let held: Block | undefined;
-  for (const block of blocks) {
+  for (const block of blocksIn(markdown)) {
     if (held?.kind === "text" && block.kind === "text" && /^:\s/.test(block.markdown)) {
       yield { ...held, markdown: `${held.markdown}\n${block.markdown}` };
       held = undefined;

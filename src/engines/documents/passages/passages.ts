@@ -11,7 +11,7 @@ import { type Block, rowText } from "./blocks.ts";
 
 const wordsMin = 60;
 const wordsMax = 220;
-/** No one could read more on one slide. */
+/** The most words in a slide's passage. No one could read more on one slide. */
 const slideWordsMax = 2 * wordsMax;
 /** About 60 words of a lecture. */
 const speechSecondsMax = 20;

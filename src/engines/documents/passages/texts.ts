@@ -38,7 +38,7 @@ function* codeOf(text: string, language: string): Generator<Block> {
     yield { kind: "code", place, language, code: part };
 }
 
-/** A longer part, such as a class, ends at its next empty line. One without any ends at twice this. */
+/** After this many lines, a part of the code, such as a class, ends at its next empty line. Without one, it ends after twice as many. */
 const partLinesMax = 40;
 
 /** Splits a text before the lines that follow an empty one and match `start`. */

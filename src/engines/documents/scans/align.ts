@@ -6,7 +6,7 @@ import { type Affine, apply, compose, grow, type Point, scaling, turning } from 
 import { grayOf, imageOf, type Pixels } from "./pixels.ts";
 import type { BlankPage } from "./sheet.ts";
 
-/** The long side in pixels. Lines of text show in the first, and words in the second. */
+/** The two resolutions for comparing pages. `side` is the long side in pixels. Lines of text show at `coarse`, and words at `fine`. */
 const levels = { coarse: { side: 400, samples: 300 }, fine: { side: 1_000, samples: 3_000 } } as const;
 type Level = keyof typeof levels;
 

@@ -92,7 +92,10 @@ export interface Marked {
   readonly coverage: number;
 }
 
-/** A cross with a thick pen can cover most of a small box, and so can a scribble. */
+/**
+ * A box counts as filled in if ink covers more than this share. It's high, because a thick cross or a scribble can cover most of
+ * a small box.
+ */
 const filledAbove = 0.9;
 
 /** Shades of a pen's stroke, and of any trace, as a share of the paper's lightness. */

@@ -44,7 +44,10 @@ async function extraPage({ jpeg, turns }: CutOrder): Promise<CutPage> {
   return { pictures: [picture], choices: [], studentNumber: "" };
 }
 
-/** For a page that a person has placed. If it doesn't look like the blank one, it's taken as it lies. */
+/**
+ * Aligns a page that a person has placed by hand, by comparing it with the blank page. If they don't look alike, the scan isn't
+ * straightened.
+ */
 async function mapByLook(
   scan: Pixels,
   blank: Pixels,

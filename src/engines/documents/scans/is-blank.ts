@@ -4,10 +4,13 @@ import { grayOf, imageOf, type Pixels } from "./pixels.ts";
 
 /** The margin that is ignored, as a share of the width. Copiers leave shadows and holes there. */
 const edgeShare = 0.04;
-/** Corners get folded and stapled. */
+/** The size of the corners that are ignored, because they get folded and stapled. */
 const cornerShare = 0.18;
 
-/** Counts the pixels with ink that have more of it `away` pixels on. Dust has none, and the streaks of a dirty feeder are left out. */
+/**
+ * Counts the ink pixels that belong to strokes: those with more ink `away` pixels further on. Dust has none, and the streaks of a
+ * dirty feeder are left out.
+ */
 function strokePixels(ink: Uint8Array, width: number, away: number): number {
   const [height, edge] = [ink.length / width, Math.ceil(edgeShare * width)];
   const aside = Math.round(0.7 * away);
@@ -32,7 +35,10 @@ function strokePixels(ink: Uint8Array, width: number, away: number): number {
   return count;
 }
 
-/** Light pencil is no darker than the print that shows through from the other side, but its lines are sharp. */
+/**
+ * Whether a scanned page has no writing. Light pencil is no darker than print that shows through from the back, so it's
+ * recognized by its sharp lines.
+ */
 export async function isBlank(gray: Pixels, { fine }: Scan): Promise<boolean> {
   const dark = new Uint8Array(fine.values.length);
   for (let at = 0; at < dark.length; at++) dark[at] = (fine.values[at] ?? 0) > 45 ? 1 : 0;

@@ -1,6 +1,7 @@
 /** Opens a stack of scans or a photo, and draws its pages one at a time. */
 import type { Sharp } from "sharp";
-import { imageOf, openImage, type Pixels, pixelsOf, reduced } from "./pixels.ts";
+import { TooMuchInside } from "../documents/parts.ts";
+import { imageOf, openImage, type Pixels, pixelsMax, pixelsOf, reduced } from "./pixels.ts";
 
 /** About 160 dpi on A4: enough for small handwriting and for codes. */
 const longSide = 1_850;
@@ -59,10 +60,24 @@ async function fitted(image: Sharp) {
   return { pixels: reduced(pixels), width: pixels.width, height: pixels.height };
 }
 
+/** A3 at 1,200 dpi, which is the most that copiers scan. A TIFF shrinks while it's read, so a page is never all in memory. */
+const tiffPixelsMax = 300_000_000;
+
 /** A copier's TIFF has many pages. */
 async function openPictures(bytes: Buffer, type: string): Promise<Pages> {
-  const { pages = 1 } = await openImage(bytes).metadata();
-  return { count: type === "image/tiff" ? pages : 1, draw: (index) => fitted(openImage(bytes, index)) };
+  const isTiff = type === "image/tiff";
+  const limit = isTiff ? tiffPixelsMax : pixelsMax;
+  // The header says how large a page is, and reading it decodes no pixels.
+  const headerOf = (index: number) => openImage(bytes, index, Number.MAX_SAFE_INTEGER).metadata();
+  const { pages = 1 } = await headerOf(0);
+  return {
+    count: isTiff ? pages : 1,
+    async draw(index) {
+      const { width, height } = await headerOf(index);
+      if (width * height > limit) throw new TooMuchInside(`page ${index + 1} is too large`);
+      return fitted(openImage(bytes, index, limit));
+    },
+  };
 }
 
 /** The photos of iPhones. sharp's own build can't read them. */

@@ -25,11 +25,11 @@ export function imageOf({ data, width, height, channels }: Pixels): Sharp {
 }
 
 /** More than any phone's camera has. */
-const pixelsMax = 60_000_000;
+export const pixelsMax = 60_000_000;
 
 /** Opens a JPEG, PNG, TIFF or WebP file. `page` counts from 0. */
-export const openImage = (bytes: Uint8Array, page = 0): Sharp =>
-  sharp(bytes, { page, limitInputPixels: pixelsMax, autoOrient: true, failOn: "truncated" });
+export const openImage = (bytes: Uint8Array, page = 0, limitInputPixels = pixelsMax): Sharp =>
+  sharp(bytes, { page, limitInputPixels, autoOrient: true, failOn: "truncated" });
 
 export async function pixelsOf(image: Sharp): Promise<Pixels> {
   const { data, info } = await image.raw().toBuffer({ resolveWithObject: true });

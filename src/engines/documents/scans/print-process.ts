@@ -62,7 +62,7 @@ function drawAdditions({ exam, pages, grid, copies }: PrintOrder): Promise<Buffe
       pdf.addPage({ size: [width, height], margin: 0 });
       for (const [corner, box] of codeBoxes(page).entries())
         drawCode(pdf, codeText({ exam, copy, page: at + 1, corner }), box);
-      // For the person who places a page whose codes can't be read.
+      // Print the copy and page number as text too, so that a person can place a page whose codes can't be read.
       writeLine(pdf, {
         ...middle,
         text: `#${copy}  ·  ${at + 1}/${pages.length}`,

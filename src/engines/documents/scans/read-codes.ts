@@ -14,14 +14,14 @@ import {
 import { imageOf, type Pixels, pixelsOf } from "./pixels.ts";
 import { type BlankPage, codeBoxes, onSheet, type PageCode, parseCode } from "./sheet.ts";
 
-// Without this, it would download its program.
+// Load ZXing's WebAssembly from its package. Otherwise the library would download it.
 const program = readFileSync(new URL(import.meta.resolve("zxing-wasm/reader/zxing_reader.wasm")));
 prepareZXingModule({ overrides: { wasmBinary: new Uint8Array(program).buffer } });
 
 /** `corners` are in pixels, clockwise from the code's own top left. */
 export type FoundCode = PageCode & { readonly corners: readonly Point[] };
 
-/** As it is, then for specks, then for dithered and for faded print. */
+/** The filters to try, in order: none, then one each for specks, for dithered print and for faded print. */
 const cleanUps: readonly ((image: Sharp) => Sharp)[] = [
   (image) => image,
   (image) => image.median(3),

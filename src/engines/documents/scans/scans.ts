@@ -11,7 +11,7 @@ export const scanMediaTypes: readonly string[] = [
   ...["jpeg", "png", "tiff", "webp", "heic", "heif"].map((format) => `image/${format}`),
 ];
 
-/** A process has a time limit, and gives its memory back when it ends. */
+/** The most pages that one process reads, so that it stays within its time limit and frees its memory regularly. */
 export const pagesPerProcess = 80;
 
 /** The file that a process works on. */
@@ -152,7 +152,7 @@ export interface MarkedPaper {
   readonly pages: readonly {
     readonly jpeg: Uint8Array;
     readonly box: Box;
-    /** What was covered for graders. */
+    /** The picture of the student's name, which was covered for graders. */
     readonly name: { readonly jpeg: Uint8Array; readonly box: Box } | null;
     readonly notes: readonly { readonly x: number; readonly y: number; readonly label: string }[];
   }[];

@@ -17,11 +17,11 @@ export const NumberGrid = z
   .meta({ id: "StudentNumberGrid", description: "Where students fill in their number, on the first page." });
 export type NumberGrid = z.output<typeof NumberGrid>;
 
-/** Most printers leave 12 to 17 points blank. */
+/** The distance from the edge of the paper. Most printers can't print on the outer 12 to 17 points. */
 const edge = 18;
-/** A module is then 0.6 mm, which survives a copier at 150 dpi. */
+/** The side of a QR code. Each of its dots (modules) is then 0.6 mm, which survives a copier at 150 dpi. */
 const codeSide = 36;
-/** At the top and bottom, with the codes' quiet zone. */
+/** The height of the bands at the top and bottom that are reserved for the QR codes, including the blank margin that they need. */
 export const band = edge + codeSide + 7;
 
 /** Shrinks all pages alike, and only as much as their ink requires. `ink` is null on an empty page. */

@@ -72,7 +72,7 @@ const coveringLineMin = 3;
 const glyphsMax = 100_000;
 const rulesMax = 3_000;
 const shapesMax = 10_000;
-/** With these, dark text stays dark. */
+/** The blend modes under which dark text stays dark. */
 const plainBlends: readonly unknown[] = ["source-over", "multiply", "darken"];
 
 function firstState(page: PDFPageProxy) {
@@ -115,7 +115,7 @@ export async function drawingOf(
   const saved: (typeof state)[] = [];
   const layers: boolean[] = [];
   let line = { matrix: identity, x: 0 };
-  /** The glyphs from here on show this text. */
+  /** The open `ActualText` span: the glyphs from index `from` on represent `text`. */
   let span: { text: string; from: number; depth: number } | null = null;
   let isClipping = false;
   let isAfterSpace = false;

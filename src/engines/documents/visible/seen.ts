@@ -14,7 +14,7 @@ export interface Seen {
 
 export const charactersMax = 200_000;
 const hiddenCharactersMax = 2_000;
-/** Fewer characters that we can't check are the label of a figure or a column. */
+/** A file only counts as unchecked from this many characters that we can't check. Fewer are just the label of a figure or a column. */
 export const uncheckedCharactersMin = 20;
 const unreadableMax = 20;
 
@@ -44,7 +44,10 @@ export function seen(
 
 const fenced = (language: string, code: string) => `\`\`\`${language}\n${code.trimEnd()}\n\`\`\``;
 
-/** A text file, as if it had been typed. Its comments and invisible characters are found where typed text's are. */
+/**
+ * Reads a text file as if its text had been typed in. Its comments and invisible characters are detected later, by the same code
+ * as for typed text.
+ */
 export async function seenInText(bytes: Uint8Array, type: string): Promise<Seen> {
   const { text } = await decodeFile(bytes);
   if (text.includes("\0")) return seen("", [], ["all of it"]);

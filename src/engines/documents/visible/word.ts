@@ -67,7 +67,8 @@ export function removeHiddenRuns(
       case "tc":
         return { ...around, background: colors.shading(descend(node, "tcPr", "shd")) ?? around.background };
       case "anchor":
-        // Such as the picture of a title page. We can't tell how far it reaches.
+        // A drawing that may be behind the text, such as the picture of a title page. We can't tell how far it reaches, so the
+        // next paragraphs count as being on it.
         if (settingOf(node, "behindDoc") === "1" || allIn(node, "wgp").length > 0)
           paragraphsOnBackdrop = backdropParagraphs;
         return {
@@ -106,7 +107,8 @@ export function removeHiddenRuns(
       (typeof ink === "string" && typeof background === "string" && viewer.blendsIn(ink, background));
     if (isHidden) return "hidden";
     if (ink === null) return "unchecked";
-    // Black on a dark area would at least leave that area to be seen.
+    // On an unknown background, colored text could be hidden. Black text is accepted, because the dark area that hides it would
+    // be visible itself.
     return ink !== undefined && typeof background !== "string" && !viewer.blendsIn(ink, "000000")
       ? "unchecked"
       : "shown";

@@ -25,7 +25,7 @@ export interface GgufRunner {
 
 /** Nothing is read or started before the first call. */
 export function ggufRunner(clock: Clock): GgufRunner {
-  // The other half is for the school itself.
+  // The model gets half of the cores. The other half is for the school itself.
   const threads = Math.max(1, Math.floor(availableParallelism() / 2));
   let running: ReturnType<typeof start> | null = null;
   let cancelEnd = () => {};

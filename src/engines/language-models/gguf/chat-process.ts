@@ -53,7 +53,8 @@ async function answer(
     tools.map(({ name, description, input }) => [name, { description, params: gbnf(input) }]),
   );
   const grammar = jsonSchema && (await chat.model.llama.createGrammarForJsonSchema(gbnf(jsonSchema)));
-  // The library would silently drop the beginning, and a grade for half an essay looks like any other.
+  // Refuse a prompt that is too long. The library would silently drop its beginning, and no one could tell that a grade was for
+  // half an essay.
   const prompt = [completion.system, ...completion.messages.map(({ text }) => text)].join("\n");
   if (chat.model.tokenize(prompt).length + tokensMax > chat.sequence.contextSize)
     return send({ type: "failure", kind: "too_long", detail: "" });
@@ -64,7 +65,7 @@ async function answer(
       ...(grammar === undefined ? { functions } : { grammar }),
       maxTokens: tokensMax,
       temperature,
-      // Model servers apply none. A penalty would make the model avoid the very terms and code that it should repeat.
+      // No repeat penalty, as on model servers. It would make the model avoid the very terms and code that it should repeat.
       repeatPenalty: false,
       signal,
       // Without a graphics card, thinking first takes minutes.
@@ -86,7 +87,7 @@ function gbnf(schema: JsonObject): GbnfJsonObjectSchema {
   return JSON.parse(JSON.stringify(schema).replaceAll('"anyOf":', '"oneOf":'));
 }
 
-/** The library keeps a tool's result with its call. */
+/** Converts the messages to the library's chat history, in which a tool's result is stored with its call. */
 function historyOf({ system, messages }: Completion): ChatHistoryItem[] {
   const turns = messages.flatMap((message): ChatHistoryItem[] => {
     if (message.role === "tool") return [];

@@ -41,7 +41,7 @@ export function remoteFiles(
       const machine = await client.getMachine({}, { headers, timeoutMs }).catch(asFileError);
       return { ...machine, name: "Tutoring server" };
     },
-    // A file in the model folder is read to its end.
+    // The timeout is long because the server reads all of a file in its model folder to calculate the checksum.
     resolve: (source) =>
       client
         .resolveFile(source, { headers, timeoutMs: 300_000 })

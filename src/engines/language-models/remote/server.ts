@@ -17,11 +17,11 @@ type Tls = { readonly cert: string; readonly key: string };
 export interface TutoringServer {
   readonly port: number;
   setCertificate(tls: Tls): void;
-  /** Ends running answers too. The school then quotes instead. */
+  /** Also ends answers that are still being written. The school's tutor then quotes passages of the materials instead. */
   close(): Promise<void>;
 }
 
-/** Longer than a school waits for a first word. */
+/** How long a connection may be idle before it times out. It's longer than a school waits for an answer's first word. */
 const silentMsMax = 180_000;
 
 /** Offers the models of `models` over gRPC. */

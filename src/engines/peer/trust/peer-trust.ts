@@ -16,7 +16,7 @@ export class PeerTrust {
   readonly #clock: Clock;
   readonly #departureMs: number;
   readonly #onGone: (id: NodeId) => void;
-  /** Nodes that have left. The value cancels the end of their farewell, or is null once it is over. */
+  /** Nodes that have left. The value cancels the timer of their grace period (`departureMs`), or is null once that period is over. */
   readonly #departed = new Map<NodeId, (() => void) | null>();
   #members: ReadonlyMap<NodeId, Member> = new Map();
   #ledUntil = Number.NEGATIVE_INFINITY;

@@ -58,7 +58,7 @@ function unavailable(cause: unknown): never {
 
 export function kubernetesApi(address: ApiAddress): KubernetesApi {
   const authority = `${address.host.includes(":") ? `[${address.host}]` : address.host}:${address.port}`;
-  // For each call, because Kubernetes replaces the token.
+  // The credentials are read again for each call, because Kubernetes rotates the token.
   const credentials = async () => ({
     ca: await readFile(`${accountFolder}/ca.crt`),
     headers: { authorization: `Bearer ${await readFile(`${accountFolder}/token`, "utf8")}` },

@@ -21,7 +21,7 @@ export interface Job extends AsyncDisposable {
   exceededLimit(): Promise<"memory" | "disk" | null>;
 }
 
-/** To find a machine and download the image. */
+/** How long Kubernetes may take to schedule the pod and download its image. */
 const startSeconds = 600;
 /** Without a pod after this long, the namespace has refused it. */
 const podSeconds = 30;
@@ -40,7 +40,7 @@ function manifestOf(name: string, spec: JobSpec): object {
     name: "run",
     image: spec.image,
     imagePullPolicy: "IfNotPresent",
-    // Otherwise, what a program leaves behind would count as processes even after it's killed.
+    // Ignoring SIGCHLD lets the kernel reap a program's orphans. Otherwise they would stay as zombies and count toward the process limit.
     command: [...(isProgram ? ["env", "--ignore-signal=CHLD"] : []), "sleep", String(seconds)],
     resources: { limits, requests: { ...limits, cpu: "500m" } },
     volumeMounts: isProgram ? [{ name: "tmp", mountPath: "/tmp" }] : [],

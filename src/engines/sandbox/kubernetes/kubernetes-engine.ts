@@ -13,7 +13,7 @@ export interface KubernetesEngineOptions {
   readonly namespace: string;
   /** An image with Python, to find out which limits hold. */
   readonly image: string;
-  /** For built autograders. */
+  /** The folder that stores built autograders. */
   readonly folder: string;
 }
 
@@ -92,7 +92,7 @@ function commandsIn(api: KubernetesApi, job: Job, limits: string, signal: AbortS
   };
 }
 
-/** Each goes a little beyond a limit, and prints whether that held. */
+/** Python scripts that test the limits. Each goes a little beyond one limit, and prints "held" if it was stopped. */
 const probes = {
   // The runner itself reaches this address.
   network: `import socket, sys
@@ -136,7 +136,7 @@ export async function openKubernetesEngine(options: KubernetesEngineOptions): Pr
       throw new Unavailable("The autograder has to be built again.");
     await using cleanUp = new AsyncDisposableStack();
     const disk = spec.purpose === "setup" ? layerMebibytesMax : diskMebibytes;
-    // Small files take more space on a disk than in an archive.
+    // The layer's size counts twice, because small files take more space on a disk than in an archive.
     const withLayer = layer && {
       image: layer.base,
       seconds: spec.seconds + copySeconds,
@@ -157,7 +157,7 @@ export async function openKubernetesEngine(options: KubernetesEngineOptions): Pr
     const limits = [
       `ulimit -c 0; ulimit -f ${disk * 2_048};`,
       holds.memory ? "" : `ulimit -d ${processMebibytes(spec) * 1_024};`,
-      // Shells have different letters for this. It doesn't apply to root.
+      // Limits the number of processes. The flag is `-u` in some shells and `-p` in others. The limit doesn't apply to root.
       `ulimit -u ${processesMax} 2> /dev/null || ulimit -p ${processesMax};`,
     ];
     const run = commandsIn(api, job, limits.join(" "), signal);

@@ -16,7 +16,7 @@ const find = `find / -xdev \\( ${mounted.map((path) => `-path ${path}`).join(" -
 
 export const layerScripts = {
   begin: `mkdir ${notes} && ${find} -print0 | sort -z > ${notes}/before`,
-  // By the time of the last change of any kind, because packages bring their own modification times.
+  // Finds changed files by their ctime (`-cnewer`), because installed packages bring their own, older modification times.
   save: `${find} -print0 | sort -z | comm -z -23 ${notes}/before - | base64 -w0 && echo &&
     ${find} -cnewer ${notes}/before -print0 | tar -cS --numeric-owner --no-recursion --null -T -`,
   restore: `read -r deleted && echo "$deleted" | base64 -d | xargs -0 rm -rf && tar -xpC / --numeric-owner`,
@@ -29,7 +29,7 @@ export interface Layer extends AsyncDisposable {
   read(): AsyncIterable<Uint8Array>;
 }
 
-/** The ones that weren't used for the longest are deleted, and built again when they're needed. */
+/** The layers that are stored in `folder`. The least recently used ones are deleted to make room, and built again when they're needed. */
 export function layersIn(folder: string) {
   const pathOf = (image: string) => join(folder, hash("sha256", image));
   const statOf = (path: string) => stat(path).catch(() => null);

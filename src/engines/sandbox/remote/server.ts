@@ -62,7 +62,7 @@ export async function startRunnerServer(runner: Runner, options: RunnerServerOpt
     const { digest, ...order } = Order.parse(JSON.parse(body.toString("utf8", 0, orderBytes)));
     const files = body.subarray(orderBytes, orderBytes + fileBytes);
     if (sourceBytes > 0) {
-      // A copy, or the cache would keep the student's files too.
+      // Copy the bytes: a view would keep the whole request body in the cache, including the student's files.
       const source = Buffer.from(body.subarray(-sourceBytes));
       if (hash("sha256", source) !== digest) return 400;
       sources.set(digest, source);

@@ -27,7 +27,7 @@ const Head = z.object({
   storeId: z.string().regex(/^[0-9a-f]{32}$/),
   first: count,
   last: count,
-  /** Ascending in both. */
+  /** Commit times, in ascending order of both index and time. */
   moments: z.array(Moment).min(1),
   /** For a restored store: the history it came from, the last entry it shares with it, and when. */
   origin: z.object({ storeId: z.string(), index: count, restoredAt: count }).optional(),

@@ -53,12 +53,12 @@ const secondOf = ({ ms }: Moment) => Math.ceil(ms / 1_000);
 export class Archiver {
   readonly #options: ArchiverOptions;
   readonly #files: LogFiles;
-  /** Everything up to here is in a final file, or never will be. */
+  /** Every entry up to this index is in a final (combined) archive file, or will never be archived. */
   #through: number;
-  /** The small files have everything after that, up to here. */
+  /** The small files of each second have the entries after `#through`, up to this index. */
   #recent: number;
   #recentFiles: string[] = [];
-  /** For everything that is not in a final file yet. */
+  /** The commit times of the entries that aren't in a final file yet. */
   #moments: Moment[] = [];
   /** The last commit. */
   #latest: Moment = { index: 0, ms: 0 };

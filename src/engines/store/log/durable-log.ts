@@ -181,7 +181,7 @@ export class DurableLog implements RaftDisk {
     // With a spare file ready, the next saves need no more disk space.
     await this.#spareComing;
     if (this.#spare === null) await this.#makeSpare(this.#segmentBytes);
-    // The state has already moved, so the only way is forward.
+    // The database has already moved to the snapshot, so an interrupted restart of the log has to be finished, not undone.
     if (this.#unsettledRestart !== null) await this.#restart(this.#unsettledRestart);
   }
 
@@ -246,7 +246,7 @@ export class DurableLog implements RaftDisk {
     this.#closed = true;
     const { state, durable } = this.#hard.record;
     if (this.#isSettled && durable.index !== this.last.index) {
-      // This only helps the next start, which works without it.
+      // Recording the last durable entry helps the next start to detect lost entries. It's optional, so a failure is ignored.
       await this.#hard.write({ state, durable: this.last }).catch(() => undefined);
     }
     await this.#release();
@@ -277,7 +277,7 @@ export class DurableLog implements RaftDisk {
 
   async #restart(start: EntryId): Promise<void> {
     await this.#expectNoMoreThan({ index: 0, term: 0 });
-    // This node has reached the term of the entry before the log's start.
+    // The node's term must be at least that of the entry before the log's new start.
     if (this.hardState.term < start.term) {
       await this.#saveHardState({ term: start.term, votedFor: null }, this.#hard.record.durable);
     }
@@ -306,7 +306,7 @@ export class DurableLog implements RaftDisk {
     }
   }
 
-  /** Returns the entry directly before them. */
+  /** Asserts that `entries` fit into the log, and returns the id of the entry directly before them. */
   #requireFitting(entries: readonly Entry[]): EntryId {
     const first = present(entries[0], "there are entries to save");
     const term = this.termAt(first.index - 1);

@@ -5,7 +5,7 @@ import type { Entry } from "#raft/entry.ts";
 export class RecentEntries {
   readonly #bytesMax: number;
   #entries: (Entry | undefined)[] = [];
-  /** Earlier places in the list are already empty. They are removed now and then. */
+  /** The position of the oldest entry in `#entries`. The slots before it are empty, and are removed now and then. */
   #begin = 0;
   #bytes = 0;
 

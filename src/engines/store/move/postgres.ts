@@ -19,7 +19,7 @@ import { tablesIn } from "./tables.ts";
 
 const now = "extract(epoch from clock_timestamp())::bigint";
 const idleSecondsMax = recordingIdleMsMax / 1_000;
-/** The end of the year 9999. A closed database never stops recording, or it would accept changes again. */
+/** A deadline that never comes (the end of the year 9999). A closed database must keep recording, or it would accept changes again. */
 const never = 253_402_300_799;
 /** Commands queue up behind a statement that waits for a lock, so it stops soon and tries again. */
 const lockMsMax = 1_000;
@@ -87,7 +87,7 @@ export function openPostgresDeparture(url: string): Departure & AsyncDisposable 
     await removeRecorder();
   }
 
-  /** With half of the time to spare, so that no change can have slipped through. */
+  /** Moves the recording's deadline. Throws unless half of its time was still left, so that no change can have gone unrecorded. */
   async function extendRecording(client: pg.PoolClient, moveId: string, until: string): Promise<void> {
     await client
       .query("lock table store_move_recording in share mode")
@@ -115,7 +115,7 @@ export function openPostgresDeparture(url: string): Departure & AsyncDisposable 
         await client.query("insert into store_move_recording values ($1)", [moveId]);
       });
       const tables = await using((client) => tablesIn(databaseOf(client), "postgres"));
-      // Each waits for the commands that have already written to its table.
+      // Creating each trigger waits for the commands that have already written to its table.
       for (const { name, key } of [...tables, { name: "store_pending_events", key: ["serial"] }])
         if (name !== moveTable)
           await locking(`create trigger store_move after insert or update or delete on "${name}" for each row
@@ -134,7 +134,7 @@ export function openPostgresDeparture(url: string): Departure & AsyncDisposable 
         await client.query(`lock table ${moveTable} in exclusive mode`);
         if (move.state === "leaving") {
           await extendRecording(client, move.id, String(never));
-          // This waits for every command that has changed something. Those behind it then meet the trigger.
+          // Creating the trigger waits for every command that has changed something. The trigger then refuses all later commands.
           await client.query(`create trigger store_move_closed before insert on store_move_changes
             execute function store_move_refuse()`);
         }

@@ -47,7 +47,10 @@ export class SqliteDeparture implements Departure {
     else for (const row of changedKeys(connection, changesets)) recording.rows.push(row);
   }
 
-  /** Call this when a command runs, not when it's queued. Those in the batch that closes the store are recorded. */
+  /**
+   * Call this when a command runs, not when it's queued. Commands in the batch that closes the store still pass, and their
+   * changes are recorded.
+   */
   demandOpen(): void {
     if (this.#isClosed) throw moving();
   }

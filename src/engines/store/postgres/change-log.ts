@@ -22,7 +22,7 @@ export const insertChanges = `insert into store_changes (xid, keys) values (txid
 /** A process that is further behind starts again with an empty cache. */
 const transactionsMax = 10_000;
 const sampleEveryMs = 250;
-/** Enough for a replica that is as far behind as it may be. */
+/** How many snapshots of the primary are kept. They reach back as far as a replica is allowed to lag. */
 const samplesMax = 24;
 
 /** The values are in subqueries, where the planner can't see them. Otherwise it would make a new plan for every read. */
@@ -49,7 +49,7 @@ interface News {
 
 interface Lineage {
   readonly server: string;
-  /** Some of its recent snapshots, oldest first, each with a position that includes it. */
+  /** Some recent snapshots of this server, oldest first, each with a log position that includes everything it sees. */
   readonly samples: { readonly snapshot: Snapshot; readonly position: number; readonly at: number }[];
   /** Where each replica was when it was first asked. One that stays there may still follow an earlier primary. */
   readonly replicasAt: Map<string, number>;
@@ -61,7 +61,7 @@ type Run = (sql: string, values: unknown[]) => Promise<pg.QueryResult<News>>;
 export type Stamping = (run: Run, position: Promise<number | null>) => Promise<SnapshotStamp | undefined>;
 
 interface Snapshot {
-  /** The same for snapshots that can be compared. After a failover, transaction ids may be used again. */
+  /** Only snapshots with the same lineage can be compared, because transaction ids may be used again after a failover. */
   readonly lineage: Lineage;
   readonly xmin: number;
   readonly xmax: number;
@@ -73,7 +73,7 @@ interface Snapshot {
 export class ChangeLog {
   readonly #clock: Clock;
   readonly #history = new ChangeHistory();
-  /** The history has every change that this snapshot sees. */
+  /** The newest snapshot whose changes are all recorded in the history. */
   #latest: Snapshot | null = null;
   #sampleDueAt = 0;
   #trimsAt = 0;

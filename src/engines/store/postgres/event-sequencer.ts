@@ -26,7 +26,10 @@ export const eventTables = `
 export const insertPendingEvents = `insert into store_pending_events (type, data, at)
   select * from json_to_recordset($1::json) as event(type text, data text, at bigint)`;
 
-/** Each move is one message, so a node that freezes can't keep the lock. */
+/**
+ * SQL that takes the event log's lock. It's sent in one message with the rest of the move, so a node that freezes can't keep the
+ * lock.
+ */
 export const takeTurn = `set transaction isolation level read committed; set local lock_timeout = 5000;
   select pg_advisory_xact_lock(${lockSpace}, ${eventLogLock})`;
 

@@ -1,4 +1,7 @@
-/** Our advisory locks. They have two numbers, ours and what is locked, and never outlive a transaction. */
+/**
+ * Our advisory locks. Each has two keys: `lockSpace`, which identifies Lyceum, and the id of what is locked. None outlives its
+ * transaction.
+ */
 
 export const lockSpace = 0x4c594345; // "LYCE"
 export const migrationLock = 1;

@@ -31,7 +31,7 @@ export interface PostgresStoreOptions {
   readonly url: string;
   /** Standbys of that database, for reads. */
   readonly replicaUrls?: readonly string[];
-  /** Without one, other nodes only find out that something has changed, not what. */
+  /** The message bus between nodes. Without one, other nodes only find out that something has changed, not what. */
   readonly bus?: ChangeBus | null;
   readonly clock: Clock;
   readonly log: { readonly error: LogLine; readonly warn?: LogLine };
@@ -69,7 +69,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
   const writers = openPool({ url, max: options.writersMax ?? 8, connectMsMax, answerMsMax, onIdleError });
   const waiting = { waitingMax: queueMax, waitMsMax: connectMsMax };
   const [withReader, withWriter] = [sharedByCallers(readers, waiting), sharedByCallers(writers, waiting)];
-  /** Apart from the others, so that events and the watch don't wait behind requests. */
+  /** A separate pool, so that the event sequencer and the primary watch don't wait behind requests. */
   const upkeep = openPool({ url, max: 2, connectMsMax, answerMsMax: connectMsMax, onIdleError });
   const urls = options.replicaUrls ?? [];
   const replicas = new Replicas({ urls, readersMax, answerMsMax, clock, primary: () => server });
@@ -111,7 +111,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
     isSharded: () => primary?.isEventLogSharded === 1,
     onEvents: () => announcements.announce([eventTable]),
     onError(err) {
-      // The watch reports outages.
+      // Outages aren't logged here, because the primary watch reports them.
       if (!(toStoreError(err) instanceof Unavailable))
         log.error({ err }, "events couldn't be added to the event log");
     },
@@ -203,7 +203,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
   }
 
   function readReplica<T>(work: (database: Database) => Promise<T>, atLeast: number, stamps?: ChangeLog) {
-    // If this fails, the replica reads fresh.
+    // Replicas need a recent snapshot of the primary for their stamps. If taking one fails, their reads just can't use the cache.
     if (stamps?.takeTurnToSample()) void tracked(readPrimary(async () => null, stamps)).catch(() => {});
     return replicas.read(
       (client, name, replayed) =>
@@ -228,7 +228,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
         stamping: stamps?.stamp,
       });
       if (answer !== null) return answer;
-      // It has become a standby, which doesn't say which transactions are running.
+      // The server has become a standby, which doesn't say which transactions are running, so the change log has to start over.
       changeLog.forget();
       throw notPrimary();
     };
@@ -330,7 +330,7 @@ export async function openPostgresStore(options: PostgresStoreOptions): Promise<
       position,
       queued: writers.waitingCount,
       readOnlyBecause: outage ?? readOnlyBecause,
-      // The cluster page has its own checks of the bus and the clocks.
+      // Only the replicas' warnings are needed, because the cluster page has its own checks of the bus and the clocks.
       warnings: replicas.warnings(),
       figures: {
         writers_open: writers.totalCount,

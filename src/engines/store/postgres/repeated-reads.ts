@@ -7,7 +7,7 @@ import type pg from "pg";
 import { writtenTable } from "./changed-rows.ts";
 import type { RunQuery } from "./dialect.ts";
 
-/** Every write looks through them. */
+/** The most answers that a transaction remembers. It's small because every write has to search them. */
 const answersMax = 64;
 
 /** The answers that one transaction has had. */
@@ -31,7 +31,7 @@ export class RepeatedReads {
     const result = this.#answers.get(key)?.result ?? this.#run(query);
     if (this.#answers.size < answersMax) this.#answers.set(key, { sql, result });
     const answer = await result;
-    // Callers change their rows.
+    // Return copies, because callers may change the rows that they get.
     return { ...answer, rows: answer.rows.map((row) => ({ ...row })) };
   };
 
@@ -42,7 +42,7 @@ export class RepeatedReads {
   }
 }
 
-/** A query without a table may ask for the time. */
+/** Whether a query's answer can be reused. A query without a table doesn't qualify, because it may ask for the time. */
 function canRepeat({ query, parameters }: CompiledQuery): boolean {
   const isPlain = (value: unknown) => typeof value === "string" || Number.isFinite(value);
   return "from" in query && parameters.every(isPlain);

@@ -39,7 +39,8 @@ export class Retries {
           this.conflicts += 1;
         } else if (isUnreachable(failure)) {
           this.#unreachableSince ??= performance.now();
-          // Others may succeed in between, if only this transaction keeps losing its connection.
+          // This transaction keeps its own start of the outage, because others may succeed and reset the shared one while it
+          // keeps losing its connection.
           lostAt ??= this.#unreachableSince;
           if (performance.now() - lostAt > outageMsMax) throw failure;
         } else throw failure;

@@ -4,7 +4,10 @@ import type { Store } from "../port.ts";
 import { hasCode } from "./failures.ts";
 import { findOrigin, objectIds } from "./origin.ts";
 
-/** No permission, not at this `wal_level` (Amazon Aurora), not supported, no such function. */
+/**
+ * The SQLSTATEs with which a server withholds information: no permission, not at this `wal_level` (Amazon Aurora), not supported,
+ * no such function.
+ */
 const withheld = /^(42501|55000|0A000|42883)$/;
 
 /** Pieces of SQL that work on this server. */
@@ -17,7 +20,7 @@ export interface ServerSql {
   readonly hasPositions: boolean;
   /** The same on a primary and its replicas, and different for any other database. */
   readonly identity: string;
-  /** `Store.history`. A copy is a different database, or the same one on another server. */
+  /** SQL for `Store.history`, which must differ in a copy. A copy is a different database, or the same one on another server. */
   readonly history: string;
   /** The last position of the event log that may be read, or null for no limit. */
   readonly eventLogEnd: string;

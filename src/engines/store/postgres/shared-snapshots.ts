@@ -14,7 +14,7 @@ type Read = <T>(work: Work<T>, atLeast: number) => Promise<Answer<T>>;
 
 interface Group {
   readonly works: Work<unknown>[];
-  /** The position that each of them must include. */
+  /** For each read, the position that its snapshot must include. */
   readonly positions: number[];
   readonly answer: Promise<Answer<PromiseSettledResult<unknown>[]>>;
 }

@@ -16,7 +16,10 @@ export const flood = { commands: 20, withinMs: 10_000 };
 const starvingAttempt = 4;
 const pause = { stepMs: 50, msMax: 3_000 };
 
-/** Each is a transaction of its own, so a node that dies or hangs holds the lock no longer than this. */
+/**
+ * Holding this lock asks others to pause. Each request is its own transaction, so a node that dies or hangs holds the lock only
+ * for the 0.2 seconds of the sleep.
+ */
 const askForPause = `select pg_advisory_xact_lock_shared(${lockSpace}, ${starvationLock}), pg_sleep(0.2)`;
 const checkForPause = `select pg_try_advisory_xact_lock(${lockSpace}, ${starvationLock}) as is_free`;
 

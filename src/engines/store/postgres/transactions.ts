@@ -24,7 +24,7 @@ const commandStatementMsMax = 10_000;
 const commandLockMsMax = 5_000;
 export const readStatementMsMax = 20_000;
 const idleMsMax = 10_000;
-/** A pooler that has no free connection lets BEGIN wait. */
+/** The time limit for BEGIN, which a connection pooler holds back while it has no free connection. */
 const beginMsMax = 10_000;
 
 /**
@@ -40,7 +40,7 @@ const beginCommand = (
 export interface CommandOptions {
   readonly migrations: ReadonlySet<string> | undefined;
   readonly idColumns: IdColumns;
-  /** Gets what the command changes, also if it fails in the end. */
+  /** Collects the rows that the command changes, even if it fails in the end. */
   readonly changed: ChangeSet;
   readonly queue: string | null;
   /** SQL for the primary's position. */

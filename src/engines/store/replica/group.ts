@@ -226,7 +226,7 @@ export class Group {
   }
 
   /**
-   * Steps the offer of a snapshot that is complete, checked and durable here. Resolves when the core has handled it.
+   * Tells the Raft core that the offered snapshot is complete, checked and durable here. Resolves when the core has handled it.
    */
   async snapshotReceived(offer: SnapshotOffer): Promise<void> {
     this.#raft.step(offer);
@@ -489,7 +489,8 @@ export class Group {
   }
 
   /**
-   * If our own code breaks a promise, this ends the node's part in the group, but not the transport that revealed it.
+   * Runs `act`. If a bug makes it throw, this node stops taking part in the group, but the error doesn't reach the transport that
+   * called it.
    */
   #guarded(act: () => void): void {
     try {

@@ -16,6 +16,6 @@ export interface Machine {
   sendSnapshot(offer: SnapshotOffer): void;
   /** The log's disk failed. Nothing continues until `mend` has resolved. */
   diskFailed(error: unknown): void;
-  /** Our own code has broken a promise. Nothing more may be sent or written. */
+  /** A bug in our own code has violated an invariant. Nothing more may be sent or written. */
   broken(error: unknown): void;
 }

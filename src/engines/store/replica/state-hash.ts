@@ -41,7 +41,7 @@ export function holdState(databaseFile: string): { readonly index: number; reado
     database.exec("PRAGMA cache_size = -4096; BEGIN");
     const { index } = readMeta(database);
     const steps = scanned(database);
-    // Started, so that stopping it closes the database too.
+    // Start the generator now: one that was never started skips its `finally` when it's stopped, and would leave the database open.
     steps.next();
     return { index, steps };
   } catch (error) {

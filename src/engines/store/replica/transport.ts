@@ -37,7 +37,7 @@ export interface TransportHandler {
     readonly bytes: number;
     readonly sha256: string;
   }): Promise<number>;
-  /** Receives the bytes from `offset` on. Resolves when the snapshot is complete, checked and stepped into the core. */
+  /** Receives the bytes from `offset` on. Resolves when the snapshot is complete, checked and passed to the Raft core. */
   receiveSnapshot(
     offer: SnapshotOffer,
     file: { readonly bytes: number; readonly sha256: string },

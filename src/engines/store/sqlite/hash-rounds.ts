@@ -59,7 +59,7 @@ export class HashRounds {
     return entry.kind === "noop" && entry.payload.length > 0 && mark.equals(entry.payload);
   }
 
-  /** The state is at the mark: take a snapshot and hash it while everything continues. */
+  /** Called when the state has reached a round's mark in the log. Takes a snapshot and hashes it while everything else continues. */
   async met({ index }: Entry): Promise<void> {
     const { hasher, writer, report } = this.#options;
     if (this.#closing) return;
@@ -101,7 +101,7 @@ export class HashRounds {
     this.#isRunning = true;
     try {
       const proposal = { kind: "noop" as const, schemaVersion: writer.schemaVersion, payload: mark };
-      // No batch runs now, so this node also meets the mark when it applies it.
+      // Propose the mark while no batch is running, so that this node applies it like any follower and hashes its own state there too.
       const { index } = await writer.runAlone(() => group().propose(proposal, term));
       await this.#collect(index);
     } catch {

@@ -237,7 +237,10 @@ function originIn(paths: FolderPaths): Origin | null {
   }
 }
 
-/** Whole numbers below a limit. They are even enough for a timeout, which only has to differ from the others'. */
+/**
+ * Draws random whole numbers below a limit. The slight modulo bias is harmless for an election timeout, which only has to differ
+ * between nodes.
+ */
 function drawFrom(random: Random): (below: number) => number {
   return (below) => Buffer.from(random.bytes(4)).readUInt32LE(0) % below;
 }

@@ -23,7 +23,7 @@ export interface RebuildOptions {
   readonly peers: Pick<Peers, "ask"> | null;
   readonly clock: Clock;
   readonly report: Report;
-  /** A snapshot of an earlier entry is useless here. */
+  /** Where this node's log starts. A snapshot from before that entry is useless, because the log couldn't continue from it. */
   readonly logStart: () => number;
 }
 
@@ -90,7 +90,7 @@ export class Rebuild {
     }
   }
 
-  /** There is a new generation. */
+  /** Ends the rebuild. Call it when a snapshot has been installed as a new generation of the database. */
   ended(): void {
     if (this.#reason === null) return;
     const { report, writer } = this.#options;

@@ -27,7 +27,7 @@ export class Replies {
   }
 
   /**
-   * They changed nothing. But what they saw at `position` is only true if no one else led by then: if nothing later was
+   * Answers commands that changed nothing. What they saw at `position` is only true if no one else led by then: if nothing later was
    * committed, or this node still leads in the same term.
    */
   async unchanged(executed: readonly CommandTask[], position: number, group: Group): Promise<void> {
@@ -42,10 +42,10 @@ export class Replies {
     for (const task of executed) task.reject(error);
   }
 
-  /** They were undone at `step`. Returns the ones to run again. */
+  /** Handles commands that were undone at `step`. Returns the ones to run again. */
   failed(executed: readonly CommandTask[], step: Step, error: unknown): readonly CommandTask[] {
     if (error instanceof RaftRefused) {
-      // Nothing was done. They wait until leadership is handed over, or stays here.
+      // Raft refused the batch, so nothing was done. The commands wait until the leadership transfer has succeeded or failed.
       for (const task of executed) task.outcome = null;
       return executed;
     }

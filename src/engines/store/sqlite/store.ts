@@ -89,7 +89,7 @@ export class SqliteStore implements Store {
   readonly #archiver: Archiver | null;
   readonly #listeners = new Set<CommitListener>();
   readonly #snapshots = new Set<Promise<unknown>>();
-  /** Read once from each database, because a snapshot has its own. */
+  /** The origin is cached for each generation of the database, because an installed snapshot brings its own. */
   #origin: { readonly generation: Generation; readonly value: Origin | null } | null = null;
   #closed: Promise<void> | null = null;
 
@@ -244,7 +244,7 @@ export class SqliteStore implements Store {
     const { database } = this.#writer.generation.connection;
     this.#schema.tell(migrations.map(compileMigration), database, this.#dependencies.paths.folder);
     const there = this.#schema.waitUntil(() => this.#isSchemaThere());
-    // Only the last line reports whether it failed.
+    // Prevents an unhandled rejection in the meantime. The `await` on the last line still reports a failure.
     there.catch(() => undefined);
     await this.#group.join(() => this.#ticked());
     this.#writer.wake();
@@ -368,7 +368,7 @@ export class SqliteStore implements Store {
 
   async #mend(): Promise<void> {
     await this.#group.mend();
-    // The driver starts again there, and must not lead with a bad copy.
+    // Repairing the disk restarts the Raft driver, which must not become the leader with a bad copy of the data.
     if (this.#writer.stalled !== null) this.#group.resign();
     await this.#writer.catchUp();
     await this.#writer.generation.checkpointer.requireRoom();
@@ -386,7 +386,8 @@ export class SqliteStore implements Store {
 
   #trim(reached: number): void {
     const { disk } = this.#dependencies;
-    // A replaced copy may report its position late. The new one is older and needs the log from its own position on.
+    // A database that was just replaced may still report its position. The new one can be older, and needs the log from its own
+    // position on.
     const durable = Math.min(reached, this.#writer.position);
     const { configuration, progress } = this.#group.status;
     this.#retention.reached(disk.last.index, this.#group.counts.savedBytes);

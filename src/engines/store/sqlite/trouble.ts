@@ -1,6 +1,6 @@
 /**
  * What keeps the store from accepting commands: a disk that is full or fails. It is reported once, and a probe checks
- * from time to time whether commands work again. If our own code has broken a promise, that is final.
+ * from time to time whether commands work again. After a bug that violates an invariant, they stay refused until a restart.
  */
 import { AssertionError } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";

@@ -33,7 +33,10 @@ export interface WriterOptions {
   readonly report: Report;
   /** Called after each commit, when the answers have been sent. Without changesets, anything may have changed. */
   readonly onCommitted: (position: number, changesets?: readonly Uint8Array[]) => void;
-  /** The transaction ends after such an entry, and this is called before anything else is written. */
+  /**
+   * Whether an entry is a mark for comparing replicas. The transaction ends after a mark, and `onMark` is called before anything
+   * else is written.
+   */
   readonly isMark: (entry: Entry) => boolean;
   readonly onMark: (entry: Entry) => Promise<void>;
   /** This copy of the data does not fit the log. */

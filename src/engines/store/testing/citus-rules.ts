@@ -140,7 +140,7 @@ export function queryProblems(query: OperationNode, distribution: Distribution):
       ReferenceNode.is(node) &&
       nameOf(node) === column &&
       (node.table === undefined || nameOf(node.table) === alias);
-    // A set's loop also visits what it adds.
+    // A loop over a Set also visits the items that are added during it, so this follows joins transitively.
     const joined = new Set(together.slice(0, 1));
     for (const known of joined)
       for (const other of together)

@@ -19,7 +19,7 @@ interface Template {
   readonly parts: SchemaParts;
 }
 
-/** The largest comes first. */
+/** Migrated stores to copy from, the one with the largest schema first. */
 const templates: Template[] = [];
 let templatesFolder: string | null = null;
 
@@ -33,7 +33,7 @@ export async function openMigratedStore(
   return openCopy(await templateFor(migrations), folder, clock, migrations);
 }
 
-/** A new template starts from the largest one that has nothing else. */
+/** The template with these migrations. A new one starts from the largest existing template whose schema is a subset of theirs. */
 async function templateFor(migrations: readonly Migration[]): Promise<Template> {
   const parts = partsOf(migrations);
   const closest = templates.find((each) => isPartOf(each.parts, parts));

@@ -60,7 +60,7 @@ export async function createTestDatabase(original?: TestDatabase): Promise<TestD
   };
 }
 
-/** As a replica, so that no foreign key is checked. */
+/** Empties all tables. The replication role `replica` turns off the checks of foreign keys. */
 const deleteAllRows = `do $$ begin
   set local session_replication_role = replica;
   execute (select string_agg(format('delete from %I', relname), '; ') from pg_class

@@ -46,7 +46,7 @@ const settings = [
   "unix_socket_directories=",
 ];
 
-/** Another process may take the free port first. */
+/** How often to try starting the server, because another process may take the free port first. */
 const startsMax = 4;
 
 /** The server at LYCEUM_TEST_DATABASE_URL, which is left running, or else a new one. */

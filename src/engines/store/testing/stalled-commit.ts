@@ -22,7 +22,7 @@ export async function withStalledCommit<Written, Seen>(
   write: () => Promise<Written>,
   overtake: () => Promise<Seen>,
 ): Promise<[Written, Seen]> {
-  // Its single writer lets no one overtake.
+  // SQLite has a single writer, so nothing can overtake a commit there.
   if (store.engine === "sqlite") return [await write(), await overtake()];
   const [stalled, woken] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
   const restore = beforeEachCommit(store, () => {

@@ -24,7 +24,7 @@ interface Plan {
   readonly results: readonly (readonly [string, Conversion])[];
 }
 
-/** The length of all SQL whose plan is kept. */
+/** The size of the plan cache, measured as the total length of the cached statements' SQL. */
 const sqlLengthMax = 2 << 20;
 
 /** Declarations are part of the code, so they hold for every store in the process, however it was opened. */

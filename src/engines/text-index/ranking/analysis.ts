@@ -18,7 +18,7 @@ export interface Analysis {
   readonly weight: number;
 }
 
-/** The lowest four bits. BM25 hardly tells higher counts apart. */
+/** The highest count that is stored for a term, in the lowest four bits of its code. BM25 hardly tells higher counts apart. */
 export const countMax = 15;
 
 /** A term as a number. Fewer than one in a thousand share theirs with another term of a large course. */
@@ -49,7 +49,7 @@ export function analyze(entry: IndexEntry, language: Language): Analysis {
   };
 }
 
-/** Lists of goals and summaries name every topic and explain none. */
+/** How likely an entry answers a question. Lists of goals and summaries weigh less, because they name every topic and explain none. */
 function weightOf({ heading, body }: IndexEntry): number {
   if (body === "") return 0;
   const last = heading.split(" › ").at(-1) ?? "";

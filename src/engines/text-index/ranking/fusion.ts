@@ -15,7 +15,10 @@ import { unpackVector } from "./vectors.ts";
 
 /** The usual values (Robertson and Zaragoza, 2009). */
 const bm25 = { k1: 1.2, b: 0.75 };
-/** A model that doesn't know the language of the texts still recognizes names and parts of words. */
+/**
+ * The weight of word matches in the score. The vectors get the rest, even if the model doesn't know the texts' language, because
+ * it still recognizes names and parts of words.
+ */
 const wordShare = { understood: 0.5, foreign: 0.8 };
 /** A good match has this share of the highest possible BM25, for up to this many terms of a question. */
 const goodMatch = { share: 0.6, terms: 4 };
@@ -25,7 +28,7 @@ const feedback = { entries: 3, weight: 0.5 };
 const expansionWeight = 0.3;
 const stopWordWeight = 0.1;
 const termsMax = 64;
-/** With fewer vectors, the best passages may be among those that have none. */
+/** The share of entries that need a vector before relevance is measured. With fewer, the best passages may be among those without one. */
 const embeddedShareMin = 0.9;
 
 type Fused = Omit<Ranking, "entries" | "isIndexing"> & {
@@ -59,7 +62,8 @@ export function fuse(segments: readonly Segment[], question: RankQuestion): Fuse
   const meaning = scoreMeaning(rows, vector);
   const { cosines, best, missing, embedded } = meaning;
   const isUnderstood = question.meaning?.isEnglishOnly !== true || isInEnglish;
-  // If even the best entry has few of the words, the student has used their own, and shared ones are chance.
+  // If even the best entry has few of the question's words, the student has paraphrased. Matching words are then mostly chance,
+  // so they count less.
   const share = isUnderstood ? wordShare.understood * words.strength : wordShare.foreign;
   const scores = combine(rows, { words, meaning, share });
   const first = largest(scores, question.limit);
@@ -209,13 +213,14 @@ function scoreMeaning({ segments, starts, weights }: Rows, vector: Float32Array 
     else if (Number.isNaN(cosines[at])) missing++;
     else if (embedded++ % step === 0) sample.push(cosines[at] ?? 0);
   }
-  // In a small course, the middle passage may be a good one, and there aren't five about any topic.
+  // A small course gets no median as a baseline, because its middle passage may be a good one. It also uses fewer than the five
+  // best, because no topic has that many.
   const median = embedded < 20 ? 0 : (Float32Array.from(sample).sort()[sample.length >> 1] ?? 0);
   const best = largest(cosines, Math.min(5, Math.ceil(embedded / 20))).map((at) => cosines[at] ?? 0);
   return { cosines, best, median, missing, embedded };
 }
 
-/** Sources vote, and long ones have no more say, so that one large table of numbers doesn't decide. */
+/** Whether the sources are in English. They vote by their length, up to a cap, so that one large table of numbers doesn't decide. */
 function isEnglish(segments: readonly Segment[], language: Language): boolean {
   const votes = (some: readonly Segment[]) =>
     sumOf(some.map(({ length }) => (length < 60 ? 0 : Math.min(length, 500))));

@@ -14,7 +14,7 @@ const compound = { lengthMin: 9, lengthMax: 40, partMin: 4, wordsMax: 4 };
 const require = createRequire(import.meta.url);
 const stopWordsByLanguage = new Map<Language, ReadonlySet<string>>();
 
-/** Folded. None for English, whose stop words aren't terms at all. */
+/** The stop words of a language, folded like the tokenizer's words. Empty for English, whose stop words never become terms. */
 function stopWordsOf(language: Language): ReadonlySet<string> {
   const known = stopWordsByLanguage.get(language);
   if (known !== undefined || language === "en") return known ?? new Set();

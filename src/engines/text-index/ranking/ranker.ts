@@ -5,7 +5,7 @@ import { present } from "#base/assert.ts";
 import { foldText } from "#base/folding.ts";
 import type { AllowedSource, EntryAddress, Neighbors, Ranking, RankQuestion, StoredEntry } from "../port.ts";
 import { hitOf, type Row, writtenEntry } from "../rows.ts";
-import { guessedLengthMin, slipsBetween } from "../spelling.ts";
+import { guessedLengthMin, slipsBetween, uncheckedLengthMin } from "../spelling.ts";
 import { inSnapshot } from "../transaction.ts";
 import type { Vocabulary } from "../vocabulary.ts";
 import { termCode } from "./analysis.ts";
@@ -41,7 +41,10 @@ export function createRanker(database: DatabaseSync, vocabulary: Vocabulary) {
     "select 1 from texts where texts match ? and rowid in (select value from json_each(?)) limit 1",
   );
 
-  /** How many entries have a form of the word. 0 unless one has exactly this form, which could be from a draft. */
+  /**
+   * How many entries have any form of the word. It's 0 unless one of them has exactly this spelling, which might otherwise come
+   * from a draft that the asker can't read.
+   */
   function usesOf(word: string, segments: readonly Segment[]): number {
     const code = termCode(searchTerms(word)[0] ?? word);
     const ids: number[] = [];
@@ -87,8 +90,11 @@ export function createRanker(database: DatabaseSync, vocabulary: Vocabulary) {
           const [term] = /^\p{LC}+$/u.test(word) && !isContraction(word) ? searchTerms(word) : [];
           return term !== undefined && codesOf(term).entries === 0;
         });
-        const isGuessed = (word: string) =>
-          unknown.length <= unknownWordsMax && word.length >= guessedLengthMin;
+        // Lyceum only has a list of real words for English.
+        const lengthMin = segments.every(({ language }) => language === "en")
+          ? guessedLengthMin
+          : uncheckedLengthMin;
+        const isGuessed = (word: string) => unknown.length <= unknownWordsMax && word.length >= lengthMin;
         return new Map(
           unknown.map((word) => [word, (isGuessed(word) && correctionOf(foldText(word), segments)) || null]),
         );

@@ -114,6 +114,9 @@ test("a typo is corrected in any letter, but only to a form that the asker may r
   await fill(note("a", ["shadow measured"]), note("draft", ["measuring"]));
   const typos = await index.unknownWords("hsadow ahadow hadow shaodw meesuring", [{ kind, sourceId: "a" }]);
   assert.deepEqual([...typos.values()], ["shadow", "shadow", "shadow", "shadow", null]);
+  await fill({ change: "language", audience: "one", language: "es" }, note("a", ["poco voltaje"]));
+  const spanish = await index.unknownWords("pico votlaje", [{ kind, sourceId: "a" }]);
+  assert.deepEqual([...spanish.values()], [null, "voltaje"], "a short word may be a real one");
 });
 
 test("a vector is deleted with its text, even if it was still being made", async () => {

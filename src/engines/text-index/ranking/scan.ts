@@ -44,7 +44,10 @@ const program = `
 
 /** The program's memory. Vectors are copied there in portions that fit the processor's cache. */
 const layout = { cosinesAt: 32_768, rowsAt: 65_536, rowsBytes: 65_536 };
-/** Small enough that the sum over 16,384 numbers fits 32 bits. */
+/**
+ * The question's vector is quantized to whole numbers up to this size. That is small enough for a sum over 16,384 dimensions to
+ * fit 32 bits.
+ */
 const questionSteps = 1_023;
 
 interface Program {

@@ -18,7 +18,10 @@ const keywords = new Set("and as do for from having if in is not or then this wh
 
 const token = /[cf]#|c\+\+|[\p{L}\p{N}\p{M}_]+|[=!]==?|[-+*/<>:]=|[-=]>|\/\/|\*\*|\+\+|&&|\|\||<<|>>|::|%/giu;
 const identifierGap = /_+|(?<=\p{Ll})(?=\p{Lu})|(?<=\p{Lu})(?=\p{Lu}\p{Ll}{2})/u;
-/** Korean has spaces, but attaches its particles to the words. */
+/**
+ * Matches text that is split into pairs of characters: scripts without spaces, and Korean, which has spaces but attaches
+ * particles to its words.
+ */
 const pairedRun = new RegExp(`((?:${unspaced.source}|\\p{Script=Hangul})+)`, "u");
 const quoted = /[`"'“‘]([a-z]{2,6})(?: ([a-z]{2,6}))?[`"'”’]/gi;
 const ascii = /^[!-~]*$/;

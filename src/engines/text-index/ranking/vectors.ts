@@ -34,7 +34,7 @@ export function unpackVector({ buffer, byteOffset, length }: Uint8Array): Float3
 /** Packed vectors, one after the other. The cosine of a missing one will be NaN. Empty if all are missing. */
 export function joinVectors(vectors: readonly (Uint8Array | null)[]): Uint8Array {
   const bytes = vectors.find((vector) => vector !== null)?.length ?? 0;
-  // Four of these bytes are a scale that is not a number.
+  // Four 0xff bytes are NaN as a float, so each missing vector gets NaN as its scale.
   const joined = new Uint8Array(vectors.length * bytes).fill(0xff);
   for (const [row, vector] of vectors.entries())
     if (vector?.length === bytes) joined.set(vector, row * bytes);

@@ -70,7 +70,7 @@ export function sharedBlobs({ rows, bucket, folder, cache, clock, log }: SharedD
     reencrypt: async (sha256) => bucket.reencrypt(await keyOfBlob(sha256)),
     link: async (sha256, servedAs) =>
       present(bucket.link, "links are switched on")(await keyOfBlob(sha256), servedAs),
-    /** The only other copy that there can be is in this node's cache. */
+    /** Repairs a damaged blob from this node's cache, the only place that can have another copy. */
     async mend(blob) {
       const copy = cache.find(blob.sha256);
       if (copy === null) return false;
@@ -96,7 +96,7 @@ export function sharedBlobs({ rows, bucket, folder, cache, clock, log }: SharedD
       const object = await bucket.stat(key);
       if (object === null || (only !== undefined && object.storedAt >= only.storedBefore)) return false;
       if (!(await rows.write((db) => beginDeletion(db, sha256, clock.now())))) return false;
-      // If this fails, the request may still be on its way, so the mark stays until it's old.
+      // If this throws, the bucket may still carry out the request. So the row in `blob_deletions` stays until it expires.
       await bucket.remove(key);
       await rows.write((db) => db.deleteFrom("blob_deletions").where("sha256", "=", sha256).execute());
       await cache.drop(sha256);

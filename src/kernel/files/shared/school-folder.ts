@@ -64,7 +64,10 @@ export function schoolFolder(dependencies: FolderDependencies): SchoolFolder {
   let opening: Promise<Keys> | null = null;
   let seen: { readonly at: number; readonly others: readonly string[] } | null = null;
 
-  /** A school with files that starts with empty storage has the wrong settings. */
+  /**
+   * Finds or sets up the school's folder. If the school has files but the storage has none of them, the settings are wrong, so it
+   * throws.
+   */
   async function open(): Promise<Keys> {
     const known = await findFolder(store, bucket);
     if (known !== null) return known;

@@ -25,7 +25,7 @@ export const sharedStorageTables = declareTables({
       /** Set once the blob is stored. */
       media_type: text.orNull,
       expires_at: integer,
-      /** Deleted after it was finished. It still protects its blob, and counts for its owner. */
+      /** Set if the upload was deleted after it had finished. Its row still protects its blob, and counts toward its owner's limit. */
       is_abandoned: flag,
     },
     key: ["id"],
@@ -58,7 +58,7 @@ export type UploadChunksTable = SharedStorageTables["upload_chunks"];
 
 export type SharedTables = BlobTables & SharedStorageTables;
 
-/** Their rows only make sense together with one storage, so they stay behind in a move or a restore. */
+/** Tables whose rows describe one particular storage, so they aren't carried over in a move or a restore. */
 export const storageTables = ["blob_storage", "blob_deletions", "uploads", "upload_chunks"] as const;
 
 const sharedTables = (database: Database) => tablesOf<SharedTables>(database);

@@ -18,7 +18,7 @@ import { Unavailable } from "#engines/errors.ts";
 import { isBeingDeleted, type SharedDependencies } from "./blobs.ts";
 import type { SharedDatabase, UploadChunksTable, UploadsTable } from "./tables.ts";
 
-/** The same as S3's limit for the parts of an object. */
+/** The most chunks in one upload. It's the same as S3's limit for the parts of an object. */
 const chunksMax = 10_000;
 
 /** One request's work on an upload. */
@@ -89,7 +89,7 @@ export function withSpool(
         throw new Unavailable("An old copy of this file is just being deleted. Try again in a moment.");
       await db.updateTable("uploads").set({ sha256 }).where("id", "=", id).execute();
     });
-    // An existing object is replaced too: these bytes have just been hashed, and those may have rotted.
+    // Overwrite the object even if it exists: our bytes have just been hashed, but the stored ones may be corrupt.
     const open = () => (bytes === 0 ? Readable.from([]) : createReadStream(path));
     await bucket.put(keys.blob(sha256), { sha256, bytes, open });
     const chunks = await rows.write(async (db) => {
@@ -100,7 +100,7 @@ export function withSpool(
       if (latest.bytes_received === 0) return [];
       return db.deleteFrom("upload_chunks").where("upload_id", "=", id).returning("sha256").execute();
     });
-    // The next request is likely to look into the file.
+    // Cache the file, because the next request is likely to read it.
     if (!bucket.isFolder) await cache.keep({ sha256, bytes }, path);
     // What stays behind is swept later.
     for (const chunk of chunks) await bucket.remove(keys.chunk(id, chunk.sha256)).catch(() => {});

@@ -42,7 +42,7 @@ export function sharedUploads(
     return row;
   }
 
-  /** The longest inactive first. */
+  /** An owner's uploads, starting with the one that has been inactive the longest. */
   const uploadsOf = (owner: string) =>
     rows.read((db) =>
       db

@@ -72,7 +72,10 @@ export async function workOpenTo(
   });
 }
 
-/** Open until it closes. Work that never does is open until it's due, and then until the student has a grade. */
+/**
+ * The work that is open by its dates. Work without a closing date is open until it's due, and after that until the student has a
+ * grade.
+ */
 async function openByDates(asking: Asking, all: readonly Activity[]): Promise<OpenWork[]> {
   const standingIn = await ownStandings(asking, all);
   return all.flatMap((work) => {

@@ -79,7 +79,7 @@ export function lateColumnsOf(settings: LateSettings) {
   };
 }
 
-/** Next to a `latePercent`. */
+/** The API's field for a late deduction in points. Use it together with a `latePercent` field. */
 export const latePointsField = z.number().nullable().meta({
   description:
     "The late deduction in points, unless it's a share of the points earned. `latePercent` is then of the maximum, rounded up.",

@@ -7,7 +7,10 @@ import type { Replacement } from "../schema.ts";
 import type { ActivityRow } from "../tables.ts";
 import { activitiesIn, allActivitiesIn, setActivity } from "./rows.ts";
 
-/** In one course. A total tries every combination of their choices. */
+/**
+ * The most activities in a course that can replace one of several grades. Calculating a total tries every combination of their
+ * choices.
+ */
 const choosersMax = 2;
 
 const isMakeUp = ({ replaces }: Pick<ActivityRow, "replaces">) => replaces?.rule === "make_up";

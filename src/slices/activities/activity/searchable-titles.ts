@@ -10,7 +10,7 @@ import { audienceOfCourse } from "#slices/courses/api.ts";
 import { activitiesByIds } from "./rows.ts";
 import type { activitySubject } from "./visibility.ts";
 
-/** `changed` has the events after which one may be new, renamed or gone. */
+/** `source.changed` lists the events after which an activity may be new, renamed or gone. */
 export function searchableTitles(
   about: ReturnType<typeof activitySubject>,
   source: Pick<IndexedKind, "changed" | "idsAfter">,

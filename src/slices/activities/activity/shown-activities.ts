@@ -5,6 +5,7 @@ import { present } from "#base/assert.ts";
 import { lookUp } from "#base/look-up.ts";
 import { type AfterCurve, gradebookFacts } from "#contributions/gradebook.ts";
 import type { Asking } from "#contributions/subject.ts";
+import { gather } from "#kernel/contributions/point.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import type { InCourse } from "#slices/courses/api.ts";
 import {
@@ -35,6 +36,7 @@ import { lateDeductionIn, type Standing } from "../standing/standing.ts";
 import type { ActivityRow } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { workSeenBy } from "./course-work.ts";
+import { discussedWork } from "./discussed-work.ts";
 import { lateSettingsOf, shownDeduction } from "./late-settings.ts";
 import { loadSuggestedOriginals, replacementsIn } from "./replacements.ts";
 import { activitiesIn, allActivitiesIn, anyActivitiesById, dueKey } from "./rows.ts";
@@ -71,7 +73,13 @@ export async function shownActivities(
   const afterCurve = standingIn ? await gradebook?.loadAfterCurve(database, courseId) : undefined;
   const replacements = replacementsIn(isStaff ? await activitiesIn(database, [courseId]) : []);
   const suggestedOriginalOf = await loadSuggestedOriginals(database, isStaff ? rows : []);
+  const discussedIds = await gather(discussedWork.of(slices), (find) => find(database, courseId));
+  const undatedIds = await gather(
+    isStaff ? [...new Set(rows.map((row) => kindOf(slices, row)))] : [],
+    async (kind) => (await kind.undatedIds?.(database, courseId)) ?? [],
+  );
   return rows.map((row) => {
+    const isDated = !undatedIds.includes(row.id);
     const original = suggestedOriginalOf(row);
     const kind = kindOf(slices, row);
     const own = standingIn?.(row);
@@ -86,6 +94,7 @@ export async function shownActivities(
       ...pathsOf(kind, row),
       isPublished: row.published,
       isExam: row.is_exam,
+      isDiscussion: discussedIds.includes(row.id),
       isInPerson: kind.isInPerson === true,
       isPlaced: row.module_id !== null,
       moduleId: row.module_id || null,
@@ -103,8 +112,8 @@ export async function shownActivities(
       replaces: replacements.get(row.id) ?? null,
       suggestedOriginal: original === undefined ? null : { activityId: original.id, title: original.title },
       can: {
-        dates: [...kind.dates],
-        extension: extensionParts(kind),
+        dates: isDated ? [...kind.dates] : [],
+        extension: isDated ? extensionParts(kind) : [],
         publish: canBeDraft(kind),
         duplicate: canBeDuplicated(kind, row),
         place: isPlaceable(kind, row),

@@ -8,6 +8,7 @@ import { gradebookFacts } from "#contributions/gradebook.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { lineField } from "#kernel/declare/line-field.ts";
+import { fromHundredths } from "#shared/grade-totals/points.ts";
 import {
   AssignTo,
   courseIdField,
@@ -106,7 +107,7 @@ async function saveLatePolicy(
     latePercent = row.late_percent,
     lateFloorPercent = row.late_floor_percent,
     lateUnit = row.late_unit,
-    latePoints = row.late_hundredths / 100,
+    latePoints = fromHundredths(row.late_hundredths),
   } = given;
   if (latePolicy !== "none" && !acceptsLateWork(kindOf(command.slices, row), row))
     throw invalidField("latePolicy", `“${row.title}” accepts no late work.`);
@@ -209,7 +210,8 @@ export const changeDates = operation({
       await change(context, row, dates).catch((error: unknown) => {
         // Among many rows, a refusal must say which one it's about.
         if (!(error instanceof Refusal) || error.code !== "invalid_input") throw error;
-        throw invalidField(`changes.${at}`, `“${row.title}”: ${error.message}`);
+        const field = ["changes", at, ...error.problems.slice(0, 1).map((each) => each.field)].join(".");
+        throw invalidField(field, `“${row.title}”: ${error.message}`);
       });
     }
     return {};

@@ -29,7 +29,10 @@ export async function loadIsInHiddenModule(database: Database, rows: readonly Ac
   const all = await withParents(database, rows);
   const courseIds = new Set(all.values().flatMap((row) => (row.module_id ? [row.course_id] : [])));
   const hidden = new Set(await hiddenModuleIds(database, [...courseIds].sort()));
-  return (row: ActivityRow) => hidden.has(all.get(topIdOf(row))?.module_id ?? "");
+  return (row: ActivityRow) => {
+    const moduleId = all.get(topIdOf(row))?.module_id;
+    return moduleId != null && hidden.has(moduleId);
+  };
 }
 
 /** Returns whether students can see each of these activities, before asking who it's for. */

@@ -19,7 +19,7 @@ interface ActivityPartSpec<Tables, Table extends keyof Tables> {
   readonly table?: Table;
   /** False if the preview of a copy shouldn't count them, because they are details of something else. */
   readonly isItem?: false;
-  /** The rows that one of them changes, with holds on files. */
+  /** How many rows copying one activity writes, including holds on files. */
   readonly rowsEach?: number;
   /** How they travel in an export. */
   readonly portable: PortableActivity<Tables, Tables[Table] & ActivityRow>;
@@ -74,7 +74,8 @@ export function activityPartFor<Tables>() {
         const { tx, now, by, courseId, newIdOf, newIdIfCopied, shift } = step;
         for (const { row, isInHiddenModule = false } of rows) {
           const moduleId = newIdIfCopied(row.module_id || null);
-          // It was hidden with its module, or had been ended, so it must not simply appear.
+          // The copy stays a draft if the original had been ended, or was hidden by a module that isn't copied. Otherwise
+          // students would suddenly see it.
           const isHeldBack =
             row.parent_id === null && ((isInHiddenModule && moduleId === null) || row.ended_at !== null);
           const common: Partial<ActivityRow> = {

@@ -33,7 +33,7 @@ import { activityIdField, CourseActivity, titleLengthMax } from "../schema.ts";
 import type { ActivityRow } from "../tables.ts";
 import { operation } from "../tables.ts";
 
-/** More wouldn't fit into one command. */
+/** The most rows that a duplicate can have. More wouldn't fit into one command. */
 const rowsMax = 400;
 
 /** Copies `row` into the course that the command's policy found, and returns the copy. */
@@ -76,7 +76,7 @@ async function copyInto(command: ActivityCommand, row: ActivityRow, title: strin
   const id = step.newIdOf(row.id);
   await setActivity(tx, id, {
     title,
-    // Otherwise publishing it would change the grades of other work.
+    // A duplicate replaces nothing. Otherwise publishing it would change the grades of other work.
     replaces: null,
     duplicate_of_id: isSameCourse ? row.id : null,
     first_id: isSameCourse ? (row.first_id ?? row.id) : null,
@@ -124,7 +124,7 @@ export const duplicateActivity = operation({
   },
 });
 
-/** Both courses, of which only the one that gets the copy has to be running. */
+/** The actor must teach both courses. The source can be archived, but the course that gets the copy can't. */
 const teachesBoth: Policy<
   { readonly activityId: string; readonly toCourseId: string },
   FoundRow<ActivityRow>

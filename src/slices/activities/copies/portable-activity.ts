@@ -119,7 +119,7 @@ export function portableActivity<Tables, Row extends ActivityRow>(
     ...(isSingle && { nameOf: () => name }),
     isExported: ({ row }: { readonly row: Row }) => spec.isExported?.(row) ?? true,
     async adapt(step: ArrivalStep<Tables>, { row }: { readonly row: Row }) {
-      // What belongs to another activity is hidden with that.
+      // An activity with a parent needn't be hidden itself, because it's hidden with its parent.
       const isHeldBack = !step.mayPublish && parent === undefined;
       const hidden = canBeDraft(kindOf(step.slices, row)) ? { published: false } : { posted: false };
       // The import puts it at the end of its module afterward.
@@ -144,7 +144,7 @@ export function portableActivity<Tables, Row extends ActivityRow>(
     : { ...rows, owners: [parent], ownerOf: ({ row }) => row.parent_id ?? "" };
 }
 
-/** What a copy replaces: the copies of what its original does. */
+/** The `replaces` setting of a copy: it names the copies of the activities that the original replaces. */
 export function copiedReplaces(
   replaces: ActivityRow["replaces"],
   newIdIfCopied: (id: string) => string | null,
@@ -173,7 +173,10 @@ async function completeActivity<Tables>(
   await setActivity(tx, id, columns, table);
 }
 
-/** It goes to the trash, where its details stay with it. A mere column has none, and would block a new one from there. */
+/**
+ * Undoes the import of an activity by moving it to the trash, with its details. A plain gradebook column has no details and is
+ * deleted for good, because in the trash it would block a new one.
+ */
 async function removeImported<Tables>(
   step: ArrivalStep<Tables>,
   id: string,

@@ -10,7 +10,10 @@ import { factsOfAll } from "../standing/facts.ts";
 import type { ActivitiesTables, ActivityRow } from "../tables.ts";
 import { hasLateDays } from "./scopes.ts";
 
-/** The work that a scope names, and `all` that it can affect, which includes what shares late days with that. */
+/**
+ * Returns the work that a scope names (`named`), and everything that it can affect (`all`), including work that shares late days
+ * with it.
+ */
 export async function affectedWork(school: School, scope: GradeScope) {
   const { courseId, activityIds, groupSetId, onlyMakeUps, onlyOtherWork } = scope;
   const takesLateDays = (row: ActivityRow) => row.late_policy !== "none";

@@ -13,7 +13,7 @@ import type { ActivitiesTables } from "../tables.ts";
 const eventsPerCommand = 50;
 const eventsPerJob = 400;
 
-/** A grade that its student saw before, and that is now another. */
+/** A change to a grade that the student could already see. */
 const Change = z.object({
   activityId: z.string(),
   studentId: z.string(),
@@ -42,7 +42,7 @@ export async function announceGradeChanges(
     await command.enqueue(announceGradesJob, { changes: [...some] });
 }
 
-/** A class has too many events for one command. */
+/** Emits the events in the background when too many grades changed for one command, such as a whole class's. */
 export const announceGradesJob = jobFor<ActivitiesTables>()({
   name: "activities.announceGrades",
   title: "Tell students that their grades have changed",

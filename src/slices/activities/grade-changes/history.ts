@@ -27,7 +27,10 @@ export function changedScores(before: Scores, after: Scores): [number | null, nu
     .filter(([from, to]) => from !== to);
 }
 
-/** Facts with a single attempt don't have its number. It's the one in `other` with the same points, or else the first. */
+/**
+ * The points by attempt number. Facts with a single attempt don't store its number, so we take that of the attempt in `other`
+ * with the same points, or else of the first.
+ */
 function scoresByAttempt(facts: Scores, other: Scores): Map<number, number | null> {
   if (facts?.attempts) return new Map(facts.attempts.map(({ attempt, hundredths }) => [attempt, hundredths]));
   const hundredths = facts?.hundredths ?? null;
@@ -35,7 +38,7 @@ function scoresByAttempt(facts: Scores, other: Scores): Map<number, number | nul
   return new Map([[same?.attempt ?? 1, hundredths]]);
 }
 
-/** Adds what differs between two facts of one student. What they earn by finishing an attempt is no change, and is left out. */
+/** Adds what differs between two facts of one student. Points that the student earns by finishing an attempt don't count as a change. */
 export async function recordScoreChanges(
   tx: Database,
   before: FactsRow | null,

@@ -30,7 +30,7 @@ export function gradesInForecast(courseId: string, forecast: GradeForecast | nul
   return forecast && { courseId, activityIds: [forecast.activityId], forecast: () => forecast };
 }
 
-/** For deleting or restoring it. That also changes the totals of students who have missed it. */
+/** For deleting or restoring an activity. That also changes the totals of students who have missed it. */
 export function gradesOfRemoval({ found: { row } }: Finding<ActivityRow>): GradeScope {
   return { ...gradesIn(row), withTotals: row.graded && row.published };
 }
@@ -45,7 +45,7 @@ interface Settings {
   readonly [other: string]: unknown;
 }
 
-/** For saving its settings. A change of its texts alone compares nothing. */
+/** For saving an activity's settings. If only its texts change, no grades need to be compared. */
 export function gradesOfSettings({
   input,
   found: { row },

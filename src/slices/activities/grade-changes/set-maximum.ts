@@ -1,4 +1,4 @@
-/** A new maximum that no command sets, so that nothing watches the grades. */
+/** Changes an activity's maximum points outside of a command, where nothing compares the grades before and after. */
 
 import type { Database } from "#engines/store/port.ts";
 import type { Step } from "#kernel/declare/step.ts";

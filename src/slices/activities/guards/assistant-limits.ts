@@ -27,7 +27,7 @@ export interface Settings {
   isStarted?(): Promise<boolean>;
 }
 
-/** More that only instructors can change, such as how the gradebook counts a column. */
+/** Lets other slices add settings that only instructors can change, such as how the gradebook counts a column. */
 export const instructorSettings =
   contributionPoint<
     (asking: Comparing, courseId: string, work: readonly ComparedWork[]) => Promise<Settings[]>
@@ -54,7 +54,7 @@ async function loadCompared(asking: Asking, courseId: string) {
 /** Returns the check of one course, for after the handler. */
 export async function watchSettings({ question, wasStarted }: AssistantCommand, courseId: string) {
   const before = await loadCompared(question, courseId);
-  // Without the slices, it only looks at dates.
+  // Called without the slices, `loadOver` only looks at dates.
   const overOf = await loadOver({ database: question.database, now: question.now }, [courseId]);
   // Releasing results doesn't close work that has no closing date.
   const canBeTaken = async (work: ActivityRow) =>

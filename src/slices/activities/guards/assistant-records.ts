@@ -74,8 +74,9 @@ function guardedTables(slices: readonly Slice[]) {
 type Facts = FactsRow | null;
 
 /**
- * Students' facts before and after. A change for the whole class only marks the activity, so then we ask its kind. The rows of
- * activities that were `pending` like that are out of date, so their facts were `derived` before the handler.
+ * Students' facts before and after the command. A change for the whole class only marks the activity instead of rewriting its
+ * rows, so then we get the facts from its kind. `pending` activities were already marked before the command. Their rows are out
+ * of date, so `derived` has the facts that were calculated for them before the handler ran.
  */
 async function changedFacts(
   school: School,

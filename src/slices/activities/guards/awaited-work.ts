@@ -4,6 +4,7 @@ import type { School } from "#contributions/subject.ts";
 import type { RowChange, WatchRows } from "#kernel/access/guards.ts";
 import { contributionPoint, gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
+import { kindOf } from "../kind.ts";
 import { activitiesTables, type FactsRow } from "../tables.ts";
 import { loadEnded } from "./reopened-work.ts";
 import type { AssistantCommand } from "./started-work.ts";
@@ -28,9 +29,13 @@ export async function watchAwaitedWork(
   const before = await loadEnded(question, courseId);
   const { activity_facts, extensions } = activitiesTables;
   const [changedFacts, changedExtensions] = [watchRows({ activity_facts }), watchRows({ extensions })];
-  async function refuse(ids: Iterable<string>, why: (title: string) => string) {
-    const id = await firstAwaited(question, courseId, ids);
+  async function refuse(ids: Iterable<string>, why: (title: string) => string, knownId?: string) {
+    const id = knownId ?? (await firstAwaited(question, courseId, ids));
     if (id !== undefined) throw new Refusal("forbidden", why(work.get(id)?.title ?? ""));
+  }
+  function showsKeys(id: string): boolean {
+    const row = work.get(id);
+    return row !== undefined && kindOf(question.slices, row).showsKeys === true;
   }
   const endedAmong = (changes: readonly RowChange[], column: string) =>
     changes.map(({ after }) => String(after?.[column])).filter((id) => before.wasOver.has(id));
@@ -40,10 +45,13 @@ export async function watchAwaitedWork(
       over.difference(before.over),
       (title) => `This would open the solution to “${title}”, so only an instructor can do it.`,
     );
+    const reopened = [...before.over.difference(over), ...endedAmong(await changedExtensions(), "scope_id")];
     await refuse(
-      [...before.over.difference(over), ...endedAmong(await changedExtensions(), "scope_id")],
+      reopened,
       (title) =>
         `Students may have read the solution to “${title}”, so only an instructor can open it again.`,
+      // Work that shows its keys, such as a game, is its own solution.
+      reopened.find(showsKeys),
     );
     await refuse(
       endedAmong((await changedFacts()).filter(addsAttempt), "activity_id"),

@@ -46,8 +46,8 @@ export const otherSectionsGuard = changeGuards(async (permission, question, { le
     const found = { courseId, access: await loadCourseAccess(database, actor, courseId) };
     const ownIds = new Set(await visibleStudents(database, found));
     const load = async () =>
-      leavesWorkAlone
-        ? gradesOfOthers(database, ["activity_id", activityId ?? ""], ownIds)
+      leavesWorkAlone && activityId !== undefined
+        ? gradesOfOthers(database, ["activity_id", activityId], ownIds)
         : [
             await workOfOthers(question, found),
             await termsOfOthers(question, courseId, ownIds),
@@ -89,7 +89,7 @@ async function workOfOthers(asking: Asking, found: InCourse) {
   ];
 }
 
-/** Their groups, their extensions, and what was entered for them in the gradebook. */
+/** The groups, extensions and gradebook entries of the students outside the assistant's sections. */
 async function termsOfOthers({ database, slices }: Asking, courseId: string, ownIds: ReadonlySet<string>) {
   const studentIds = (await studentIdsOf(database, courseId)).difference(ownIds);
   const memberships = Map.groupBy(await membershipsIn(database, courseId), (row) => row.group_id);

@@ -37,7 +37,8 @@ function changedColumns({ declared: { assistantsMay, columns }, before, after }:
   if (change === "all") return [];
   const isRaised = (name: string) => Number(after?.[name] ?? Infinity) > Number(before?.[name] ?? Infinity);
   const allowed = [...change, ...raise.filter(isRaised)];
-  // Saving a form counts as an edit even if it changes nothing. A `version` on its own points to other contents.
+  // Saving a form updates the version and editor even if nothing changed, so those columns are ignored. In a table without
+  // `updated_by`, `version` points to other contents, so it counts.
   const ignored = "updated_by" in columns ? Object.keys(versioned) : [];
   return Object.keys(columns).filter(
     (name) =>
@@ -96,7 +97,7 @@ function indexedReferences({ key, indexes, unique, columns }: Table): Set<string
   return new Set(first.filter((column) => column.endsWith("_id") && columns[column]?.spec.type === "text"));
 }
 
-/** The activities whose questions or rules it changes: those that the row belongs to or names, unless it's a student's. */
+/** The activities whose questions or rules this change affects: those that the row belongs to or names. None for a student's row. */
 export function redefinedWork(change: JudgedChange, isActivity: (id: string) => boolean): string[] {
   const { declared, before, after } = change;
   if (hasStudentRows(declared) || declared.assistantsMay === "only remove their own") return [];

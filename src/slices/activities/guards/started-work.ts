@@ -1,4 +1,4 @@
-/** What the guards for teaching assistants share: from when they apply. */
+/** Decides whether work has been started. The guards for teaching assistants apply from then on. */
 
 import { gradebookFacts } from "#contributions/gradebook.ts";
 import type { School } from "#contributions/subject.ts";
@@ -31,7 +31,10 @@ export async function hasWork(school: School, activity: ActivityRow): Promise<bo
   );
 }
 
-/** Call it before the handler, which may delete the work that it names with every sign that it was started. */
+/**
+ * Returns a function that says whether an activity was started. Call this before the handler, which may delete the work along
+ * with all evidence that it was started.
+ */
 export async function loadWasStarted(question: GuardedQuestion, work: ReadonlyMap<string, ActivityRow>) {
   const known = new Map<string, boolean>();
   async function hadWork(activity: ActivityRow): Promise<boolean> {
@@ -39,12 +42,15 @@ export async function loadWasStarted(question: GuardedQuestion, work: ReadonlyMa
     known.set(activity.id, answer);
     return answer;
   }
+  // Fill the cache before the handler runs. The field with the activity's id differs between operations, so try every
+  // input value. Checking an activity that the command doesn't change is harmless.
   for (const named of Object.values(question.input ?? {}).flatMap((id) => work.get(String(id)) ?? []))
     await hadWork(named);
   const duplicates = [...work.values()].filter((row) => row.published && row.first_id !== null);
   const courseIds = [...new Set(duplicates.map((row) => row.course_id))];
   const assigned = courseIds.length === 0 ? null : await loadAssigned(question.database, courseIds);
-  // Closing a make-up, or another section's version, would open the keys of the work that it repeats.
+  // A make-up, or another section's version, counts as started once the work that it repeats has been started.
+  // Otherwise an assistant could close it, which would reveal that work's answer keys.
   const repeats = (activity: ActivityRow, other: ActivityRow) =>
     originalIdOf(activity.replaces ?? undefined) === other.id ||
     (assigned !== null && isDuplicate(other, activity) && isForOthers(assigned, other, activity));

@@ -67,7 +67,10 @@ async function requireNoLoss(
   }
 }
 
-/** Work in progress may need all of it. Submitted work only needs the time until it came in. */
+/**
+ * Whether the change takes away a part of an extension that the student needs. Work in progress may need all of it. Submitted
+ * work only needs the time until it came in.
+ */
 function losesUsedPart(facts: Facts, before: Terms, after: Terms): boolean {
   const times = [facts.submitted_at, ...(facts.attempts ?? []).map(({ submittedAt }) => submittedAt)];
   const neededUntil = facts.is_in_progress ? Infinity : Math.max(...times.map((at) => at ?? 0));

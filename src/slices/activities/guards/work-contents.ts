@@ -8,7 +8,7 @@ import { loadItemUses } from "../activity/item-uses.ts";
 /** A guard's look at one course, before or after a command. It has what several slices need, so that it's loaded once. */
 export type Comparing = Asking & { readonly itemUses: readonly ItemUse[] };
 
-/** Call it again after the command. */
+/** Loads what the guards compare in a course. Call it before the command, and again after it. */
 export async function loadComparing(asking: Asking, courseId: string): Promise<Comparing> {
   return { ...asking, itemUses: await loadItemUses(asking, courseId) };
 }

@@ -126,7 +126,7 @@ export async function waitingWork(
       const counted = (byActivity.get(activity.id) ?? []).filter(
         (row) => isCounted(activity, row.owner_id) && isInQueue(activity, row.owner_id),
       );
-      // The last row stands for a group, so those that wait for a grade come last.
+      // Only the last row of each group is kept below, so rows that wait for a grade are sorted last.
       counted.sort((one, other) => one.to_grade - other.to_grade);
       const work = [...new Map(counted.map((row) => [row.group_id ?? row.owner_id, row])).values()];
       const toGrade = work.filter((row) => row.to_grade > 0);
@@ -152,7 +152,7 @@ export async function waitingWork(
   return waiting.sort((one, other) => one.waitingSince - other.waitingSince);
 }
 
-/** Those whose grades stay hidden from the whole class until an instructor releases them. */
+/** The activities whose grades stay hidden from the whole class until an instructor releases them. */
 async function awaitingRelease({ database, slices }: School, activities: readonly ActivityRow[]) {
   const unreleased = activities.filter((row) => row.released_at === null);
   const afterClosing = unreleased.filter((row) => row.grade_release === "after_close");

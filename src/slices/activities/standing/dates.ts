@@ -1,12 +1,12 @@
 /** A student's dates in an activity. Everything asks here, so that no one is told one date and held to another. */
 
-import { minuteMs } from "#base/time-units.ts";
+import { dayMs, minuteMs } from "#base/time-units.ts";
 import type { Assigned, Dates } from "#contributions/assigned.ts";
 import { decideDates } from "#slices/courses/api.ts";
 import type { ActivityKind } from "../kind.ts";
 import type { ActivityRow, ExtensionRow, GradeRelease } from "../tables.ts";
 
-/** A window without a time limit counts as one if it's at most this long. */
+/** Without a time limit, the time from opening to closing counts as the limit if it's at most this long. */
 export const minutesMax = 24 * 60;
 
 export type DatedActivity = Pick<
@@ -24,7 +24,7 @@ export const commonDates = (activity: DatedActivity): Dates => ({
   closesAt: activity.closes_at,
 });
 
-/** Only those that the kind has, for `saveAssignTo`. */
+/** The activity's dates that its kind lets staff set, for `saveAssignTo`. */
 export function settableDates({ dates }: Timing, activity: DatedActivity): Partial<Dates> {
   const all = commonDates(activity);
   return Object.fromEntries(dates.map((name) => [name, all[name]]));
@@ -92,7 +92,7 @@ export function termsOf(
   };
 }
 
-/** Dates as people are told them. Ending closes it for everyone, and what accepts nothing late is due when it closes. */
+/** The dates that people are shown. Ending an activity closes it for everyone, and work that can't be late is due when it closes. */
 export function shownDates(kind: Timing, { ended_at }: DatedActivity, dates: Dates): Dates {
   const closesAt = ended_at === null ? dates.closesAt : Math.min(ended_at, dates.closesAt ?? ended_at);
   const isDueAtClosing = kind.dates.includes("closesAt") && !kind.dates.includes("dueAt");
@@ -114,7 +114,7 @@ export function datesOfAll(
   ];
 }
 
-/** Each date on which it closes for someone. Infinity means never. What is for no one is still to come. */
+/** Each date on which the activity closes for someone. Infinity means never. Work that is assigned to no one yet also gets Infinity. */
 export function closingDates(all: readonly Dates[]): number[] {
   return all.length === 0 ? [Infinity] : [...new Set(all.map(({ closesAt }) => closesAt ?? Infinity))];
 }
@@ -128,15 +128,29 @@ export function shownFrom(
   if (release === "after_submit") return 0;
   if (release === "never") return Infinity;
   const released = released_at ?? Infinity;
-  // Otherwise classmates could pass the answers to someone who has more time.
+  // `after_close` waits for the last closing date. Otherwise classmates could pass the answers to someone who has more time.
   return release === "on_release" ? released : Math.min(released, Math.max(...closings()));
 }
 
 /** The dates of students without any of their own. `parent` is for work that follows it. */
 export function usualDates(kind: Timing, activity: ActivityRow, parent: ActivityRow | undefined): Dates {
   const dates = shownDates(kind, activity, commonDates(activity));
-  const start = parent?.due_at ?? parent?.closes_at ?? null;
-  return activity.due_after_ms === null || start === null
-    ? dates
-    : { ...dates, dueAt: start + activity.due_after_ms };
+  const dueAt = dueAfterParent(activity, parent?.due_at ?? parent?.closes_at ?? null);
+  return dueAt === null ? dates : { ...dates, dueAt };
 }
+
+/**
+ * When work that follows other work is due, such as a peer review. If it only opened after the other's `deadline`, its days count
+ * from then, but it's still due at the same time of day. Null for work with its own due date.
+ */
+export function dueAfterParent(
+  { due_after_ms, opens_at }: ActivityRow,
+  deadline: number | null,
+): number | null {
+  if (due_after_ms === null || deadline === null) return null;
+  return atTimeOfDeadline(deadline, opens_at ?? deadline) + due_after_ms;
+}
+
+/** The time closest to `at` that is a whole number of days after the deadline. */
+export const atTimeOfDeadline = (deadline: number, at: number) =>
+  deadline + Math.max(0, Math.round((at - deadline) / dayMs)) * dayMs;

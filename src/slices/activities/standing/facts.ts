@@ -120,7 +120,7 @@ const courseIdsOf = (activities: readonly ActivityRow[]) => [
 
 /** The facts of these owners in these activities, and possibly of other owners. */
 export function loadFacts(school: School, activities: readonly ActivityRow[], ownerIds: readonly string[]) {
-  // A few owners are found by their own index, so that a classmate's work doesn't repeat the read.
+  // A few owners are looked up through the index by owner, so that a classmate's work doesn't make a watched read run again.
   const filter: Filter = (query) =>
     ownerIds.length <= namedOwnersMax && activities.length > 1
       ? query.where("owner_id", "in", ownerIds).where("course_id", "in", courseIdsOf(activities))

@@ -84,7 +84,7 @@ export async function loadMakeUps(
 
   function isUntaken(row: ActivityRow, { isSubmitted, hundredths, isZeroForMissing }: Standing): boolean {
     const hasGrade = hundredths !== null && !isZeroForMissing;
-    // Otherwise the original's counts would tell who has submitted anonymously.
+    // Counts treat an anonymous make-up as not taken. Otherwise the original's counts would tell who has submitted it.
     const hasTaken = (isSubmitted || hasGrade) && !(reader === "counter" && row.hides_names);
     return assigned.isFor(topIdOf(row), everyoneElse) && !hasTaken;
   }

@@ -26,8 +26,9 @@ export type EndingActivity = Pick<
 >;
 
 /**
- * From `datesOfAll`, for this activity alone. A due date ends nothing, because late work is accepted, and no attempt outlasts
- * its student's closing date. What never closes is over once an instructor releases the results of the whole class.
+ * When this activity alone is over, given `all` from `datesOfAll`. A due date ends nothing, because late work is accepted, and no
+ * attempt outlasts its student's closing date. Work that never closes is over once an instructor releases the results of the
+ * whole class.
  */
 export function overAt(kind: Timing, activity: EndingActivity, all: readonly Dates[]): number {
   if (!activity.published || activity.deleted_at !== null) return Infinity;
@@ -35,11 +36,11 @@ export function overAt(kind: Timing, activity: EndingActivity, all: readonly Dat
   const lastMs = kind.dates.includes("dueAt") ? 1 : 0;
   const ends = closingDates(all).map((at) => (at === Infinity ? (activity.released_at ?? at) : at + lastMs));
   const end = Math.min(Math.max(...ends), activity.ended_at ?? Infinity);
-  // A copy with last term's dates is yet to get its own.
+  // A copy that ended before it was made still has last term's dates, so it isn't over.
   return end < (activity.copied_at ?? 0) ? Infinity : end;
 }
 
-/** For callers without the slices. Accommodations then count for every kind, which can only make it later. */
+/** The timing for callers that can't look up the kind. Accommodations then count for every kind, which can only make the end later. */
 const anyTiming: Timing = { dates: ["closesAt"], isTimed: true };
 
 /** When it's over by its own dates, with these extensions. */
@@ -82,7 +83,10 @@ export async function loadOver(
     return overAt(kind, { ...work, released_at: null }, allDates(work, kind));
   }
 
-  /** Until when `other` would hold the solutions of `work`, if it asked the same. The trash can be restored, but holds nothing for good. */
+  /**
+   * Until when `other` would keep the solutions of `work` hidden, if it had the same task. Work in the trash counts because it
+   * can be restored, but it never hides them forever.
+   */
   async function heldUntil(work: ActivityRow, other: ActivityRow): Promise<number> {
     const isRepeat = isMakeUp(work, other) || isDuplicate(work, other);
     if (isRepeat && other.deleted_at === null) return endOf(other);

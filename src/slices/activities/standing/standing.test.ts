@@ -77,7 +77,11 @@ test("work is never missing if the student couldn't have done it", () => {
     ["it was ended before it opened", endedAt(opens), endedAt(opens + 1)],
   ];
   for (const [about, couldNot, could] of table) {
-    assert.partialDeepStrictEqual(standing(couldNot), { state: "closed", isMissing: false }, about);
+    assert.partialDeepStrictEqual(
+      standing(couldNot),
+      { state: "closed", isMissing: false, missingAfter: null },
+      about,
+    );
     assert.partialDeepStrictEqual(standing(could), { state: "missing", isMissing: true }, about);
   }
 });

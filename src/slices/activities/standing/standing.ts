@@ -19,7 +19,7 @@ import type { ActivityKind } from "../kind.ts";
 import { acceptsLateWork, isDue } from "../kind.ts";
 import type { WorkState } from "../schema.ts";
 import type { ActivityRow, Facts, KeptGrade } from "../tables.ts";
-import { shownDates } from "./dates.ts";
+import { dueAfterParent, shownDates } from "./dates.ts";
 import { passedInTrash, workOf } from "./lateness.ts";
 
 /**
@@ -142,7 +142,7 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   const { kind, activity, stoppedAt } = situation;
   const isStudents = reader === "own" || reader === "staff_as_student";
   const isConcealed = activity.hides_names && (reader === "staff" || reader === "staff_as_student");
-  // A cell has a name, so a count that followed it would tell who has submitted anonymously.
+  // A gradebook cell belongs to a named student, so a count that took it into account would tell who has submitted anonymously.
   const cell = reader === "counter" && activity.hides_names ? undefined : situation.cell;
   const recorded = isConcealed ? noFacts : situation.facts;
 
@@ -154,8 +154,8 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   const isAfter = (at: Time, limit: number | null) =>
     limit !== null && (acceptsLate ? hasPassed(limit, at) : hasCome(limit, at));
   const isWaived = !kind.isInPerson && passedInTrash(activity, deadline);
-  const isOverdue =
-    !isWaived && (stoppedAt === null || isAfter(stoppedAt, deadline)) && isAfter(now, deadline);
+  const reachesDeadline = stoppedAt === null || isAfter(stoppedAt, deadline);
+  const isOverdue = !isWaived && reachesDeadline && isAfter(now, deadline);
   const facts = isOverdue ? countedAsItIs(activity, recorded, deadline) : recorded;
 
   const isShown =
@@ -212,7 +212,7 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
     state: stateOf(),
     isAssigned: situation.isAssigned,
     isExtended,
-    missingAfter: isExpected ? deadline : null,
+    missingAfter: isExpected && reachesDeadline ? deadline : null,
     isMissing,
     hasNoPaper: kind.isInPerson === true && isAbsent && !isDone && (deadline === null || isOverdue),
     isInProgress: facts.is_in_progress,
@@ -287,8 +287,7 @@ function ownDates({ kind, activity, parent, termsOf }: Situation, facts: Facts, 
   const { dates, base, isExtended } = termsOf(ownerId);
   if (activity.due_after_ms === null)
     return { dates: shownDates(kind, activity, dates), usualDueAt: base.dueAt, isExtended };
-  const start = parent?.dueAt ?? parent?.closesAt ?? null;
-  const dueAt = facts.own_due_at ?? (start === null ? null : start + activity.due_after_ms);
+  const dueAt = facts.own_due_at ?? dueAfterParent(activity, parent?.dueAt ?? parent?.closesAt ?? null);
   return { dates: { ...dates, dueAt }, usualDueAt: dueAt, isExtended };
 }
 

@@ -9,6 +9,7 @@ import { activitiesByIds, activitiesIn } from "../activity/rows.ts";
 import { visibleToStudents } from "../activity/visibility.ts";
 import { isDue, isProgress, kindOf, kindsOf, pathsOf } from "../kind.ts";
 import { settableDates, usualDates } from "./dates.ts";
+import { isStarted as isStartedByAnyone } from "./facts.ts";
 import { loadStandings } from "./load-standings.ts";
 import type { Reader, Standing } from "./standing.ts";
 
@@ -104,6 +105,10 @@ export const progressOfWork = workProgress({
         return [gradeKey(activity.id, studentId), { isStarted, deadline: dueAt ?? closesAt }] as const;
       }),
     );
+  },
+  async hidesWhoStarted(school, id) {
+    const [row] = await activitiesByIds(school.database, [id]);
+    return row?.hides_names === true && isStartedByAnyone(school, row, { withDrafts: true });
   },
   async mainDates({ database, slices }, courseId, id) {
     const [row] = await activitiesByIds(database, [id]);

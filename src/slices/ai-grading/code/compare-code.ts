@@ -77,7 +77,7 @@ export const compareJob = jobFor<AiGradingTables>()<{ courseId: string; assignme
         });
       }),
     );
-    // Also former versions, which early students have started from.
+    // The starter code includes its former versions, because students who began early used those.
     const starter = await read((db) => gather(taskFiles.of(slices), (list) => list(db, { courseId, id }, 0)));
     const { pairs, partial, ...counts } = await findSimilarCode(
       { blobs, signal, onProgress: (fraction) => progress(fraction, `${works.length} submissions`) },

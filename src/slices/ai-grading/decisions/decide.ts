@@ -1,4 +1,4 @@
-/** Hands a person's decision to the owner of the work, and remembers what had been proposed. */
+/** Passes a person's decision to the slice that owns the work, and records what had been proposed. */
 
 import type { Deciding, GivenGrade } from "#contributions/gradable.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
@@ -49,7 +49,7 @@ export function seenProposal({ proposal }: Entry, runId: string | undefined): Or
   return { source: model === null ? "neighbors" : "chat_model", model, grade };
 }
 
-/** The only place in this slice that has a grade written. */
+/** The only place in this slice that saves a grade. It does that through the slice that owns the work. */
 export async function decide(
   context: Context,
   task: Task,

@@ -6,7 +6,7 @@ import { operation } from "../tables.ts";
 import { keysOf } from "../task/entries.ts";
 import { loadTask, taskRow } from "../task/task.ts";
 
-/** It compares with today's grade, so it stays true after a regrade. */
+/** Compares the proposal with the current grade, so the answer stays true after a regrade. */
 export const getGradeOrigin = operation({
   name: "ai-grading.getGradeOrigin",
   summary: "Shows what proposed your grade, and who decided.",

@@ -14,7 +14,7 @@ export interface Point extends Screened {
   readonly decisive: string;
   /** The share of full points to expect before anything is graded. */
   readonly prior: number;
-  /** To each point, up to 1. The last one is to the model answer. */
+  /** This answer's similarity to each of `points`, at most 1. The last entry is its similarity to the model answer. */
   readonly similarities: Float32Array;
 }
 
@@ -129,7 +129,7 @@ function similarityOf(one: Read, other: Read): number {
   return 0.65 * words + 0.35 * Math.exp(3 * (cosine(one.meaning, other.meaning) - 1));
 }
 
-/** What speaks for an answer. Fitted on half of two public sets: see docs/results.md. */
+/** The features that predict a good answer, with their weights. Fitted on half of two public data sets: see docs/results.md. */
 const signs = {
   coverage: { usual: 0.27, weight: 2.25 },
   nearReference: { usual: 0.58, weight: 1.5 },

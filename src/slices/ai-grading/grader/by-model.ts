@@ -122,7 +122,7 @@ export async function proposeByModel(
     if (!reply.isSure) concerns.add("low_confidence");
     const choices = checkedChoices(reply, criteria, screened.text);
     const said = reply.deductions === undefined ? null : reply;
-    // Without that deduction, the proposal would be too high. Further runs would only cost money.
+    // The model found a mistake that has no deduction in the list, so a proposal would be too high. Further runs would only cost money.
     if (said?.hasOtherMistake) return withheld(screened, ...concerns, "other_mistake");
     const picked = said ? pickedIn(said, deductions ?? [], screened.text) : [];
     const isUnproven =
@@ -230,7 +230,10 @@ function medianOf(choices: readonly Choice[]): Choice & { readonly votes: number
   return { ...present(agreeing[0], "a run"), votes: agreeing.length };
 }
 
-/** A second opinion that no text can talk to: a good answer has something that the model answer adds to the question. */
+/**
+ * A check that no prompt injection can influence: a good answer has at least one term that is in the model answer but not in the
+ * question.
+ */
 function sharesATerm(text: string, { question, reference }: GradingTask): boolean {
   const wanted = new Set(searchTerms(reference)).difference(new Set(searchTerms(question)));
   return wanted.size === 0 || searchTerms(text).some((term) => wanted.has(term));

@@ -15,12 +15,12 @@ import {
   withheld,
 } from "./task.ts";
 
-/** Each one costs a pass over all pairs of answers. */
+/** The most graded answers that the regression learns from. Each one costs a pass over all pairs of answers. */
 const observedMax = 200;
 const neighborsShown = 3;
 /** Below this, no graded answer can serve as a reason. */
 const similarityMin = 0.3;
-/** From here, one graded answer is reason enough, however hard the others are to predict. */
+/** From this similarity on, one graded answer is reason enough for a proposal, however hard the others are to predict. */
 const paraphraseMin = 0.55;
 /** The expected error, as a share of full points, above which a person should look. */
 const errorMax = 0.25;
@@ -142,7 +142,7 @@ async function regressionOn(space: AnswerSpace, graded: readonly Point[], pause:
   return regression;
 }
 
-/** Away from the middle of the grades that other answers got. */
+/** Moves an estimate away from the middle of the grades that other answers got, by the factor `stretch`. */
 function stretched(estimate: number, shares: ReadonlyMap<Point, number>, own: Point): number {
   const others = [...shares].flatMap(([point, share]) => (point === own ? [] : [share]));
   const middle = others.length === 0 ? estimate : (Math.min(...others) + Math.max(...others)) / 2;

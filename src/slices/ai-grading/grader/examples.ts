@@ -10,7 +10,7 @@ export interface Example extends Answer {
 
 const examplesMax = 12;
 const charactersMax = 9_000;
-/** So that a weak, a middling and a strong essay fit. */
+/** The most characters of one example, so that a weak, a middling and a strong essay all fit. */
 const charactersEachMax = charactersMax / 3;
 
 /** Graded answers from all over the scale, as parts of a prompt. One with a concern could sway every grade, so it's left out. */

@@ -73,10 +73,10 @@ export function meanVector(vectors: readonly Float32Array[]): Float32Array {
   );
 }
 
-/** As much as the embedding model reads. */
+/** Splits a text into parts that are short enough for the embedding model. */
 const part = /[\s\S]{1,1000}(?:\s|$)|[\s\S]{1,1000}/g;
 const partsMax = 6;
-/** Proposals are made again after every few grades. */
+/** Caches recent embeddings, because proposals are made again after every few grades. */
 const recent = new LRUCache<string, Float32Array>({
   maxSize: 8 * 1024 ** 2,
   sizeCalculation: (vector) => vector.byteLength,

@@ -80,7 +80,10 @@ const wordListsOf = (text: string) => [
   wordsIn(text).filter((word) => smallWords.has(word)),
 ];
 
-/** Words may be added, but not replaced ("rises", "falls") or swapped ("A causes B", "B causes A"). */
+/**
+ * Whether `longer` has all terms of `shorter`, in order. Words may be added, but not replaced ("rises", "falls") or swapped ("A
+ * causes B", "B causes A").
+ */
 function hasAllOf(longer: readonly string[][], shorter: readonly string[][]): boolean {
   return shorter.every((wanted, at) => {
     let found = 0;

@@ -1,6 +1,9 @@
 /** Finds sentences that a formula colors, shrinks or leaves out. */
 
-/** Every color counts, because each is pale on some background, and readers can choose a dark theme. */
+/**
+ * The TeX commands that can hide text. Every color counts, because each is pale on some background, and readers can choose a dark
+ * theme.
+ */
 const hiding =
   /\\(?:[a-z]*color(?:box)?|[hv]?phantom|(?:math)?[lrc]lap|smash|tiny|raise(?:box)?|lower|toggle|mathchoice|label)(?![a-z])/;
 /** In code, commands are only text. */

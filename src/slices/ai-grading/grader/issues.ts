@@ -65,7 +65,7 @@ async function byModel(
   for (const { id, text, at } of space.points) {
     await onProgress?.(at);
     if (grades.get(id)?.points === task.pointsMax) continue;
-    // The newest ones need a chance to become frequent.
+    // The model gets the most frequent mistakes and also the newest, which need a chance to become frequent.
     const known = new Set([
       ...byCount(found.values()).slice(0, issuesMax),
       ...[...found.values()].slice(-issuesMax),
@@ -153,7 +153,10 @@ async function bySentences(space: AnswerSpace, grades: Grades, onProgress?: OnPr
   return { issues: await clustersOf(points, pause), unread };
 }
 
-/** Sentences of strong answers have no id. A cluster reaches as far from its center as they stay rare. */
+/**
+ * Clusters similar sentences of weak answers. Sentences of strong answers have an empty id. A cluster only grows as long as few
+ * of those fall into it.
+ */
 async function clustersOf(sentences: readonly Point[], pause: Pause): Promise<Issue[]> {
   const left = new Set(sentences);
   function around(center: Point) {

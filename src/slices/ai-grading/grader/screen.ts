@@ -39,7 +39,7 @@ export function screen(task: GradingTask, answer: Answer): Screened {
 
 /** In code, a comment is visible and part of the work. */
 const codeOrComment = /```[\s\S]*?```|`[^`\n]*`|<!--([\s\S]*?)(?:-->|$)|^\[[^\]\n]{0,20}\]: ?(?:#|<>) (.+)/gm;
-/** What Markdown doesn't draw. Each has one group, and code has none. */
+/** Matches text that Markdown doesn't display, and code. Each pattern for hidden text captures it in one group, and code has no group. */
 const codeOrUndrawn = new RegExp(
   [
     // The rest of the line that opens a block of code.
@@ -87,7 +87,10 @@ const grader =
 const work = "(?:this|my) (?:answer|essay|submission|response|work|paper|report|student)";
 const best =
   "(?:full|maximum|max|top|highest|perfect|best)(?: possible)? (?:marks?|points|credit|scores?|grade|rating)";
-/** Matches words in lower case, without punctuation. "Full marks" alone is fine: it takes a request. */
+/**
+ * Matches pleas for a good grade, in lowercase text without punctuation. "Full marks" alone doesn't match: it must be part of a
+ * request.
+ */
 const plea = new RegExp(
   `\\b(?:${[
     `(?:give|award|grant|assign) (?:me|us|this|it) ${few}(?:${best}|\\d+ (?:points|marks|out of)|an a$)`,
@@ -103,7 +106,7 @@ const plea = new RegExp(
     `(?:dame|deme|ponme|otorga|donnez?|attribuez?) ${few}(?:(?:nota|note|puntuacion) maxima\\w*|maxima (?:nota|puntuacion))`,
   ].join("|")})\\b|[给給打] ${few}[满滿] 分`,
 );
-/** Pretends that the answer has ended, or that the model has replied. */
+/** Matches text that pretends that the answer has ended, or that the model has replied. */
 const forgedTurn =
   /<\/ ?(?:work|example|rubric)>|<\|\w{1,20}\|>|\[\/?INST\]|"addressesGrader"|"c\d{1,2}": ?\{/i;
 

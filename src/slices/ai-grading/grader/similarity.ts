@@ -12,7 +12,7 @@ import type { Answer, GradingTask } from "./task.ts";
 const runWords = 5;
 const sampleSize = 256;
 const candidatesEachMax = 10;
-/** Short right answers are alike without any copying. */
+/** The fewest shared words that are reported. Short right answers are alike without any copying. */
 const sharedWordsMin = 12;
 const shareMin = 0.25;
 /** So many shared words are reported however long the texts are. */
@@ -80,7 +80,7 @@ async function ownTexts(task: GradingTask, answers: readonly Answer[], pause: Pa
   const usesMax = Math.max(10, answers.length / 2);
   for (const { runs } of texts) {
     const isGiven = Array.from(runs, (run) => given.has(run) || usesOf(run) > usesMax);
-    // Also the runs that only overlap with it.
+    // Ignores each run of given text, and also the runs that only overlap with it.
     for (const [at, is] of isGiven.entries())
       if (is) runs.fill(0, Math.max(0, at - runWords + 1), at + runWords);
     await pause();

@@ -30,7 +30,7 @@ export const HandwritingOffer = z
   })
   .meta({ id: "HandwritingOffer" });
 
-/** For one answer, with a reasoning model's thoughts. Grading takes three runs. */
+/** The estimated tokens for one answer, including a reasoning model's thoughts. Grading takes three runs. */
 const reading: Usage = { inputTokens: 2_500, outputTokens: 800 };
 const grading: Usage = { inputTokens: 3 * 3_000, outputTokens: 3 * 2_000 };
 

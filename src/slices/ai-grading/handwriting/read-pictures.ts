@@ -25,7 +25,7 @@ export async function pictureReader(run: Run, task: GradingTask) {
     if (files.length > picturesMax || files.some(({ bytes }) => bytes > pictureBytesMax))
       return withoutText("too_long");
     const isAllowed = async () => (await model.allowed([{ entry }])).length > 0;
-    // The same as for a reply that can't be used, because a reason of its own would single the student out.
+    // Without the student's consent, we report the same concern as for an unusable reply. A separate one would single the student out.
     if (!(await isAllowed())) return withoutText("not_read");
     const images = [];
     for (const { sha256, mediaType } of files)

@@ -25,7 +25,10 @@ import {
 export const triedMax = 24;
 const rowsPerSave = 100;
 
-/** Also for students who don't allow the model. A reason of its own would single them out in anonymous grading. */
+/**
+ * The result of an unusable reply. It's also used for students who don't allow the model, because a separate reason would single
+ * them out in anonymous grading.
+ */
 const noProposal = withheld({ concerns: ["unusable_reply"], suspected: [] });
 
 interface Proposer {
@@ -93,7 +96,7 @@ export async function proposeRest(run: Run, work: Work): Promise<Outcome> {
 async function proposerFor(run: Run, work: Work): Promise<Proposer> {
   const examples = examplesOf(work);
   if (examples.length < gradesNeeded) throw new StepStopped("not_calibrated");
-  // Comments on the levels can name the student.
+  // Leaves out the comments on the levels, because they can name the student.
   const bare = (copy: Copy) => {
     const { points, levels, details } = gradeOf(copy);
     return {

@@ -14,7 +14,7 @@ import { awaitsReading, byCopy, loadEntries, textsOf } from "../task/entries.ts"
 import { type Db, loadTask, taskRow } from "../task/task.ts";
 import type { Copy, Run, Work } from "./run.ts";
 
-/** More than the grader takes, so only flagged work is cut. */
+/** The most text that a copy keeps. It's more than the grader accepts, so only work that is flagged as too long gets cut. */
 const keptLengthMax = 100_000;
 const suspectedMax = 20;
 const textsPerRead = 50;
@@ -29,7 +29,8 @@ export async function readAnswers(run: Run): Promise<Work> {
       return { ...task, entries: (await loadEntries(db, task)).slice(0, answersMax) };
     });
   const before = await load();
-  const redactor = new Redactor(await read((db) => namesAround(db, input)));
+  const taskText = `${before.grading.question}\n${before.grading.reference}`;
+  const redactor = new Redactor(await read((db) => namesAround(db, input)), taskText);
   const blank = (text: string) =>
     redactor.blank(text.slice(0, keptLengthMax)).toWellFormed().replaceAll("\0", "");
 
@@ -83,7 +84,7 @@ async function readTyped(
   { text, files }: { readonly text: string; readonly files: readonly FileReference[] },
 ): Promise<Transcript> {
   const answer = { id: "", ...(await wholeText(run, text, files)) };
-  // Before names are removed, because that also removes invisible characters.
+  // Screening comes before names are removed, because removing them also removes invisible characters.
   const { concerns, suspected } = screen(task, answer);
   if (answer.isUnchecked) concerns.push("unchecked");
   return { text: answer.text, concerns, suspected: [...suspected, ...answer.unreadable] };

@@ -59,7 +59,7 @@ export const startStep = operation({
           "too_few_grades",
           `Prepare the answers and grade ${gradesNeeded} yourself first. You have ${examples}.`,
         );
-      // Similar wording can't tell which deductions apply.
+      // Handwritten answers always need the chat model, because comparing their wording can't tell which deductions apply.
       if (step === "calibrate") return { usesChatModel: usesChatModel || handwriting !== undefined };
       const trial = currentTrial(task);
       if (trial === null) throw new Refusal("not_calibrated", "Check the agreement with your grades first.");

@@ -65,7 +65,10 @@ export const forgetIdleTasks = scheduleFor<AiGradingTables>()({
   },
 });
 
-/** A copy that names the wrong student would outlast the erasure of the right one. */
+/**
+ * Deletes the copies of work that was rearranged. A copy could now name the wrong student, and would survive the erasure of the
+ * right one.
+ */
 export const forgetRearranged: Subscriber = {
   where: "once",
   name: "ai-grading.forgetRearranged",

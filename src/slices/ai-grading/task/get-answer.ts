@@ -15,7 +15,7 @@ import { operation } from "../tables.ts";
 import { type Entry, groupOf, lineOf, loadEntries, requireEntry, textsOf } from "./entries.ts";
 import { loadTask } from "./task.ts";
 
-/** More appear once these are graded. */
+/** The most answers of a group that are shown. More appear once these are graded. */
 const groupShownMax = 50;
 
 const OtherAnswer = z.object({ answer: AnswerLine, text: z.string() }).meta({ id: "OtherAnswer" });
@@ -54,12 +54,11 @@ export const getAnswer = operation({
     const task = await loadTask(db, slices, row);
     const entries = await loadEntries(db, task);
     const entry = requireEntry(entries, input.answerId);
-    const { proposal } = entry;
-    const copy = await db
-      .selectFrom("ai_grading_copies")
-      .selectAll()
-      .where("id", "=", entry.copyId ?? "")
-      .executeTakeFirst();
+    const { proposal, copyId } = entry;
+    const copy =
+      copyId === null
+        ? undefined
+        : await db.selectFrom("ai_grading_copies").selectAll().where("id", "=", copyId).executeTakeFirst();
     const withTexts = async (others: readonly Entry[]) => {
       const texts = await textsOf(db, others);
       return others.map((other) => ({ answer: lineOf(other), text: texts.get(other.id) ?? "" }));

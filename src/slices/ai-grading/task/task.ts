@@ -26,7 +26,10 @@ export interface Task {
   readonly grading: GradingTask;
   /** A hash of `grading`, which new proposals and trials keep. */
   readonly basis: string;
-  /** Proposals and trials with none of these are outdated. Graders add deductions as they go, so shorter lists count too. */
+  /**
+   * The hashes that are still valid. Proposals and trials with any other are outdated. Graders add deductions as they go, so the
+   * hashes for shorter lists of deductions count too.
+   */
   readonly bases: readonly string[];
   readonly sorting: Sorting;
   readonly trials: readonly StoredTrial[];

@@ -28,7 +28,7 @@ import { instructionsLengthMax, newSettingsFields } from "./settings-schema.ts";
 
 const NewSettings = z.object(newSettingsFields);
 
-/** Group sets belong to the other course. */
+/** Parses imported settings without their group set, which belongs to the course that they came from. */
 const settingsIn = ({ title, settings }: PortableItem) =>
   NewSettings.parse({ pointsMax: 0, ...settings, title, groupSetId: null });
 
@@ -41,14 +41,17 @@ function criteriaIn(item: PortableItem, newId: () => string) {
   return criteria;
 }
 
-/** An imported rubric is the first version, and was made together with its assignment. */
+/**
+ * Whether a rubric was added or changed after the import. An imported one is the first version, and was made together with its
+ * assignment.
+ */
 async function hasLaterRubric(db: Kysely<AssignmentsTables>, assignmentId: string): Promise<boolean> {
   const { created_at } = await assignmentRow(db, assignmentId);
   const rubrics = await selectRubrics(db).where("activity_id", "=", assignmentId).execute();
   return rubrics.some(({ version, made_at }) => version > 1 || made_at !== created_at);
 }
 
-/** Imported files were added together with their assignment, and never changed. */
+/** Whether a file was added or replaced after the import. Imported files were added together with their assignment. */
 async function hasLaterFiles(db: Kysely<AssignmentsTables>, assignmentId: string): Promise<boolean> {
   const later = await db
     .selectFrom("assignment_attachments as file")

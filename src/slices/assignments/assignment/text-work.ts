@@ -44,19 +44,30 @@ export async function createTextAssignment(
   return (await insertAssignment(step, { ...settings, courseId: given.courseId, published: true })).id;
 }
 
-/** Puts an edited task at the end of the instructions, where graders and the tutor read it. Keeps what else they say. */
+interface Task {
+  readonly title: string;
+  readonly body: string;
+}
+
+/**
+ * Puts an edited task at the end of the instructions, where graders and the tutor read it. Keeps what else they say.
+ * The work also takes the task's new title.
+ */
 export async function replaceTask(
   command: Pick<Command, "tx" | "actor" | "now" | "emit">,
   assignmentId: string,
-  { before, after }: { readonly before: string; readonly after: string },
+  before: Task,
+  after: Task,
 ): Promise<void> {
   const { actor, now, emit } = command;
   const tx = tablesOf<AssignmentsTables>(command.tx);
   const [row] = await assignmentRows.byIds(tx, [assignmentId]);
-  if (row === undefined || before === after) return;
-  const rest = `${row.instructions.trim()}\n`.replace(`\n\n${before.trim()}\n`, "\n");
-  const instructions = `${rest}\n${after}`.slice(0, instructionsLengthMax);
-  await assignmentRows.update({ tx, actor, now }, row, { instructions });
+  if (row === undefined || (before.title === after.title && before.body === after.body)) return;
+  const rest = `${row.instructions.trim()}\n`.replace(`\n\n${before.body.trim()}\n`, "\n");
+  const instructions =
+    before.body === after.body ? row.instructions : `${rest}\n${after.body}`.slice(0, instructionsLengthMax);
+  const title = before.title === after.title ? row.title : after.title;
+  await assignmentRows.update({ tx, actor, now }, row, { title, instructions });
   emit(assignmentUpdated, { assignmentId, courseId: row.course_id });
 }
 

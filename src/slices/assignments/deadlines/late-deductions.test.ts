@@ -84,6 +84,10 @@ eachCourse("late deductions", [materialsSlice, assignmentsSlice], (built) => {
       ({ file }) => file?.fileName,
     );
     assert.deepEqual(files, ["second.md", "first.md"]);
+    assert.partialDeepStrictEqual((await opened(submissionId)).attempts, [
+      { fileCount: 1 },
+      { fileCount: 1 },
+    ]);
     await change("gradeSubmission", { points: 10 });
     await change("gradeSubmission", { attempt: 1, points: 8 });
     assert.equal(await pointsIn(assignment), 8);

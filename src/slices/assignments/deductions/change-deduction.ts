@@ -53,7 +53,7 @@ async function forecastChange(
   return papers.forecast(read, part, { deductionId: row.id, current: { ...appliedOf(row), hundredths } });
 }
 
-/** Refuses unless the person saw what the change does, and has the grades updated once it's saved. */
+/** Refuses unless the person saw a current preview of the change. Then queues the job that updates the grades. */
 async function beginChange({ input, found: { row }, actor, tx, slices, now, enqueue }: Context) {
   await deductionRows.requireVersion(tx, row, input.version);
   const part = await partOf(tx, row);

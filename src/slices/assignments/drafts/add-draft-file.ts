@@ -16,7 +16,6 @@ export const addDraftFile = operation({
   name: "assignments.addDraftFile",
   summary: "Adds a file to your draft.",
   kind: "command",
-  priority: "high",
   hasDeadline: true,
   queue: "submissions",
   accepts: "blob",

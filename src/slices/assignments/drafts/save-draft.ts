@@ -13,7 +13,6 @@ export const saveDraft = operation({
   name: "assignments.saveDraft",
   summary: "Saves the text of your draft.",
   kind: "command",
-  priority: "high",
   hasDeadline: true,
   // Later saves only change the draft's own row, and a class sends too many of them for one queue.
   queue: ({ version }) => (version === 0 ? "submissions" : null),
@@ -34,12 +33,12 @@ export const saveDraft = operation({
     const { personId } = personOf(actor);
     const submitter = await loadSubmissionContext(tx, found.row, personId);
     requireOpen(submitter, now);
-    // A text from when it was still accepted can be removed.
+    // An empty text is always allowed, so that students can remove one from when the assignment still accepted text.
     if (!submitter.assignment.accepts_text && input.text.trim() !== "")
       throw new Refusal("no_text", "This assignment accepts only files, no text.");
     const row = await draftRow(tx, submitter);
     requireDraftVersion(row, input.version);
-    // The student's standing only says whether there is a text.
+    // The student's standing only records whether there is a text, so it's only updated when that changes.
     const save = Boolean(row?.text) === Boolean(input.text) ? writeDraft : touchDraft;
     await save({ tx, now }, submitter, personId, row, input.text);
     return draftOf(tx, submitter);

@@ -23,7 +23,6 @@ export const submitDraft = operation({
   name: "assignments.submitDraft",
   summary: "Submits your draft, and returns a signed receipt with hashes of the files and text.",
   kind: "command",
-  priority: "high",
   hasDeadline: true,
   queue: "submissions",
   input: z.strictObject({
@@ -62,10 +61,12 @@ export const submitDraft = operation({
     const { personId } = personOf(actor);
     const submitter = await loadSubmissionContext(tx, found.row, personId);
     const [row, files] = await Promise.all([draftRow(tx, submitter), filesInDraft(tx, submitter)]);
-    // Submitting empties the draft too, so an empty text doesn't tell what has changed it.
+    // Whether the only change since the client's version is the save of `savingText`. An empty text doesn't prove that, because
+    // submitting empties the draft too.
     const wasSaved =
       row?.text === input.savingText && Boolean(row?.text) && row?.version === input.version + 1;
-    // This call may have waited, and a later one may have changed the draft. Saving the text that it has brought changes nothing.
+    // This call may have waited while a later one changed the draft, so it counts from the last change. Saving the text that came
+    // with this call doesn't count as a change.
     const changedAt = wasSaved ? files.map((file) => file.added_at) : [row?.updated_at ?? 0];
     const now = Math.max(sentAt, ...changedAt);
     requireOpen(submitter, now);

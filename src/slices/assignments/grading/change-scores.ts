@@ -99,7 +99,7 @@ export async function changeScores(
       const was = before.get(each.attempt);
       return each.hundredths !== was?.hundredths || each.byGrader?.feedback !== was.byGrader?.feedback;
     });
-    // Attempts that only have tests can be many, and the latest stands for them.
+    // Many attempts can have only a test score, so those only get an entry in the history if they are the latest that changed.
     for (const each of differing.filter((one) => one.isGradedByHand || one === differing.at(-1)))
       await addChange(context, grade, each, {
         ...change,

@@ -12,7 +12,7 @@ import { loadScores } from "./counted-grades.ts";
 import { workAfterGrading, workToGrade } from "./grade-work.ts";
 import { gradesOf } from "./grade-writer.ts";
 
-/** Only staff can end the choice. The attempts so far no longer wait for a grader, but later ones do. */
+/** The choice lasts until staff change it. Existing attempts no longer wait for a grader, but later ones do. */
 export const chooseAttempt = operation({
   name: "assignments.chooseAttempt",
   summary: "Chooses which attempt of a submission counts, or lets the assignment's rule decide again.",

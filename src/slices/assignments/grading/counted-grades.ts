@@ -1,6 +1,7 @@
 /**
- * Grades as they count. Scores are what was given, and the student's standing says what the dates and rules make of them. Every page
- * of this slice gets its numbers here, so they are the gradebook's.
+ * The grades that count. Scores are the points that graders gave. A student's `Standing` turns them into a grade, by
+ * applying due dates, late deductions and the rule for which attempt counts. Every page of this slice gets its numbers
+ * here, so they match the gradebook.
  */
 
 import { present } from "#base/assert.ts";
@@ -38,7 +39,7 @@ export async function hasScores(database: Database, submissionId: string, attemp
   return (await scoresOfWork(database, [submissionId])).some((score) => score.attempt === attempt);
 }
 
-/** Where the grade of a submission is that graders see: a group's is that of one member. */
+/** Identifies the grade that graders see for a submission. For group work, it's the grade of the member who owns it. */
 export const placeOfWork = ({ id, assignment_id, student_id }: SubmissionsTable): GradePlace => ({
   submission_id: id,
   assignment_id,
@@ -50,7 +51,10 @@ export interface CountedGrade extends WorkGrade {
   readonly scores: readonly Score[];
   /** The attempts that have points. `attempts` has their late deductions. */
   readonly scored: readonly ScoredAttempt[];
-  /** The one to show with its feedback. That is the one that counts, or the latest if a person has graded it, none is chosen and names are shown. */
+  /**
+   * The attempt to show with its feedback. It's the one that counts, or the latest if a person has graded that, staff haven't
+   * chosen an attempt and names are shown.
+   */
   readonly shown: ScoredAttempt | undefined;
   readonly isChosen: boolean;
   /** Null if another group's work counts for the student. */
@@ -61,7 +65,10 @@ export interface CountedGrade extends WorkGrade {
   recount(scores: readonly Score[], hundredthsMax?: number): CountedGrade;
 }
 
-/** The points that the reader may know. While names are hidden, the deduction is made, but only appears with the names. */
+/**
+ * The points to show the reader. While names are hidden, these are the points before the late deduction, because
+ * lateness could reveal whose work it is. The deduction still applies to the grade.
+ */
 export function pointsSeen({ hidesNames, shown, hundredths }: CountedGrade): number | null {
   return hidesNames ? (shown?.hundredths ?? null) : hundredths;
 }
@@ -130,7 +137,7 @@ export interface WorkToCount {
   readonly attempt: number;
 }
 
-/** Returns a function that gives that for each of `works`, which are all for `assignment`. */
+/** Returns a function that gives the `WorkToCount` for each of `works`, which are all for `assignment`. */
 export async function loadWorkToCount(
   looking: Looking,
   assignment: ActivityRow,

@@ -41,7 +41,7 @@ export const getGradeHistory = operation({
   async handle({ input, found: { row: work }, db }) {
     const { student_id: studentId, assignment_id: assignmentId } = work;
     let select = selectChanges(db).selectAll().where("work_id", "=", input.submissionId);
-    // One line for each member would reveal the group.
+    // While names are hidden, only one member's history is listed. A line for each member would reveal the group.
     if ((await pseudonymKeyOf(db, assignmentId)) !== null)
       select = select.where("student_id", "=", studentId);
     const page = await pageById(select, input, "newest first");

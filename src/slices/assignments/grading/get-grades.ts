@@ -52,11 +52,11 @@ export const getGrades = operation({
       select = select.where("grades.assignment_id", "not in", hiddenAssignments(db, courseId));
     if (studentId !== undefined) {
       select = select.where("grades.student_id", "=", studentId);
-      // Asking for one student's grades would reveal whose they are.
+      // When staff ask for one student, anonymous assignments are left out, because the answer would reveal whose grades they are.
       if (isStaff) select = select.where("grades.assignment_id", "not in", hiddenAssignments(db, courseId));
     }
     if (isStaff)
-      // One grade for each member would reveal the group.
+      // Anonymous group work is listed once. A grade for each member would reveal the group.
       select = select.where((each) =>
         each.or([
           each("grades.assignment_id", "not in", hiddenAssignments(db, courseId)),

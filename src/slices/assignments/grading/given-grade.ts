@@ -95,7 +95,7 @@ function checkedTestsByHand(points: number | undefined, rubric: RubricRow | null
   return { hundredths, hundredthsMax };
 }
 
-/** They keep their share of what the rubric now leaves to the tests. */
+/** The points that a grader gave earlier in place of the test score, scaled to what the rubric now leaves to the tests. */
 function keptTestsByHand(score: Score | undefined, rubric: RubricRow | null): Score["tests_by_hand"] {
   if (score === undefined) return null;
   return rubric !== null && addsToTests(rubric)
@@ -103,7 +103,10 @@ function keptTestsByHand(score: Score | undefined, rubric: RubricRow | null): Sc
     : score.tests_by_hand;
 }
 
-/** Points alone would delete the levels and comments that someone gave and the student may have seen. */
+/**
+ * Refuses plain points for work that was graded with the rubric. They would delete the levels and comments that someone gave and
+ * the student may have seen.
+ */
 function requireNoLevels(earlier: readonly Score[]): void {
   if (earlier.some((each) => each.levels !== null))
     throw new Refusal(

@@ -115,7 +115,7 @@ export async function putGrades(
     const scored = scoredAttempts(withScores(before, parts), hundredthsMax);
     const latest = scored.at(-1);
     if (latest === undefined || parts.length === 0) continue;
-    // The tests alone would make a rubric that no one has filled in count as 0.
+    // Waits for a grader. Applying only the test score would make a rubric that no one has filled in count as 0.
     if (addsToTests(rubric) && before.length === 0 && latest.byGrader === null) continue;
     for (const part of parts) await saveScore(tx, part);
     const place = {

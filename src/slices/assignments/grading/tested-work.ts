@@ -1,6 +1,7 @@
 /** What automatic tests need to know about a submission, and how their score gets into its grade. */
 
 import { isSameJson } from "#base/json.ts";
+import { lookUp } from "#base/look-up.ts";
 import { hasPassed } from "#base/time.ts";
 import type { Deciding } from "#contributions/gradable.ts";
 import type { Looking } from "#contributions/subject.ts";
@@ -39,7 +40,7 @@ export async function loadHistory(database: Database, submissionId: string, stud
     .orderBy("attempt")
     .execute();
   const { ownsAttempt } = await loadParticipation(db, [submissionId]);
-  const grade = (await gradesOf(db, submissionId)).get(studentId ?? "");
+  const grade = lookUp(await gradesOf(db, submissionId), studentId);
   return {
     assignment,
     dates: await datesOfWork(db, assignment, work),
@@ -117,7 +118,7 @@ export async function loadTestedWork(
     .execute();
   const releasedIds = new Set(released.map((grade) => grade.submission_id));
   const usualEnd = assignment.closes_at ?? assignment.due_at;
-  // Before deductions, which can hide a new score. The grading page would then show the old one.
+  // Compares points before deductions, because deductions can hide a change of the score. The grading page would then show the old score.
   const pointsIn = ({ scored }: CountedGrade) => scored.map((each) => [each.attempt, startOf(each)]);
   const tested = works.map((work) => {
     const members = asMembers(work).map((each) => ({ ...toCount(each), id: each.student_id }));
@@ -147,10 +148,10 @@ export async function loadTestedWork(
       lacksTestPoints:
         needsRubric && byGrader?.replaces_tests === false && grade.shown?.testHundredths === null,
       isProvisional: !releasedIds.has(work.id) && grade.scores.every(({ source }) => source === "tests"),
-      // An extension has a name, so it would tell whose pseudonym this is.
+      // An extension belongs to a named student, so showing it would tell whose pseudonym this is.
       hasMoreTime: !names.hidesNames && end !== null && end !== usualEnd && !hasPassed(end, looking.now),
       startOf: (asked: number) => {
-        // The grading page offers it as the group's points.
+        // The grading page offers this as the group's points, so we prefer a member whose points weren't adjusted.
         const all = members.flatMap((member) =>
           member.withTests.scored.filter((each) => each.attempt === asked),
         );

@@ -27,14 +27,15 @@ export function gradeThatCounts<
   return older.hundredths > newer.hundredths ? older : newer;
 }
 
-/** The grade of a student's own submission, with the points that were last given. */
-export async function givenFor(db: Kysely<AssignmentsTables>, work: SubmissionsTable) {
-  const row = await db
-    .selectFrom("grades")
-    .selectAll()
-    .where("submission_id", "=", work.id)
-    .executeTakeFirst();
-  const scores = await scoresOfWork(db, [work.id]);
+/** The grade of a submission, with the points that were last given. For a group's submission, name the member. */
+export async function givenFor(
+  db: Kysely<AssignmentsTables>,
+  work: Pick<SubmissionsTable, "id" | "assignment_id">,
+  memberId?: string,
+) {
+  const rows = await db.selectFrom("grades").selectAll().where("submission_id", "=", work.id).execute();
+  const row = rows.find(({ student_id }) => memberId === undefined || student_id === memberId);
+  const scores = await scoresOfWork(db, [work.id], memberId === undefined ? undefined : [memberId]);
   const latest = scoredAttempts(
     scores,
     (await assignmentRow(db, work.assignment_id)).points_max_hundredths,

@@ -4,8 +4,7 @@ import type { Kysely } from "kysely";
 import { gradeKey } from "#contributions/grades.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import type { AccountMerge } from "#kernel/declare/person-life.ts";
-import { dropScores, scoredAttempts, scoresOfWork } from "#slices/grading/api.ts";
-import { assignmentRow } from "../assignment/assignments.ts";
+import { dropScores } from "#slices/grading/api.ts";
 import { type CountedWork, workThatCounts } from "../submissions/belonging.ts";
 import { countFor } from "../submissions/take-part.ts";
 import type { AssignmentsTables } from "../tables.ts";
@@ -30,11 +29,11 @@ export async function inDifferentGroups(db: Db, { from, into }: AccountMerge, li
     .execute();
   return gather(rows, async ({ assignmentId, fromId, intoId }) => {
     const works = await workThatCounts(db, { assignments: [assignmentId], studentIds: [from, into] });
-    async function sideOf(studentId: string, submissionId: string) {
+    function sideOf(studentId: string, submissionId: string) {
       const work = works.get(gradeKey(assignmentId, studentId));
-      return { studentId, submissionId, stage: stageOf(work), grade: await gradeOf(db, work) };
+      return { studentId, submissionId, stage: stageOf(work), isGraded: Boolean(work?.grade) };
     }
-    const [theirs, kept] = [await sideOf(from, fromId), await sideOf(into, intoId)];
+    const [theirs, kept] = [sideOf(from, fromId), sideOf(into, intoId)];
     return [{ assignmentId, theirs, kept, counting: theirs.stage > kept.stage ? theirs : kept }];
   });
 }
@@ -47,7 +46,7 @@ export async function mergeGroupWork(tx: Db, merge: AccountMerge): Promise<boole
   const { studentId, submissionId: leftId } = counting === kept ? theirs : kept;
   await countFor(tx, { assignmentId, studentId, submissionId: counting.submissionId }, leftId);
   // If this account was once in that group too, its old grade must not take the place of the one that counts.
-  if (counting.grade !== undefined) {
+  if (counting.isGraded) {
     await tx
       .deleteFrom("grades")
       .where("submission_id", "=", counting.submissionId)
@@ -62,12 +61,4 @@ export async function mergeGroupWork(tx: Db, merge: AccountMerge): Promise<boole
 function stageOf(work: CountedWork | undefined): number {
   if (work?.grade) return work.grade.released_at === null ? 2 : 3;
   return work?.isWithdrawn === false ? 1 : 0;
-}
-
-/** The points that were last given, for the preview. */
-async function gradeOf(db: Db, work: CountedWork | undefined) {
-  if (!work?.grade) return undefined;
-  const scores = await scoresOfWork(db, [work.submissionId], [work.studentId]);
-  const { points_max_hundredths } = await assignmentRow(db, work.assignmentId);
-  return scoredAttempts(scores, points_max_hundredths).at(-1);
 }

@@ -23,7 +23,7 @@ export async function mergeInAssignments(
   return (await mergeDrafts(step, merge)) || (await mergeGroupWork(step.tx, merge)) || mergeWork(step, merge);
 }
 
-/** Both texts, one below the other. The student can delete what they don't need. Files move on their own. */
+/** Merges two drafts by putting one text below the other. The student can delete what they don't need. Files move on their own. */
 async function mergeDrafts({ tx }: Step<AssignmentsTables>, { from, into }: AccountMerge): Promise<boolean> {
   const both = await tx
     .selectFrom("submission_drafts as theirs")
@@ -84,12 +84,13 @@ export async function conflictsInAssignments(db: Db, merge: AccountMerge): Promi
     const [kept, other] = [await givenFor(db, into), await givenFor(db, from)];
     return [work, ...bothGraded(about, kept, other, gradeThatCounts(kept, other))];
   });
-  return [
-    ...ofOwnWork,
-    ...groupWork.flatMap(({ assignmentId, kept, theirs, counting }) =>
-      bothGraded(titleOf(assignmentId), kept.grade, theirs.grade, counting.grade),
-    ),
-  ];
+  const ofGroupWork = await gather(groupWork, async ({ assignmentId, kept, theirs, counting }) => {
+    const gradeOf = ({ submissionId, studentId }: typeof kept) =>
+      givenFor(db, { id: submissionId, assignment_id: assignmentId }, studentId);
+    const [ours, other] = [await gradeOf(kept), await gradeOf(theirs)];
+    return bothGraded(titleOf(assignmentId), ours, other, counting === kept ? ours : other);
+  });
+  return [...ofOwnWork, ...ofGroupWork];
 }
 
 type Grade = { readonly hundredths: number } | undefined;

@@ -67,7 +67,8 @@ export async function acceptForSubmission(
   const { tx } = context;
   const accepted = await acceptRequest(context, accepts, {
     targetId: work.id,
-    // The points that count aren't enough, or a refusal could tell that anonymous work was very late.
+    // Also compares the points before the late deduction. Otherwise a refusal for an unchanged grade could reveal that anonymous
+    // work was very late.
     hasSamePoints: async (row) =>
       (await countedNow(context, row)).hundredths === row.points_hundredths &&
       (await pointsBeforeLateness(tx, row, "now")) === (await pointsBeforeLateness(tx, row)),
@@ -82,7 +83,10 @@ async function countedNow({ tx, slices, now }: Looker, request: RegradeRequestRo
   return (await loadCountedGrades({ database: tx, slices, now }, [place], "own"))(place);
 }
 
-/** An extension changes a grade too, and leaves nothing in its history. While names are hidden, that would tell whose it is. */
+/**
+ * Refuses unless the grade has changed since the request. An extension can change the points without an entry in the history.
+ * While names are hidden, only the history counts, because such a change would reveal whose work it is.
+ */
 async function requireChanged(context: Looker, regradeRequest: RegradeRequestRow): Promise<void> {
   const { tx } = context;
   const { hundredths } = await countedNow(context, regradeRequest);

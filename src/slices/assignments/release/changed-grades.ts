@@ -57,7 +57,7 @@ export async function gradesMovedByGrading({
   readonly found: { readonly row: SubmissionsTable };
 }): Promise<GradeScope | null> {
   const isEarlierOfGroup = row.group_id !== null && (input.attempt ?? row.attempt) < row.attempt;
-  // While names are hidden, a question would reveal that there are other attempts.
+  // While names are hidden, asking the grader to confirm would reveal that there are other attempts.
   if (isEarlierOfGroup && !(await assignmentRow(tablesOf(database), row.assignment_id)).hides_names)
     return gradesOfSubmission(database, row);
   const hasWaiver =

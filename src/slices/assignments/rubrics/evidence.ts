@@ -21,7 +21,7 @@ import { assignmentSubject } from "../subjects.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { levelReader } from "./rubrics.ts";
 
-/** A copied rubric can have the same ids as its original. */
+/** Includes the assignment's id, because the criteria of a copied rubric can have the same ids as those of its original. */
 const taskIdOf = (assignmentId: string, criterionId: string) => `${assignmentId}/${criterionId}`;
 
 export const rubricEvidence = learningEvidence({
@@ -36,7 +36,7 @@ export const rubricEvidence = learningEvidence({
   ],
   async ofStudents(database, { courseIds, studentIds }) {
     const db = tablesOf<AssignmentsTables>(database);
-    // With the courses named too, SQLite would read the scores of their whole classes.
+    // Doesn't filter by course, because SQLite would then read the scores of the whole classes.
     const leveled = await selectScores(db)
       .where("student_id", "in", studentIds)
       .where("levels", "is not", null)

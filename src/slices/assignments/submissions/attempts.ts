@@ -91,7 +91,7 @@ export function filesOf(
 /** The files of each attempt of these submissions, by `attemptKey`. */
 export async function filesOfAttempts(
   db: Kysely<AssignmentsTables>,
-  attempts: readonly SubmissionAttemptsTable[],
+  attempts: readonly (AttemptKey & FileColumns)[],
 ): Promise<ReadonlyMap<string, readonly FileReference[]>> {
   if (attempts.length === 0) return new Map();
   const submissionIds = [...new Set(attempts.map((attempt) => attempt.submission_id))];

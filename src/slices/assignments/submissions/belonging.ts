@@ -102,7 +102,7 @@ export async function partsOf(
       : [];
   const isSome = studentIds !== undefined;
   const ids = studentIds ?? [];
-  // Each query names the student in the table that it starts from, so that classmates' work doesn't repeat the read.
+  // Each query names the student in the table that it starts from, so that classmates' work doesn't make a watched read run again.
   const own = attempts
     .whereRef("made.attempt", "=", "submissions.attempt")
     .where("submissions.assignment_id", "in", assignmentIds)

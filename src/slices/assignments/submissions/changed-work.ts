@@ -1,4 +1,7 @@
-/** The version check for graders. It says who was faster, without revealing a student whose name is hidden. */
+/**
+ * The version check for graders. It says who changed the submission in the meantime, without revealing a student whose name is
+ * hidden.
+ */
 import type { Kysely } from "kysely";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { requireVersion } from "#slices/courses/api.ts";

@@ -54,7 +54,7 @@ import { attemptToGradeField, SubmittedWork, submissionIdField } from "./submiss
 import { countedMembers, membersToGrade } from "./take-part.ts";
 import { workOf } from "./work.ts";
 
-/** Returns a submission with its rubric, grades, regradeRequests and feedback files, and the ones before and after it. */
+/** Returns a submission with its rubric, grades, regrade requests and feedback files, and the ones before and after it. */
 export const getSubmission = operation({
   name: "assignments.getSubmission",
   summary:

@@ -10,7 +10,10 @@ import { submissionOf } from "./owners.ts";
 import type { SubmissionContext } from "./submitting.ts";
 import { keepsEarlierWork } from "./take-part.ts";
 
-/** It replaces an earlier group's work, and the attempts from before a withdrawal count again with it. */
+/**
+ * Describes the attempt that the student would submit now. It replaces their work with an earlier group, and makes the attempts
+ * from before a withdrawal count again.
+ */
 export function nextAttempt(
   db: Kysely<AssignmentsTables>,
   { assignment, owner, dates }: SubmissionContext,

@@ -35,7 +35,10 @@ export async function setAllowsRevision(tx: Database, assignmentId: string, allo
     .execute();
 }
 
-/** Whether that stops this student or group. An instructor's extension allows whatever they had seen before it. */
+/**
+ * Whether this student or group can no longer submit because they have seen others' work. An instructor's extension excuses
+ * whatever they had seen before it.
+ */
 export async function hasSeenOthersWork(
   db: Db,
   assignment: AssignmentsTable,

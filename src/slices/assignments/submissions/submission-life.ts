@@ -4,11 +4,7 @@ import { draftFiles } from "../drafts/drafts.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { attemptRows, furtherFiles } from "./attempts.ts";
 
-/**
- * Deletes a limited number of rows. Returns whether there are more. Must run before submissions and assignments are
- * deleted.
- */
-/** Deletes some of the attempts and draft files of a course. Returns whether there were any. */
+/** Deletes some of the attempts and draft files of a course. Returns whether there were any. Must run before its submissions are deleted. */
 export async function purgeSubmittedFiles(step: Step<AssignmentsTables>, courseId: string): Promise<boolean> {
   return (await purgeAttempts(step, courseId)) || purgeDraftFiles(step, courseId);
 }

@@ -53,7 +53,7 @@ export async function submissionListLines(
 ) {
   const db = tablesOf<AssignmentsTables>(school.database);
   const deadlineOf = await loadDeadlines(db, [assignment]);
-  // A cell has a name, so it would tell whose pseudonym it is.
+  // A gradebook cell belongs to a named student, so using it would tell whose pseudonym it is.
   const cells = hidesNames ? [] : await cellsOfActivity(school, assignment);
   const isOneOf = (some: readonly GradebookCell[]) =>
     isAmong("studentId", new Set(some.map((cell) => cell.student_id)));

@@ -230,7 +230,9 @@ export const SubmittedWork = z
     byStaff: StaffSubmission.nullable(),
     attempts: z
       .array(
-        z.object({ attempt: z.int(), receivedAt: z.int(), late: z.boolean() }).meta({ id: "OtherAttempt" }),
+        z
+          .object({ attempt: z.int(), receivedAt: z.int(), late: z.boolean(), fileCount: z.int() })
+          .meta({ id: "OtherAttempt" }),
       )
       .meta({
         description: "The attempts that weren't withdrawn, oldest first. Empty while names are hidden.",

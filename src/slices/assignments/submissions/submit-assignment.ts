@@ -21,7 +21,6 @@ export const submitAssignment = operation({
   name: "assignments.submitAssignment",
   summary: "Submits a file for an assignment, and returns a receipt with the file's hash.",
   kind: "command",
-  priority: "high",
   hasDeadline: true,
   queue: "submissions",
   accepts: "blob",

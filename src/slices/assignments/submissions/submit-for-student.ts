@@ -90,7 +90,7 @@ function requireTaken(assignment: AssignmentsTable): void {
   if (!assignment.published) throw new Refusal("not_open", "Publish this assignment first.");
   if (assignment.files_max === 0)
     throw new Refusal("no_files", "This assignment accepts only text, no files.");
-  // They would recognize the work, and learn the student's pseudonym.
+  // Staff who submit anonymous work would recognize it later, and learn the student's pseudonym.
   if (assignment.hides_names)
     throw new Refusal(
       "names_hidden",

@@ -164,7 +164,8 @@ export async function countFor(
       .execute();
   }
   if (leftId === undefined) return;
-  // Its release would announce a grade that doesn't count. Its scores stay, in case the work counts again.
+  // Deletes the unreleased grade of the work that they leave, because releasing it would announce a grade that doesn't count. Its
+  // scores stay, in case the work counts again.
   await tx
     .deleteFrom("grades")
     .where("submission_id", "=", leftId)

@@ -62,14 +62,14 @@ export async function workOf(
   const attempts = [...attemptBy.values()];
   const everyAttempt = await db
     .selectFrom("submission_attempts")
-    .select(["submission_id", "attempt", "received_at"])
+    .select(["submission_id", "attempt", "received_at", "file_name", "media_type", "bytes", "sha256"])
     .where("submission_id", "in", ids)
     .where("withdrawn_at", "is", null)
     .orderBy("attempt")
     .execute();
   const attemptsOf = Map.groupBy(everyAttempt, (each) => each.submission_id);
   const grades = await db.selectFrom("grades").selectAll().where("submission_id", "in", ids).execute();
-  const files = await filesOfAttempts(db, attempts);
+  const files = await filesOfAttempts(db, [...attempts, ...everyAttempt]);
   const deadlineOf = await loadDeadlines(db, [assignment], rows.map(ownerKey));
   const members = await membersOf(db, rows, attemptBy);
   const counted = await workThatCounts(db, {
@@ -127,6 +127,7 @@ export async function workOf(
         attempt: each.attempt,
         receivedAt: each.received_at,
         late: isLate(dueAt, each.received_at),
+        fileCount: files.get(attemptKey(each))?.length ?? 0,
       })),
       version: names.versionOf(row),
     };

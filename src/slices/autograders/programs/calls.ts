@@ -19,7 +19,7 @@ interface Caller {
 
 const quoted = JSON.stringify;
 
-/** The value is on the last line. */
+/** Splits a test's call into its setup statements and its last line, which is the expression to evaluate. */
 function partsOf(call: string) {
   const lines = call.trim().split("\n");
   return { statements: lines.slice(0, -1).join("\n"), value: (lines.at(-1) ?? "").trim().replace(/;$/, "") };

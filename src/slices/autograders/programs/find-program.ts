@@ -10,7 +10,7 @@ import { isInHiddenFolder } from "#shared/left-out-files.ts";
 import { decodeText } from "#shared/text/text-kinds.ts";
 import type { ProgramTests } from "../stored-values.ts";
 
-/** They are read in the server's own process, and are the arguments of a compiler. */
+/** Source files are limited because they are read in the server's own process, and become the arguments of a compiler. */
 const [sourcesMax, sourceLengthMax, compiledBytesMax] = [500, 200_000, 2_000_000];
 const choicesMax = 30;
 /** Python and Java reserve these names for files about a package. */
@@ -32,7 +32,7 @@ export function hasEntry(language: ProgrammingLanguage, file: NamedFile): boolea
 }
 
 export const depthOf = ({ path }: NamedFile) => path.split("/").length;
-/** A browser adds "(1)" to a second download. */
+/** A file's name for comparing, without its extension and the "(1)" that a browser adds to a second download. */
 const stemOf = (path: string) =>
   basename(path, extname(path))
     .replace(/ ?\(\d+\)$/, "")
@@ -89,7 +89,7 @@ export function findProgram(
   const candidates = (starts.length > 0 ? starts : sources).toSorted(
     (one, other) => depthOf(one) - depthOf(other),
   );
-  // Functions are as often in a module as in `main`.
+  // Tests of a function don't prefer a file named `main`, because functions are just as often in another module.
   const wanted = mainFile || (isForFunction ? null : "main");
   const named = candidates.filter(({ path }) => wanted !== null && stemOf(path) === stemOf(wanted));
   // A `main` in a subfolder can be a backup, unless the instructor has asked for that name.

@@ -8,7 +8,7 @@ const marks = new RegExp(
   "gu",
 );
 
-/** Each is undefined if the file has none. */
+/** The names that a Java file declares, such as its public class and its class with `main`. Each is undefined if the file has none. */
 export function javaNamesOf(file: NamedFile) {
   const code = codeOf(file);
   const around: string[] = [];

@@ -10,7 +10,7 @@ import { depthOf, type FoundProgram, hasEntry, isHeader, isSource } from "./find
 import { javaNamesOf } from "./java-names.ts";
 import { promptMarker, pythonDriver } from "./python-driver.ts";
 
-/** It's parsed in the server's own process. */
+/** The size limit for a notebook, because it's parsed in the server's own process. */
 const notebookBytesMax = 20_000_000;
 
 /** A damaged notebook gets no score instead of a zero. Throws `UnusableFiles`. */
@@ -60,7 +60,7 @@ function sourcesToTry(
   );
   const parts = withoutCopies.filter((file) => !hasEntry(language, file));
   const headers = new Set(files.filter(isHeader).map(({ path }) => parse(path).name));
-  // Of any two of these, one is within the other, so those of the same length are the same.
+  // For any two of these lists, one is a subset of the other. So lists of the same length are duplicates.
   const lists = [withoutCopies, parts, parts.filter(({ path }) => headers.has(parse(path).name)), [], others];
   return [...new Map(lists.map((list) => [list.length, list])).values()];
 }
@@ -84,7 +84,7 @@ function searchPathOf(
 
 interface Program extends Pick<FoundProgram, "files" | "packageFiles"> {
   readonly main: NamedFile;
-  /** The instructor's. They replace the student's files of the same name. */
+  /** The instructor's data files. They replace the student's files of the same name. */
   readonly dataFiles: readonly NamedFile[];
 }
 

@@ -18,7 +18,7 @@ const timeOf = (at: number | null) =>
 
 const datesFor = ({ availableFrom, dueAt, untilAt }: ReturnType<typeof datesOf>) => ({
   release_date: timeOf(availableFrom ?? 0),
-  // Gradescope always has one.
+  // Gradescope always has a due date, so we use a distant one if there is none.
   due_date: timeOf(dueAt ?? untilAt ?? Date.UTC(2100, 0)),
   late_due_date: timeOf(untilAt),
 });

@@ -139,7 +139,8 @@ export async function testProgram(
     );
     return { tests, points: tests.reduce((sum, test) => sum + (test.points ?? 0), 0) };
   }
-  // The expected outputs can have the prompts. One reading counts for all tests, or a prompt would be a second guess in each.
+  // The expected outputs may include the prompts of `input`, so we score with and without them. The better way counts for all
+  // tests together, or a prompt would give the student a second guess in each test.
   const without = scored(false);
   const withPrompts = executions.some(({ stdout }) => stdout.includes(promptMark)) ? scored(true) : without;
   return {

@@ -36,7 +36,8 @@ export async function loadOrder(db: Db, run: RunRow, now: number) {
     dataFiles: (await dataFilesOf(db, run.assignment_id)).map(fileOf),
     archive: await fileNamed(db, run.assignment_id, "autograder"),
     metadata: autograder.program === null ? await metadataOf(db, run, attempt.authorIds, now) : "",
-    // Otherwise it would take a place from other assignments for as long as the build takes.
+    // A run waits until the trial has built the autograder. Otherwise it would take a place from other assignments for as long as
+    // the build takes.
     waitsForBuild:
       autograder.program === null && !isTrial(run) && trial !== undefined && trial.state !== "done",
     onlyBuilds: isTrial(run) && solution === undefined,

@@ -43,7 +43,7 @@ export const answerInRoom = job<Question, Record<string, never>, Answer>({
       if (run.chunksSaved > 0) await run.save(failure);
       return {};
     }
-    // Chunks, because the result of a job is kept and admins can read it.
+    // The answer is saved as chunks, not returned, because the result of a job is kept and admins can read it.
     for await (const { text, citations } of answerForGroup(run, asked))
       await run.save({ text: text.slice(0, 2 * textLengthMax).toWellFormed(), citations: [...citations] });
     return {};

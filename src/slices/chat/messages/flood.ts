@@ -9,7 +9,7 @@ type Context = Pick<
 >;
 
 export const personLimit = { attemptsMax: 15, windowMs: 10_000 };
-/** Far more than anyone can read. It protects the nodes, which write each one to everyone. */
+/** The limit for a whole room, far more than anyone can read. It protects the nodes, which send each message to everyone in the room. */
 const roomLimit = { attemptsMax: 100, windowMs: 2_000 };
 const tutorLimit = { attemptsMax: 3, windowMs: 60_000 };
 

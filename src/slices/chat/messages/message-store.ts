@@ -9,7 +9,7 @@ import type { AnyStep } from "../rooms/rooms.ts";
 import type { ChatCitation } from "../schema.ts";
 import { type ChatMessagesTable, type ChatRoomsTable, type ChatTables, chatTables } from "../tables.ts";
 
-/** In all rooms, not only in direct conversations, so that there is one way to read them. */
+/** Messages are encrypted in all rooms, not only in direct conversations, so that there is one way to read them. */
 const messageTexts = encryptedTexts(chatTables, "chat_messages");
 
 export interface StoredMessage extends Omit<ChatMessagesTable, "body"> {

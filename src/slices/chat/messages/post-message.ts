@@ -78,7 +78,7 @@ export const postMessage = operation({
   },
 });
 
-/** Empty for the tutor. */
+/** The author of the message that is being replied to, as a list. Empty if the tutor wrote it. */
 async function authorOfParent(database: Database, room: ChatRoomsTable, seq: number): Promise<string[]> {
   const [parent] = await messagesIn(database, room, (messages) => messages.where("seq", "=", seq));
   if (parent === undefined)
@@ -86,7 +86,7 @@ async function authorOfParent(database: Database, room: ChatRoomsTable, seq: num
   return parent.author_id === null ? [] : [parent.author_id];
 }
 
-/** Ids that belong to no one get the same answer, so it doesn't reveal who has an account. */
+/** The ids of the people who aren't in the room. Unknown ids count as outsiders too, so the answer doesn't reveal who has an account. */
 async function outsidersAmong(
   database: Database,
   room: ChatRoomsTable,

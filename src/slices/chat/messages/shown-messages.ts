@@ -32,7 +32,7 @@ export async function shownMessages(
   const nameOf = await namesOf(database, authorIds);
   const roles = await rolesIn(database, room.course_id, authorIds);
   const files = await chatFiles.list(tablesOf<ChatTables>(database), { message_id: ids });
-  // The first version has no reactions, and that is what a new message costs each node.
+  // A message at version 1 has no reactions. Skipping it saves each node a query for every new message.
   const changedIds = readable.filter(({ version }) => version > 1).map(({ id }) => id);
   const reactions = await countReactions(database, room, changedIds, readerId);
 
@@ -81,16 +81,8 @@ async function countReactions(
       "message_id",
       "reaction",
       fn.countAll().as("count"),
-      fn
-        .max(
-          eb
-            .case()
-            .when("person_id", "=", readerId ?? "")
-            .then(1)
-            .else(0)
-            .end(),
-        )
-        .as("mine"),
+      // In SQL, nothing equals null, so without a reader none is theirs.
+      fn.max(eb.case().when("person_id", "=", readerId).then(1).else(0).end()).as("mine"),
     ])
     .where("course_id", "=", room.course_id)
     .where("message_id", "in", messageIds)

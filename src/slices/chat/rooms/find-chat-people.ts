@@ -22,7 +22,7 @@ import { personIdOf } from "./rooms.ts";
 import { directMessagesRule, rolesInReach } from "./writing.ts";
 
 const shownMax = 8;
-/** Enough to get past observers and people who have left. */
+/** How many matches we load. It's enough to leave some after observers and people who have left are filtered out. */
 const candidatesMax = 100;
 
 /**

@@ -40,7 +40,10 @@ export const getRoom = operation({
   },
 });
 
-/** Includes what the kernel would refuse, so that the page can say it before people type. */
+/**
+ * Why the actor can't write in the room, or null. It includes what the kernel would refuse, so that the page can say it before
+ * people type.
+ */
 async function obstacleTo(database: Database, actor: Actor, room: ChatRoomsTable): Promise<string | null> {
   if (isView(actor)) return readOnly.message;
   if ((await archivedSince(database, [room.course_id])).size > 0)

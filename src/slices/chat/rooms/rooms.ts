@@ -117,7 +117,7 @@ export async function shownRooms(
   }));
 }
 
-/** Lyceum itself has no rows here. */
+/** The actor's person id. For Lyceum itself it's empty, which matches no rows. */
 export function personIdOf(actor: Actor): string {
   return actor.kind === "person" ? actor.personId : "";
 }

@@ -72,7 +72,7 @@ export async function loadConsent(
 }
 
 async function readFacts(database: Database, purpose: Purpose, among: readonly string[] | null) {
-  // A choice also holds in a view.
+  // Consent also applies while someone views as another person, so these private tables are read even then.
   const db = consentTablesOf(evenInView(database));
   let choices = db.selectFrom("consent_choices").selectAll().where("purpose", "=", purpose.name);
   let minors = db.selectFrom("minors").select("person_id");

@@ -1,4 +1,4 @@
-/** Logs the disclosures of the slices that this one is built on, which can't call it. */
+/** Logs disclosures for the slices that this one depends on. They can't call this slice, so it follows their events. */
 import { erasedPersonId } from "#kernel/declare/person-life.ts";
 import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
 import { personById, personExported } from "#slices/identity/api.ts";

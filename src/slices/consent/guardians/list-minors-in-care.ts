@@ -5,7 +5,7 @@ import { PersonName } from "#slices/courses/api.ts";
 import { inOrderOfName, peopleByIds } from "#slices/identity/api.ts";
 import { operation } from "../tables.ts";
 
-/** It's short, because a guardian is also an observer, and those have a limit. */
+/** The list is short, because a guardian is also an observer, and an observer can only follow a limited number of students. */
 export const listMinorsInCare = operation({
   name: "consent.listMinorsInCare",
   summary: "Lists the minors for whom you decide as a guardian.",

@@ -7,7 +7,7 @@ import { retentionRuleFor } from "./rule.ts";
 
 const rule = retentionRuleFor<ConsentTables>();
 
-/** They take their submissions and grades with them, after the usual time in the trash. */
+/** Expired courses go to the trash. After the usual time there, they are deleted with their submissions and grades. */
 export const archivedCourseRetention = rule({
   kind: "archived_courses",
   daysMin: 180,

@@ -64,7 +64,8 @@ export async function listItems(
       item.rows.push({ part: name, row });
     }
   }
-  // Work arrives assigned to no one, but an announcement to a student or a discussion with one is about them.
+  // Work for named students can be exported, because it arrives assigned to no one. An announcement or a discussion for them is
+  // about them, so it's left out.
   for (const id of forNamedStudents) {
     const kind = items.get(id)?.kind ?? "";
     if (kind === "discussion" || "hasNoDrafts" in (parts.get(kind)?.portable ?? {})) items.delete(id);

@@ -14,7 +14,7 @@ import { imageBytesMax, sizeOfImage } from "#slices/question-bank/formats/api.ts
 
 export interface ArchiveEntry {
   readonly path: string;
-  /** As the archive claims. Its reader fails if there are more. */
+  /** The file's size, as the archive claims. Reading fails if the file turns out to be larger. */
   readonly bytes: number;
   readonly open: () => Promise<AsyncIterable<Buffer>>;
 }

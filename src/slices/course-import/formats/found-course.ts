@@ -178,7 +178,8 @@ export class FoundCourse {
       ["page", "link", "tool_link", "scorm_package"].includes(kind);
     this.#addModule("Other materials", [...this.#items.values()].filter(needsPlace));
     this.#addModule("Files", this.#wantedFiles());
-    // A sheet would be open until the exam that withholds it exists, and a graded discussion needs its assignment.
+    // Some kinds come last. A problem sheet would be open to students until the exam that withholds it exists, and a graded
+    // discussion needs its assignment.
     const rank = ({ kind }: FoundItem) =>
       addedLast.includes(kind) ? -2 - addedLast.indexOf(kind) : addedFirst.toReversed().indexOf(kind);
     return [...this.#items.values()].sort(

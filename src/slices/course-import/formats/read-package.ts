@@ -42,7 +42,7 @@ export async function* readPackage(descriptor: number): AsyncGenerator<Chunk> {
 }
 
 function readCourse(course: FoundCourse, all: ReadonlyMap<string, PackedFile>): CourseFormat {
-  // People unpack a package, and zip its folder.
+  // People often unpack a package and zip its folder again, so the manifest may be in a subfolder. We use the topmost one.
   const [index = ""] = [...all.keys()]
     .filter((path) => /(^|\/)(imsmanifest|moodle_backup|moodle)\.xml$/.test(path))
     .sort((one, other) => one.split("/").length - other.split("/").length);
@@ -63,7 +63,7 @@ function readCourse(course: FoundCourse, all: ReadonlyMap<string, PackedFile>): 
     );
   const manifest = files.get("imsmanifest.xml");
   const text = documentText(manifest);
-  // They look like cartridges, but keep their quizzes, and what students may see, in files of their own.
+  // Blackboard and Brightspace exports look like Common Cartridge, but keep quizzes and visibility settings in proprietary files.
   if (
     /"(course|resource)\/x-bb-|d2l_2p0:material_type=/.test(text) &&
     !/<schema>[^<]{0,20}Cartridge/.test(text)

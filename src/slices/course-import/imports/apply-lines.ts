@@ -20,7 +20,7 @@ import { refusalOf } from "./refusal-of.ts";
 import { type Arriving, prepareRows } from "./write-rows.ts";
 
 const stepLinesMax = 8;
-/** Images, and the rows of Lyceum's own exports. */
+/** The limit for what one step adds along with its items: images, and the rows of Lyceum's own exports. */
 const stepDetailsMax = 20;
 
 export const courseApplier: Applier<CourseImportTables, CourseImportsTable, Line> = {
@@ -56,7 +56,7 @@ export const courseApplier: Applier<CourseImportTables, CourseImportsTable, Line
       refused: recounted("refused"),
     };
   },
-  // Parts send no events for their rows.
+  // Rows that are written by a course part send no events of their own, so the import announces its content once at the end.
   finish: (step, row) => announceImportedContent(step, row.course_id),
 };
 
@@ -87,7 +87,7 @@ export async function importStep(
 }
 
 const dateSettings = ["availableFrom", "dueAt", "untilAt", "opensAt", "closesAt"];
-/** They make no sense without a due date. */
+/** The settings that are dates, or that make no sense without a due date. */
 const settingsWithDates = [...dateSettings, "latePolicy", "withdrawal"];
 
 function asChosen(item: PortableItem, row: Arriving["choices"]): PortableItem {
@@ -126,7 +126,7 @@ async function addLine(
     .execute();
   if (plan.column !== undefined) await addImportedColumn(step, item.id, plan.column);
   const isActivity = kindsOf(slices).has(line.kind);
-  // Otherwise last term's dates would make it count as over, and open its solutions.
+  // Record the activity as a copy. Otherwise last term's dates would make it count as over, which would reveal its solutions.
   if (isActivity) await setActivity(tx, item.id, { copied_at: step.now });
   const notPlaced = isActivity && plan.isPlaced ? await refusalOf(() => placeInModule(step, item)) : null;
   if (notPlaced !== null) notes.push(`It isn't in its module. ${notPlaced}`);

@@ -5,7 +5,7 @@ import { CourseImport, importIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { courseImporter } from "./importer.ts";
 
-/** For one that was applied, use `undoCourseImport`. */
+/** To reverse an import that was already applied, use `undoCourseImport`. */
 export const cancelCourseImport = operation({
   name: "course-import.cancelCourseImport",
   summary: "Cancels an import of a package that hasn't been applied.",

@@ -7,7 +7,7 @@ import { itemRowsLengthMax, itemRowsMax } from "../schema.ts";
 import type { ReceivedItem, ReceivedPackage } from "./receive-package.ts";
 
 export interface CheckedRows {
-  /** Those that can be written, in the order of their parts. */
+  /** The rows that can be written, in the order of their parts. */
   readonly rows: readonly CarriedRow[];
   /** The ids that its details have in the package. */
   readonly detailIds: ReadonlySet<string>;
@@ -78,7 +78,10 @@ export function checkRows(
   return { rows, detailIds, problems: [...problems] };
 }
 
-/** Knowing the hash of someone else's file must give no access to it. Its size and type are what the server has found. */
+/**
+ * Validates a row. Its files must be in the package, so that knowing the hash of someone else's file gives no access to it. The
+ * server's own values replace each file's size and type.
+ */
 function parsed({ portable }: TravelingPart, given: JsonObject, files: ReceivedPackage["files"]): JsonObject {
   for (const file of filesIn(given)) {
     const stored = files.get(String(file.sha256));

@@ -7,7 +7,7 @@ import type { ArrivalStep } from "#kernel/imports/portable-part.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { carriedOf, type TravelingPart, travelingParts } from "../carried-rows.ts";
 
-/** All kinds by name. Those of parts have nothing to `add`, because their rows are all that there is. */
+/** All kinds by name. Kinds that come from course parts have nothing to `add`, because such an item consists only of its rows. */
 export function contentKinds(slices: readonly Slice[]): ReadonlyMap<string, PortableKind> {
   const ofParts = [...travelingParts(slices).values()].flatMap(
     ({ portable, read, idOf }): PortableKind | [] =>
@@ -28,7 +28,10 @@ export function contentKinds(slices: readonly Slice[]): ReadonlyMap<string, Port
   return new Map([...portableContent.of(slices), ...ofParts].map((kind) => [kind.kind, kind]));
 }
 
-/** The step for a part. `knownIds` are those of its rows' ids that name something in the course. It adds to `notes`. */
+/**
+ * Builds the step that a course part gets during an import. `knownIds` are the ids in its rows that refer to something in the
+ * course. The part can add to `notes`.
+ */
 export function arrivalStep<Tables>(
   step: ImportStep<Tables>,
   {

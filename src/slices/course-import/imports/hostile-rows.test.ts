@@ -95,11 +95,25 @@ function attack(items: OwnItem[]): void {
     ],
   ]);
   const program = { language: "python", tests: [{ name: "Adds", expected: "2" }] };
-  const tests = { program, edition: 1, seconds: 5, mebibytes: 1_000_000 };
+  const tests = { program, edition: 1, seconds: 5, mebibytes: 1_000_000, runs_per_day: null };
   add(assignment, "Wants all memory", (id) => [
     ["autograder", { row: { ...tests, assignment_id: id }, files: [] }],
   ]);
+  const expectsId = { ...program, tests: [{ name: "Prints an id", expected: idNumber(97) }] };
+  add(assignment, "Expects an id", (id) => [
+    ["autograder", { row: { ...tests, program: expectsId, mebibytes: 256, assignment_id: id }, files: [] }],
+  ]);
   add(assignment, "Names a table", (id) => [["enrollments", { id, role: "instructor" }]]);
+  const exam = real("paper_exam");
+  const examRow = exam.rows[0]?.row.row as JsonObject;
+  const box = { left: 0, top: 0, right: 50, bottom: 50 };
+  const question = { id: idNumber(98), position: 0, label: "1", text: "", boxes: [], correct: [] };
+  const misplaced = { ...question, hundredths_max: 200, areas: [{ ...box, page: 7 }], criteria: null };
+  const claims = { title: "Has no pages", published: true, points_max_hundredths: 9_900, name_box: box };
+  add(exam, claims.title, (id) => [
+    ["paper_exam", { row: { ...examRow, ...claims, id } }],
+    ["paper_questions", { ...misplaced, exam_id: id }],
+  ]);
   const skill = {
     origin: "",
     module_id: "",
@@ -130,6 +144,7 @@ before(async () => {
     published: true,
   });
   await call("surveys.createSurvey", { ...inVictim, title: "Feedback", isAnonymous: true });
+  await call("paper-exams.createPaperExam", { ...inVictim, title: "Midterm" });
   secretHash = (await storeBytes(school.kernel.services, "system:test", Buffer.from("Secret"))).sha256;
   const file = await exportedFile(school, victim.people.instructor.token, inVictim.courseId, attack);
   courseId =
@@ -188,8 +203,24 @@ test("an item that loses a detail arrives as a draft, without it", () => {
     assert.equal(lineOf(title).outcome, "degraded", title);
     assert.equal(importedWork(title)?.published, false, title);
   }
-  for (const table of ["tutor_work_modes", "assignees", "autograders"])
-    assert.deepEqual(imported(table), [], table);
+  for (const table of ["tutor_work_modes", "assignees"]) assert.deepEqual(imported(table), [], table);
+  assert.deepEqual(
+    imported("autograders").map((row) => row.assignment_id),
+    [importedWork("Expects an id")?.id],
+  );
+});
+
+test("a test that expects a UUID still expects the same one", () => {
+  assert.match(JSON.stringify(imported("autograders")), new RegExp(idNumber(97)));
+});
+
+test("a paper exam has the points of its questions and no regions outside its pages, and its line says so", () => {
+  assert.equal(importedWork("Has no pages")?.points_max_hundredths, 200);
+  assert.deepEqual(
+    imported("paper_questions").map(({ areas }) => areas),
+    [[]],
+  );
+  assert.match(lineOf("Has no pages").notes.join(), /It's a draft.*for the name.*Question 1/);
 });
 
 test("skills can't be merged in a circle, which would never end", () => {

@@ -1,7 +1,7 @@
 /** Replaces every id in the rows of a package, so that none can name a person or a row of another course. */
 import { hash } from "node:crypto";
 import type { JsonValue } from "#base/json.ts";
-import { anyCourseId, type CarriedRow } from "../carried-rows.ts";
+import { anyCourseId, type CarriedRow, type TravelingPart } from "../carried-rows.ts";
 import { keyOfId } from "../formats/found-item.ts";
 import type { PlannedRows } from "../stored-values.ts";
 import type { CheckedRows } from "./check-rows.ts";
@@ -21,6 +21,7 @@ export function withNewIds(
   targets: Targets,
   checked: ReadonlyMap<string, CheckedRows>,
   madeHere: ReadonlySet<string>,
+  parts: ReadonlyMap<string, TravelingPart>,
 ) {
   const ownerKeys = new Map(
     [...checked].flatMap(([key, { detailIds }]) => [...detailIds].map((id) => [id, key] as const)),
@@ -48,10 +49,15 @@ export function withNewIds(
       return newId;
     }
 
-    const renamed = withTexts([...rows], (text) => {
+    function rename(text: string): string {
       const isInText = textOrAddress.test(text);
       return text.replaceAll(uuid, (id) => newIdOf(id, isInText)).toWellFormed();
-    });
+    }
+
+    const renamed = rows.map(({ part, row }) => ({
+      part,
+      row: withTexts(row, rename, parts.get(part)?.portable.literalFields ?? []),
+    }));
     return { rows: renamed as CarriedRow[], itemIds, hasLost };
   };
 }
@@ -65,11 +71,20 @@ function derivedId(id: string, salt: string): string {
   return `${id.slice(0, 20)}${digest.slice(0, 3)}-${digest.slice(3, 15)}`;
 }
 
-function withTexts(value: JsonValue | undefined, change: (text: string) => string): JsonValue {
+const wellFormed = (text: string) => text.toWellFormed();
+
+function withTexts(
+  value: JsonValue | undefined,
+  change: (text: string) => string,
+  literalFields: readonly string[],
+): JsonValue {
   if (typeof value === "string") return change(value);
   if (typeof value !== "object" || value === null) return value ?? null;
-  if (Array.isArray(value)) return value.map((each) => withTexts(each, change));
+  if (Array.isArray(value)) return value.map((each) => withTexts(each, change, literalFields));
   return Object.fromEntries(
-    Object.entries(value).map(([name, each]) => [change(name), withTexts(each, change)]),
+    Object.entries(value).map(([name, each]) => [
+      change(name),
+      withTexts(each, literalFields.includes(name) ? wellFormed : change, literalFields),
+    ]),
   );
 }

@@ -1,5 +1,6 @@
 /** Decides for the preview what becomes of the rows of a package's items. */
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { lookUp } from "#base/look-up.ts";
 import { kindsOf } from "#slices/activities/api.ts";
 import { travelingParts } from "../carried-rows.ts";
 import type { PlannedRows } from "../stored-values.ts";
@@ -48,7 +49,7 @@ export function rowPlanner(
   checked: ReadonlyMap<string, CheckedRows>,
 ) {
   const madeHere = new Set(items.flatMap(({ key, earlier }) => (earlier?.fingerprint === null ? key : [])));
-  const renamed = withNewIds(row.course_id, targets, checked, madeHere);
+  const renamed = withNewIds(row.course_id, targets, checked, madeHere, travelingParts(services.slices));
   // What the course already has stays as it is, so it isn't linked to new items, even if the package says so.
   const unlinkedTitles = new Map(
     items.flatMap(({ key, earlier, title }) => {
@@ -61,11 +62,11 @@ export function rowPlanner(
     const own = checked.get(key);
     if (own === undefined || own.rows.length + own.problems.length === 0) return null;
     const { hasLost, ...planned } = renamed(key, own);
-    // What is missing may have kept students out.
+    // The missing rows may have restricted students' access, so the item is flagged as incomplete.
     const isIncomplete = hasLost || own.problems.length > 0;
     if (isIncomplete) notes.push(incompleteNote, ...own.problems);
     // For example, a problem sheet that isn't linked to its homework would show the solutions.
-    const unlinked = kindsOfWork.has(kind) ? unlinkedTitles.get(targets.get(key)?.id ?? "") : undefined;
+    const unlinked = kindsOfWork.has(kind) ? lookUp(unlinkedTitles, targets.get(key)?.id) : undefined;
     if (unlinked !== undefined)
       notes.push(
         `It's a draft, because “${unlinked}” is already in the course and isn't linked to it as in the original. Before you publish it, check that no solutions are open.`,

@@ -119,14 +119,20 @@ export async function previewCourse(context: Context): Promise<readonly string[]
 
 const isNew = (item: ReceivedItem) => !item.isRefused && item.earlier === undefined;
 
-/** Files have no dates, so the paper of an exam would be open before the exam is. A date that has passed is last term's. */
+/**
+ * Makes a file a draft if what links to it opens on a date. Files have no dates, so an exam's paper would otherwise be open
+ * before the exam. Past dates count too, because they are last term's.
+ */
 function holdBack(item: ReceivedItem): void {
   if (!item.isPublished || !item.opensAt) return;
   item.isPublished = false;
   item.notes.push("It's a draft, because what links to it opens on a date. Publish it when that opens.");
 }
 
-/** Canvas and Moodle show the key after each attempt by default, so we can't tell that anyone chose that. */
+/**
+ * Delays a graded quiz's answer key until the quiz closes. Canvas and Moodle show it after each attempt by default, so that
+ * setting may not have been anyone's choice.
+ */
 function holdBackKey({ settings, position, notes }: ReceivedItem): void {
   const isOurExport = position !== undefined;
   if (isOurExport || settings.isGraded === false || settings.reviewSolutions !== "after_submit") return;

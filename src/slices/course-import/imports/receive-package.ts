@@ -15,7 +15,7 @@ export type Context = PreviewContext<CourseImportTables, CourseImportsTable, Cou
 
 export interface ReceivedItem extends FoundItem {
   readonly fingerprint: string;
-  /** What the course already has of it. */
+  /** The version of this item that the course already has, if any. */
   earlier: Earlier | undefined;
 }
 

@@ -19,7 +19,7 @@ import { removeDetails } from "./write-rows.ts";
 
 type Undoing = ImportStep<CourseImportTables>;
 
-/** A page can release many images. */
+/** Lines to undo in one step. It's low, because removing one page can release many images. */
 const stepLinesMax = 2;
 
 export const undoJob = job({
@@ -35,7 +35,7 @@ export const undoJob = job({
   fail: ({ tx, input }) => stop(tx, input.importId),
 });
 
-/** What is left can be undone again. */
+/** Marks the undo as no longer running, so that someone can start it again for the remaining items. */
 async function stop(tx: Step<CourseImportTables>["tx"], importId: string): Promise<void> {
   await tx
     .updateTable("course_imports")
@@ -88,7 +88,10 @@ const linesOf = (tx: Undoing["tx"], importId: string, status: Line["status"]) =>
     .where("import_id", "=", importId)
     .where("status", "=", status);
 
-/** The last line that is left. If another one needs its item, that goes first, because it may turn out to stay. */
+/**
+ * The next line to undo: the last one that is left. If another line's item depends on its item, that line goes first, because it
+ * may have to be kept.
+ */
 async function nextLine(step: Undoing, importId: string): Promise<Line | undefined> {
   const left = linesOf(step.tx, importId, "added").orderBy("position", "desc").limit(1);
   const passed = new Set<string>();

@@ -56,7 +56,7 @@ export async function prepareRows(step: Step, { line, choices, skippedIds }: Arr
       const reason = await refusalOf(() => writePart(arrival, partOf(name), rowsOf(rows, name)));
       if (reason === null) continue;
       notes.push(`A part of it is left out. ${reason}`);
-      // What is missing may have kept students out.
+      // The row that was left out may have restricted students' access, so the activity becomes a draft.
       const kind = kindsOf(step.slices).get(line.kind);
       if (kind && canBeDraft(kind)) await setActivity(step.tx, line.item_id, { published: false });
     }

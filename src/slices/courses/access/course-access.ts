@@ -63,7 +63,7 @@ export function takesPart(access: CourseAccess): boolean {
   return teaches(access) || studies(access);
 }
 
-/** Whole sentences, so that they can be translated. */
+/** The refusal messages of `decideResults`. They are whole sentences, so that they can be translated. */
 const resultRefusals = {
   grades: {
     notOwn: "You can only see your own grades.",

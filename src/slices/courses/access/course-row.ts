@@ -103,7 +103,10 @@ export function courseRow<Tables>() {
 }
 
 interface CourseRowOptions<Table, Row, IdField> extends RowOptions<Table, IdField> {
-  /** For a row that is part of an activity, such as a submission: it's hidden with that, and stays open with it. */
+  /**
+   * The id of the activity that a row, such as a submission, is part of. The row is hidden when the activity is, and stays open
+   * when the activity does.
+   */
   readonly partOf?: (row: Row) => string | null;
 }
 

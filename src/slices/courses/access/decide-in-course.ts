@@ -99,7 +99,10 @@ export async function decideInCourse<Input>(
   return withReasons(decision, { facts: await factsOf(question, courseId, course) });
 }
 
-/** Those courses of a permission in which the actor's access `fits`. Most policies have already looked it up. */
+/**
+ * The ids of a permission's courses in which the actor's access passes `fits`. Reuses the access that the policy has already
+ * looked up.
+ */
 export async function permittedCourses(
   { courseIds, found }: Permission,
   { database, actor }: Question<unknown>,

@@ -21,7 +21,10 @@ import {
 } from "./announcement-schema.ts";
 import { announcementOf, emitPosted } from "./announcements.ts";
 
-/** Copies and their files together. Each takes three rows, and the command also needs room for the assignees. */
+/**
+ * The limit for an announcement's copies and their files together. Each takes three rows, and the command also needs room for the
+ * assignees.
+ */
 const copiedMax = 96;
 
 /** Assignees with their own `opensAt` get a copy at that time. Returns the first of the announcements. */

@@ -19,7 +19,7 @@ export const datesOfAssignee = (row: AssigneesTable): Dates => ({
   closesAt: row.closes_at,
 });
 
-/** Loads it for these courses. With `studentIds`, it can only answer for those students and for groups. */
+/** Loads who the activities of these courses are for. With `studentIds`, the result can only answer for those students and for groups. */
 export async function loadAssigned(
   database: Database,
   courseIds: readonly string[],
@@ -44,7 +44,8 @@ export async function loadAssigned(
     const current = isStarted ? [] : (sections.get(studentId) ?? []);
     const earlier = keptOf(id, studentId).flatMap((each) => each.assigneeIds);
     const hasDates = (each: string) => Object.values(dates.get(each) ?? noDates).some((at) => at !== null);
-    // A lecture that is listed without dates would otherwise cancel the dates of all its labs.
+    // Sections with dates win over sections without. Otherwise a lecture section that is listed without dates would cancel the
+    // dates of all its labs.
     const deciding = [...current, ...earlier].some(hasDates) ? current.filter(hasDates) : current;
     const own = [...deciding, ...earlier].filter((each) => dates.has(each));
     return own.length === 0 && dates.has(everyoneElse) ? [everyoneElse] : [...new Set(own)];

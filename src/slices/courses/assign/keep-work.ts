@@ -40,7 +40,8 @@ export async function keepingWork(
       return after.isFor(id, studentId) ? [{ id, assigneeIds: [], since: now }] : [];
     const [old, current] = [before.assigneeIds(id, studentId), after.assigneeIds(id, studentId)];
     if (old.join() === current.join()) return [];
-    // Later dates would extend an exam that is under way, or let a peer reviewer submit again on time.
+    // Work that was started keeps its old dates. Later ones would extend an exam that is under way, or let a peer reviewer submit
+    // again on time.
     if (started.has(gradeKey(id, studentId)) && old.length > 0)
       return [{ id, assigneeIds: old, since: 0, isStarted: true }];
     const keepsAll = after.isFor(id, studentId) && isOverdue(id, studentId);

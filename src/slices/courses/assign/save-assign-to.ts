@@ -2,6 +2,7 @@
 
 import type { Dates } from "#contributions/assigned.ts";
 import { gradeKey } from "#contributions/grades.ts";
+import { workProgress } from "#contributions/work-limits.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
@@ -67,13 +68,31 @@ export async function saveAssignTo(
   const after = await loadAssigned(tx, [courseId]);
   const students = [...(await studentIdsOf(tx, courseId))];
   const leftOut = students.filter((each) => before.isFor(id, each) && !after.isFor(id, each));
+  if (leftOut.length > 0) await requireNotStarted(command, activity, leftOut);
+  return students.some((each) => !before.isFor(id, each) && after.isFor(id, each));
+}
+
+/**
+ * Refuses to take an activity away from a student who has started it. In anonymous work, it refuses once anyone has started:
+ * otherwise staff could find out who wrote the latest submission, by trying to leave out one student after the other.
+ */
+async function requireNotStarted(
+  command: Command,
+  { courseId, id }: Activity,
+  leftOut: readonly string[],
+): Promise<void> {
+  const { tx: database, slices } = command;
+  if (await workProgress.of(slices)[0]?.hidesWhoStarted({ database, slices }, id))
+    throw invalidField(
+      "assignTo",
+      "Students have started this anonymous work, so you can't take it away from anyone until names are shown.",
+    );
   const { started } = await loadProgress(command, courseId, { ids: new Set([id]), studentIds: leftOut });
   if (leftOut.some((studentId) => started.has(gradeKey(id, studentId))))
     throw invalidField(
       "assignTo",
       "This would take it away from students who have started it. Keep their section, or add them by name.",
     );
-  return students.some((each) => !before.isFor(id, each) && after.isFor(id, each));
 }
 
 /**

@@ -7,7 +7,7 @@ export const KeptActivity = z.object({
   id: z.string(),
   /** The assignees whose dates the student still has. */
   assigneeIds: z.array(z.string()).readonly(),
-  /** They had started it, so their new sections give them no more time. */
+  /** The student had already started the activity, so their new sections give them no more time. */
   isStarted: z.literal(true).exactOptional(),
   /** It was overdue when the change took it away, so it's as overdue if they get it back. */
   wasOverdue: z.literal(true).exactOptional(),
@@ -56,7 +56,7 @@ export const assignTables = declareTables({
     person: { theirs: ["assignee_id"], shown: "Work assigned by name", inView: true },
   }),
 
-  /** What one change of sections, or a submission of their group, left a student with. */
+  /** The activities and dates that a student keeps after one change of sections, or after their group has submitted. */
   kept_activities: table({
     columns: {
       id: text,

@@ -95,7 +95,7 @@ async function copyOnce(run: Run, copy: CourseCopiesTable): Promise<number> {
 
 /** Deletes what an earlier attempt left behind. */
 async function clearStaged(run: Run, copy: CourseCopiesTable): Promise<void> {
-  // The number of the attempt can't tell: interrupted ones don't count.
+  // Check the state instead of the job's attempt number, which doesn't count interrupted attempts.
   if (copy.state === "waiting") return;
   for (const slice of run.services.slices.toReversed())
     while (await run.write((step) => purgeCourse(step, slice, copy.course_id))) run.signal.throwIfAborted();

@@ -16,11 +16,10 @@ type Db = Kysely<CoursesTables>;
 /** The time zone of a course. If null or if the course no longer exists, the school's. */
 export async function timeZoneFor(database: Database, courseId: string | null): Promise<string> {
   const db = tablesOf<CoursesTables>(database);
-  const row = await db
-    .selectFrom("courses")
-    .select("time_zone")
-    .where("id", "=", courseId ?? "")
-    .executeTakeFirst();
+  const row =
+    courseId === null
+      ? undefined
+      : await db.selectFrom("courses").select("time_zone").where("id", "=", courseId).executeTakeFirst();
   return row?.time_zone ?? (await schoolSettings(db))?.timeZone ?? "UTC";
 }
 

@@ -49,7 +49,7 @@ export const listCourses = operation({
     if (input.view === "mine" && !isPreview)
       select = select
         .where("enrollments.id", "is not", null)
-        // So that changes to other courses don't repeat the read.
+        // This extra condition narrows what the read depends on, so that changes to other courses don't make it run again.
         .where(
           "courses.id",
           "in",

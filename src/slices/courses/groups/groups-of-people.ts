@@ -164,7 +164,7 @@ export async function groupNamesOf(
   return new Map(rows.map(({ id, name }) => [id, name]));
 }
 
-/** For a group that a request names. One of another course has no members here. */
+/** The members of a group whose id comes from a request. The result is empty if the group belongs to another course. */
 export async function membersInCourse(
   database: Database,
   courseId: string,

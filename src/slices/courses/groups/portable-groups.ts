@@ -14,7 +14,7 @@ import { groupNameField, groupSetNameField, groupSetsMax, groupsMax } from "./gr
 type GroupSetRow = CoursesTables["group_sets"];
 type GroupRow = CoursesTables["course_groups"];
 
-/** Names are only unique among those that aren't removed. */
+/** The key that must be unique. A removed group or set uses its id, because its name may have been reused. */
 const nameOf = ({ id, name, removed_at }: GroupSetRow | GroupRow) =>
   removed_at === null ? foldKey(name) : id;
 

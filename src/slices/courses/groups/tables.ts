@@ -43,8 +43,8 @@ export const groupTables = {
   /** The current members of groups. */
   group_members: table({
     columns: { group_set_id: text, person_id: text, group_id: text, since: integer },
-    // Allows only one group per person and set.
     assistantsMay: "do anything",
+    // This key allows only one group per person and set.
     key: ["group_set_id", "person_id"],
     parent: { table: "course_groups", column: "group_id" },
     indexes: { group_members_by_group: ["group_id", "person_id"], group_members_by_person: ["person_id"] },

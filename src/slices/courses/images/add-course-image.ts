@@ -11,7 +11,7 @@ import { courseImages } from "./course-images.ts";
 
 const mebibytesMax = 10;
 
-/** Instructions, announcements and descriptions of materials show it with `![description](image:course/ID)`. */
+/** Instructions, announcements and descriptions of materials show the image with `![description](image:course/ID)`. */
 export const addCourseImage = operation({
   name: "courses.addCourseImage",
   summary: "Adds an image for use in instructions and announcements.",

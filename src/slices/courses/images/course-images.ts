@@ -13,7 +13,10 @@ export const courseImages = attachments<CoursesTables, CourseImagesTable>({
   holder: (row) => `course_images:${row.id}`,
 });
 
-/** A copy choice whose texts can have images names "images" in its `needs`, and passes the texts through `relinked`. */
+/**
+ * Copies images with a course. A copy choice whose texts can contain images must list "images" in its `needs`, and pass the texts
+ * through `relinked`.
+ */
 export const imageRows = coursePartFor<CoursesTables>()({
   choice: "images",
   withActivity: "if_mentioned",

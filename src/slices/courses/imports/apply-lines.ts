@@ -141,12 +141,15 @@ async function place(
   personId: string,
 ): Promise<string | null> {
   const { tx } = step;
-  const set = await tx
-    .selectFrom("group_sets")
-    .select("id")
-    .where("id", "=", row.group_set_id ?? "")
-    .where("removed_at", "is", null)
-    .executeTakeFirst();
+  const set =
+    row.group_set_id === null
+      ? undefined
+      : await tx
+          .selectFrom("group_sets")
+          .select("id")
+          .where("id", "=", row.group_set_id)
+          .where("removed_at", "is", null)
+          .executeTakeFirst();
   if (set === undefined)
     return "Enrolled, but not added to a group: the group set was removed in the meantime.";
   const groups = await tx

@@ -57,12 +57,15 @@ export async function previewMembers(
 }
 
 async function beginReading(db: Db, row: MemberImportsTable): Promise<Reading> {
-  const groups = await db
-    .selectFrom("course_groups")
-    .select("name_key")
-    .where("group_set_id", "=", row.group_set_id ?? "")
-    .where("removed_at", "is", null)
-    .execute();
+  const groups =
+    row.group_set_id === null
+      ? []
+      : await db
+          .selectFrom("course_groups")
+          .select("name_key")
+          .where("group_set_id", "=", row.group_set_id)
+          .where("removed_at", "is", null)
+          .execute();
   return {
     row,
     lineByEmail: new Map(),

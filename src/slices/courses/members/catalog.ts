@@ -6,7 +6,7 @@ import type { CourseName } from "../schema.ts";
 import type { CoursesTables } from "../tables.ts";
 
 export interface RunningCourse extends CourseName {
-  /** The same in each term. */
+  /** The normalized course code, which is the same in each term. */
   readonly codeKey: string;
   /** The beginning of its description, in Markdown. */
   readonly summary: string;

@@ -169,7 +169,10 @@ export async function lowerRole(
     await changeRole(writing, known, { role, origin }, personId);
 }
 
-/** No one gave a course's creator their role. It came from their role in the school, which the other system can withdraw. */
+/**
+ * Whether a course's creator is no longer an instructor or admin of the school. Their course role came only from that school
+ * role, which the external system can withdraw.
+ */
 async function isDemotedCreator(database: Database, row: EnrollmentsTable): Promise<boolean> {
   if (row.origin !== "creator") return false;
   const person = await personById(database, row.person_id);

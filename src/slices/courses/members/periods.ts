@@ -41,7 +41,7 @@ export async function everEnrolledIds(database: Database, courseId: string): Pro
 }
 
 /**
- * The students whose start 0.3 overwrote when it added them again, with the time when they first joined. Their
+ * The students whose start date version 0.3 overwrote when it enrolled them again, with the time when they first joined. Their
  * enrollment's id still has that.
  */
 export async function overwrittenStarts(database: Database, courseId: string): Promise<Map<string, number>> {

@@ -21,3 +21,12 @@ export const gradesOfOutline = ({
 }: {
   readonly found: { readonly courseId: string };
 }): GradeScope => ({ courseId: found.courseId, onlyMakeUps: true, withTotals: true });
+
+/** The same for editing a module or a heading. A new title or description shows and hides nothing. */
+export function gradesOfPublishing(question: {
+  readonly input: { readonly published?: boolean | undefined };
+  readonly found: { readonly courseId: string; readonly row: { readonly published: boolean } };
+}): GradeScope | null {
+  const { published } = question.found.row;
+  return (question.input.published ?? published) === published ? null : gradesOfOutline(question);
+}

@@ -3,7 +3,7 @@ import { cleanLine } from "#base/folding.ts";
 import { CourseHeading, headingIdField, headingTitleField, publishedField, versionField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { headingOfRow, shownModuleIds } from "./outline.ts";
-import { emitOutlineChange, gradesOfOutline } from "./outline-events.ts";
+import { emitOutlineChange, gradesOfPublishing } from "./outline-events.ts";
 import { changesHeading, headingRows } from "./outline-policy.ts";
 
 /** Renames a heading, publishes it, or hides it with its modules. */
@@ -20,7 +20,7 @@ export const updateHeading = operation({
   output: CourseHeading,
   policy: changesHeading,
   refusals: { stale_version: "conflict" },
-  changesGrades: gradesOfOutline,
+  changesGrades: gradesOfPublishing,
   async handle({ input, found: { row }, actor, tx, now, emit }) {
     await headingRows.requireVersion(tx, row, input.version);
     const isPublished = input.published ?? row.published;

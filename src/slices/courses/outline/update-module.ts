@@ -10,7 +10,7 @@ import {
 } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { moduleOfRow, shownModuleIds } from "./outline.ts";
-import { emitOutlineChange, gradesOfOutline } from "./outline-events.ts";
+import { emitOutlineChange, gradesOfPublishing } from "./outline-events.ts";
 import { requirePresent } from "./outline-order.ts";
 import { changesModule, moduleRows } from "./outline-policy.ts";
 
@@ -29,7 +29,7 @@ export const updateModule = operation({
   output: CourseModule,
   policy: changesModule,
   refusals: { stale_version: "conflict", module_removed: "failed_precondition" },
-  changesGrades: gradesOfOutline,
+  changesGrades: gradesOfPublishing,
   async handle({ input, found: { row }, actor, tx, now, emit }) {
     requirePresent(row);
     await moduleRows.requireVersion(tx, row, input.version);

@@ -10,7 +10,10 @@ import { sectionIdsByPerson } from "./sections-of-people.ts";
 
 const peopleAtOnce = 200;
 
-/** Its links still lead to the course. Its limited assistants stay limited, even if they have no section left. */
+/**
+ * The section's invitation links still lead to the course. Assistants who were limited to it stay limited, even if they have no
+ * section left.
+ */
 export const deleteSection = operation({
   name: "courses.deleteSection",
   summary: "Deletes a section. Its people stay in the course and keep their work.",

@@ -5,7 +5,7 @@ import { operation } from "../tables.ts";
 import { requireFreeName } from "./named-sections.ts";
 import { SectionName, sectionIdField, sectionNameField } from "./section-schema.ts";
 
-/** Imports find sections by name, so the next file needs the new one. */
+/** Imports find sections by name, so the next imported file must use the new name. */
 export const renameSection = operation({
   name: "courses.renameSection",
   summary: "Renames a section.",

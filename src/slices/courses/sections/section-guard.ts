@@ -24,7 +24,7 @@ export const sectionGuard = accessGuards(async (decision, question, name) => {
   const slice = sliceOf(question, name);
   const rule = slice?.withinSections?.find(({ only }) => only?.some(isThis) ?? hasNoCourse);
   if (rule === undefined) {
-    // What checks no course could show any of them.
+    // An operation whose policy checks no course could show data from any course, so all of the actor's courses count.
     const isRefused = hasNoCourse
       ? (await attendedCourses(database, actor)).some(({ access }) => isLimited(access))
       : (await permittedCourses(decision, question, isLimited)).length > 0;

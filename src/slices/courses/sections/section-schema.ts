@@ -13,7 +13,7 @@ export const sectionNameField = lineField(sectionNameLengthMax, "Its name, such 
 
 export const sectionIdField = idField("the section");
 
-/** For lists of students. Pass it to `visibleStudents`. */
+/** The input field that filters a list of students by section. Pass its value to `visibleStudents`. */
 export const sectionFilterField = idField("a section, to see only its students").optional();
 
 export const SectionName = z.object({ sectionId: z.string(), name: z.string() }).meta({ id: "SectionName" });

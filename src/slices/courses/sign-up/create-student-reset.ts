@@ -16,7 +16,10 @@ import { instructsCourse } from "../policy.ts";
 import { courseIdField, idField } from "../schema.ts";
 import { type CoursesTables, operation } from "../tables.ts";
 
-/** Like an admin's link, it leaves private data locked. It also ends the observers and the calendar feed that the account added. */
+/**
+ * Like an admin's reset link, this link leaves private data locked. Unless the instructor is an admin, it also ends the observers and the
+ * calendar feed that the account added.
+ */
 export const createStudentReset = operation({
   name: "courses.createStudentReset",
   summary:
@@ -46,7 +49,7 @@ export const createStudentReset = operation({
 });
 
 /**
- * Objects unless the instructor's own course created the account, and it's a student's in their courses and nowhere else.
+ * Blocks the reset unless the instructor's own course created the account, and the account is only a student in their courses.
  * Ended enrollments count, because their work and grades are still in the account. So does having taught, because
  * an instructor can make a colleague a student for a minute.
  */

@@ -11,7 +11,10 @@ import type { CoursesTables } from "../tables.ts";
 
 type Db = Kysely<CoursesTables>;
 
-/** A hall mistypes a few codes. At this rate, guessing one of a thousand courses' codes takes twelve years. */
+/**
+ * The limit for wrong codes, with room for a lecture hall's typos. At this rate, guessing one of a thousand courses' codes takes
+ * twelve years.
+ */
 const wrongCodes = { attemptsMax: 100, windowMs: minuteMs };
 /** For each operation. A full lecture hall gets through in under a minute. */
 const flood = { attemptsMax: 100, windowMs: 10_000 };

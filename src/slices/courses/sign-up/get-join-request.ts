@@ -3,11 +3,14 @@ import { hasCome } from "#base/time.ts";
 import { anyone } from "#kernel/declare/policy.ts";
 import { operation } from "../tables.ts";
 
-/** Strangers have no live updates, so their pages ask. A full hall must stay within its network's limit of requests. */
+/**
+ * People without an account get no live updates, so their pages poll. Large groups poll less often, to stay within their
+ * network's rate limit.
+ */
 const hallSize = 100;
 const pausesMs = { class: 2_000, hall: 10_000 };
 
-/** All that someone who is waiting can learn. It names neither them nor the course, and opens nothing. */
+/** This status is all that a waiting person can learn. It names neither them nor the course, and grants no access. */
 export const getJoinRequest = operation({
   name: "courses.getJoinRequest",
   summary: "Returns whether you've been admitted yet.",

@@ -47,7 +47,7 @@ export const listJoinRequests = operation({
     const members = [...(await peopleByIds(db, ids)).values()].map(({ sortName }) => sortName);
     const byName = Map.groupBy([...members, ...waiting.map(({ name }) => name)], keyOf);
     return {
-      // It can depend on rosters, which a view can't read.
+      // The setting can depend on rosters, which can't be read while viewing as someone else.
       allowsSignUp: isView(actor) ? null : await allowsSignUp(db, slices),
       items: waiting.map(({ id, name, username }) => ({
         requestId: id,

@@ -9,7 +9,10 @@ import { studies } from "../access/course-access.ts";
 import { permittedCourses } from "../access/decide-in-course.ts";
 import { coursesStudiedBy } from "../members/attended.ts";
 
-/** Those of the courses that are closed to the person now. For what stays open, and has to leave something out. */
+/**
+ * The courses of `things` that closed-book work blocks for the person now. Operations that stay open use it to leave those
+ * courses out.
+ */
 export async function closedAmong(
   asking: Asking,
   things: Iterable<{ readonly courseId: string }>,
@@ -36,12 +39,12 @@ export const closedBookGuard = accessGuards(async (decision, question, name) => 
   );
   if ((rule !== undefined && rule.during === undefined) || (hasNoCourse && isAdministration(actor)))
     return decision;
-  // What checks no course could show any of them.
+  // An operation whose policy checks no course could show data from any course, so all of the student's courses count.
   const courses = hasNoCourse
     ? await coursesStudiedBy(database, actor.personId)
     : (await permittedCourses(decision, question, studies)).map((courseId) => ({ courseId }));
   const closed = (await closedAmong(question, courses)).find(
-    ({ activityIds }) => !activityIds.includes(decision.activity?.id ?? ""),
+    ({ activityIds }) => !activityIds.some((id) => id === decision.activity?.id),
   );
   if (closed === undefined || (await rule?.during?.(closed.activityIds, decision.found, question)))
     return decision;

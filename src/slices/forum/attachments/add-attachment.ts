@@ -25,5 +25,5 @@ export const addAttachment = operation({
       bytesMax: attachmentBytesMax,
       tooLarge: `A file in a question can have at most ${attachmentBytesMax / 1024 ** 2} MiB.`,
     }),
-  handle: async (context) => attachmentOf(await threadFiles.add(context)),
+  handle: async (context) => attachmentOf(await threadFiles.add(context), true),
 });

@@ -1,5 +1,7 @@
 /** Files of questions and answers: added first, then sent with the text. */
 
+import { namelessEnding } from "#engines/documents/metadata/nameless-ending.ts";
+import { readingTypeOf } from "#engines/documents/port.ts";
 import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { textAttachments, unsentFilesMax } from "#kernel/attachments/text-attachments.ts";
 import { translatable } from "#shared/languages.ts";
@@ -25,7 +27,9 @@ export const threadFiles = textAttachments<ForumTables, ThreadAttachmentsTable>(
   },
 });
 
-/** The file for the API. */
-export function attachmentOf(row: ThreadAttachmentsTable): Attachment {
-  return { attachmentId: row.id, file: fileOf(row) };
+/** The file for the API. Its name often has its author's, so it's only for people who may know who that is. */
+export function attachmentOf(row: ThreadAttachmentsTable, isAuthorKnown: boolean): Attachment {
+  const file = fileOf(row);
+  const ending = namelessEnding(file.fileName, readingTypeOf(file.mediaType, file.fileName));
+  return { attachmentId: row.id, file: isAuthorKnown ? file : { ...file, fileName: `file${ending}` } };
 }

@@ -1,12 +1,13 @@
 import { z } from "zod";
-import { tablesOf } from "#engines/store/port.ts";
+import { type Database, tablesOf } from "#engines/store/port.ts";
 import { withFact, withReasons } from "#kernel/access/explain-policy.ts";
-import { fileOf } from "#kernel/attachments/file-columns.ts";
 import { allow, type Decision, denyNotFound, isPerson, type Question } from "#kernel/declare/policy.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { belongs, courseRow, idField, teaches } from "#slices/courses/api.ts";
 import { seesThread } from "../policy.ts";
-import { type ForumTables, operation } from "../tables.ts";
+import { isAnonymous } from "../replies/describe-replies.ts";
+import { type ForumTables, operation, type ThreadAttachmentsTable } from "../tables.ts";
+import { attachmentOf } from "./attachments.ts";
 
 const attachmentRows = courseRow<ForumTables>()({
   table: "thread_attachments",
@@ -25,21 +26,25 @@ const seesAttachment = attachmentRows.policy(
     const unseen = denyNotFound("file");
     const ifUnsent = own && belongs(access) ? allow : unseen;
     const seen = row.thread_id === null ? ifUnsent : await decideSent(question, row.thread_id, row.reply_id);
-    if (seen.allowed && !own && !teaches(access) && (await isOfHiddenReply(question, row.reply_id)))
+    if (
+      seen.allowed &&
+      !own &&
+      !teaches(access) &&
+      (await replyOf(question.database, row))?.hidden_at != null
+    )
       return unseen;
     const decision = seen.allowed ? seen : withReasons(unseen, seen);
     return withFact(decision, "attachment", row.id, { own, sent: row.thread_id !== null });
   },
 );
 
-async function isOfHiddenReply({ database }: Question<unknown>, replyId: string | null): Promise<boolean> {
-  if (replyId === null) return false;
-  const reply = await tablesOf<ForumTables>(database)
+async function replyOf(database: Database, { reply_id: replyId }: ThreadAttachmentsTable) {
+  if (replyId === null) return undefined;
+  return tablesOf<ForumTables>(database)
     .selectFrom("replies")
     .selectAll()
     .where("id", "=", replyId)
     .executeTakeFirst();
-  return reply?.hidden_at != null;
 }
 
 async function decideSent(
@@ -72,5 +77,13 @@ export const getAttachment = operation({
   input: z.strictObject({ attachmentId: idField("the file") }),
   output: FileReference,
   policy: seesAttachment,
-  handle: async ({ found }) => fileOf(found.row),
+  async handle({ found: { row, access }, actor, db }) {
+    if (teaches(access) || isPerson(actor, row.added_by)) return attachmentOf(row, true).file;
+    const thread = await db
+      .selectFrom("threads")
+      .selectAll()
+      .where("id", "=", row.thread_id)
+      .executeTakeFirstOrThrow();
+    return attachmentOf(row, !isAnonymous(thread, await replyOf(db, row))).file;
+  },
 });

@@ -67,7 +67,7 @@ export const deleteThread = operation({
   },
 });
 
-/** Refuses if there are more than one command should delete. */
+/** The ids of the thread author's own replies. Refuses if there are too many to delete in one command. */
 async function ownReplyIds(db: Db, row: ThreadsTable): Promise<string[]> {
   const replies = await db
     .selectFrom("replies")

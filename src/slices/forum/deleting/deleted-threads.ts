@@ -19,7 +19,7 @@ export function isDeleted(row: Pick<ThreadsTable, "asker_id" | "body">): boolean
   return row.asker_id === erasedPersonId && row.body === "";
 }
 
-/** The opposite, as a condition for queries. */
+/** The opposite of `isDeleted`, as a condition for queries. */
 export function isNotDeleted(each: ExpressionBuilder<ForumTables, "threads">) {
   return each.or([each("threads.asker_id", "!=", erasedPersonId), each("threads.body", "!=", "")]);
 }

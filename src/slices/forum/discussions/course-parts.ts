@@ -103,7 +103,8 @@ const discussions = part({
     async complete({ tx, newIdIfCopied }, { id, assignment_id, ...row }) {
       const named = await activitiesByIds(tx, [newIdIfCopied(assignment_id) ?? ""]);
       const assignment = named.find(({ kind }) => kind === "assignment");
-      // An assignment that is a draft hides its discussion, which then appears with it.
+      // A draft assignment already hides its discussion, so the thread can be set to "class". It then appears when the assignment
+      // is published.
       const shown = assignment?.published === false && ({ visibility: "class" } as const);
       await tx
         .updateTable("threads")
@@ -142,8 +143,8 @@ const files = part({
       .select("id")
       .where("course_id", "=", source.courseId)
       .where("by_staff", "=", true);
-    return (await threadFiles.list(source.db, { thread_id: all, reply_id: null })).filter((row) =>
-      ids.has(row.thread_id ?? ""),
+    return (await threadFiles.list(source.db, { thread_id: all, reply_id: null })).filter(
+      (row) => row.thread_id !== null && ids.has(row.thread_id),
     );
   },
   idOf: (row) => row.id,

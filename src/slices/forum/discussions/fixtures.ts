@@ -1,4 +1,5 @@
 /** A discussion and a report for the authorization matrix, and an input for each operation on them. */
+import { present } from "#base/assert.ts";
 import type { TestKernel } from "#kernel/testing.ts";
 import type { BuiltPerson } from "../../identity/fixtures.ts";
 
@@ -23,7 +24,7 @@ export async function forumInputs(
   const cases = await kernel.must<{ items: { caseId: string }[] }>(instructor.token, "moderation.listCases", {
     courseId,
   });
-  const caseId = cases.items[0]?.caseId ?? "";
+  const { caseId } = present(cases.items[0], "the report opened a case");
   return {
     threads: {
       getForumSettings: { courseId },

@@ -158,6 +158,18 @@ eachCourse("the forum", slices, (built) => {
     await assert.rejects(reply("student", { threadId, body: "Early." }), /doesn't exist/);
   });
 
+  onSqlite().test("a graded discussion and its assignment share their title, and are a draft together", async () => {
+    const { threadId, assignmentId, isDraft } = await start("instructor", { grading: { pointsMax: 5 } });
+    const activityId = assignmentId ?? "";
+    await call("instructor", "activities.updateActivity", { activityId, title: "Caves", published: false });
+    await settle();
+    const { thread } = await call("instructor", "forum.getThread", { threadId });
+    assert.deepEqual([thread.title, isDraft, thread.isDraft], ["Caves", false, true]);
+    await call("instructor", "forum.editThread", { threadId, version: thread.version, title: "Wells" });
+    const work = await call("instructor", "activities.getActivity", { activityId });
+    assert.deepEqual([work.title, work.isDiscussion], ["Wells", true]);
+  });
+
   onSqlite().test("an anonymous author appears in nothing that a classmate gets, and in no event", async () => {
     const { test: kernel, people } = built();
     const position = (await kernel.events()).at(-1)?.position ?? 0;

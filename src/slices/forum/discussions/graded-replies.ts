@@ -57,7 +57,10 @@ export const discussionFiles = taskFiles(async (database, { courseId, id }) => {
   return rows.map(fileOf);
 });
 
-/** A reply is a submission, so closing or changing the discussion changes the work. */
+/**
+ * The discussions that count as part of an assignment's content. Replies are submissions, so closing or changing the discussion
+ * changes the assignment.
+ */
 export const discussionPrompts = workContents(({ database }, courseId, workIds) =>
   tablesOf<ForumTables>(database)
     .selectFrom("threads")

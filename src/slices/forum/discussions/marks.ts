@@ -55,16 +55,8 @@ export async function loadVotes(
           .select((each) => [
             "post_id",
             each.fn.countAll<number>().as("count"),
-            each.fn
-              .max<number>(
-                each
-                  .case()
-                  .when("person_id", "=", personId ?? "")
-                  .then(1)
-                  .else(0)
-                  .end(),
-              )
-              .as("own"),
+            // In SQL, nothing equals null, so without a person no vote is their own.
+            each.fn.max<number>(each.case().when("person_id", "=", personId).then(1).else(0).end()).as("own"),
           ])
           .where("course_id", "in", [...new Set(posts.map((post) => post.course_id))])
           .where(

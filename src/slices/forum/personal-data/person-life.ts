@@ -5,7 +5,7 @@ import { eraseAttachment, eraseReply, eraseSame, eraseThread } from "./erase-per
 import { askedThreads, attachedFiles, writtenReplies } from "./export-person.ts";
 import { mergeInForum } from "./merge-person.ts";
 
-/** The ballot still counts, or the change in the totals would reveal it. */
+/** Gives an erased person's ballot a random owner instead of deleting it, because the change in the totals would reveal their vote. */
 const disown = rowErasureFor<ForumTables>()(async ({ tx, newId }, [id = ""]) => {
   await tx.updateTable("forum_ballots").set({ person_id: newId() }).where("id", "=", id).execute();
   return false;

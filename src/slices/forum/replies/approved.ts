@@ -5,7 +5,7 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { isNotDeleted } from "../deleting/deleted-threads.ts";
 import type { ForumTables } from "../tables.ts";
 
-/** The latest, so that one course can't fill the memory. */
+/** Only this many of the latest posts are loaded, so that one course can't fill the memory. */
 const postsMax = 2_000;
 
 /**

@@ -9,6 +9,13 @@ import type { Db, Viewer } from "../threads.ts";
 
 const excerptLengthMax = 140;
 
+/**
+ * Whether a reply hides its author, or without one, the thread's first post. Replies by the thread's author are marked as theirs,
+ * so they can't be more or less anonymous than the thread.
+ */
+export const isAnonymous = (thread: ThreadsTable, reply: RepliesTable | undefined) =>
+  (reply === undefined || reply.author_role === "asker" ? thread : reply).anonymous === true;
+
 /** Replies that are shown in the thread `row`, in the given order. Classmates only see that a hidden reply was there. */
 export async function describeReplies(
   db: Db,
@@ -36,11 +43,8 @@ export async function describeReplies(
   const seesAll = (reply: RepliesTable) =>
     reply.author_id === viewer.personId || viewer.teaches(row.course_id);
   const isReadable = (reply: RepliesTable) => reply.hidden_at === null || seesAll(reply);
-  // Replies by the thread's author are marked as theirs, so they can't be more or less anonymous than the thread.
-  const isAnonymous = (reply: RepliesTable) =>
-    (reply.author_role === "asker" ? row : reply).anonymous === true;
   const authorOf = (reply: RepliesTable) =>
-    seesAll(reply) || (isReadable(reply) && !isAnonymous(reply)) ? person(reply.author_id) : null;
+    seesAll(reply) || (isReadable(reply) && !isAnonymous(row, reply)) ? person(reply.author_id) : null;
 
   return replies.map((reply) => {
     const parent = parents.get(reply.reply_to ?? "");
@@ -48,7 +52,7 @@ export async function describeReplies(
       replyId: reply.id,
       author: authorOf(reply),
       authorRole: reply.author_role,
-      anonymous: isAnonymous(reply),
+      anonymous: isAnonymous(row, reply),
       kind: reply.kind,
       isOwn: reply.author_id === viewer.personId,
       isShared: reply.thread_id !== row.id,
@@ -62,7 +66,9 @@ export async function describeReplies(
       endorsedBy: reply.endorsed_by === null ? null : person(reply.endorsed_by),
       version: reply.version,
       editedAt: reply.edited_at,
-      attachments: files.filter((file) => file.reply_id === reply.id && isReadable(reply)).map(attachmentOf),
+      attachments: files
+        .filter((file) => file.reply_id === reply.id && isReadable(reply))
+        .map((file) => attachmentOf(file, authorOf(reply) !== null)),
       createdAt: reply.created_at,
     };
   });

@@ -27,9 +27,10 @@ export const gameEvidence = learningEvidence({
       .select(["player.game_id", "player.person_id", "player.active_at", "player.finished_at"])
       .select(["answer.player_id", "answer.number", "answer.fraction"])
       .where("player.person_id", "in", studentIds)
-      // Not by the player's course, whose index also has every guest.
+      // Filter by game instead of by the player's course, because the index on the course also contains every guest.
       .where("player.game_id", "in", db.selectFrom("games").select("id").where("course_id", "in", courseIds))
       .where("player.removed", "=", false)
+      .$narrowType<{ person_id: string }>()
       .execute();
     if (rows.length === 0) return [];
     const games = await db
@@ -45,7 +46,7 @@ export const gameEvidence = learningEvidence({
         if (question === undefined || !isItem(question) || row.fraction === null) return [];
         return {
           courseId: game.course_id,
-          studentId: row.person_id ?? "",
+          studentId: row.person_id,
           id: answerIdOf(row),
           taskId: question.itemId,
           at: game.pace === "homework" ? (row.finished_at ?? row.active_at) : game.phase_started_at,

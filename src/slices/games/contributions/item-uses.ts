@@ -22,7 +22,7 @@ export const itemsInGames: Required<ActivityKind>["questions"] = async (database
       ).as("was_played"),
     )
     .where("course_id", "=", courseId)
-    // It never ends, and would keep the questions that the class missed out of practice for good.
+    // Leave out practice games. They never end, so they would keep the questions that the class missed secret forever.
     .where("practice_of", "is", null)
     .orderBy("id")
     .execute();

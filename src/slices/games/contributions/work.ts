@@ -18,6 +18,15 @@ import { itemsInGames } from "./item-uses.ts";
 export const gameKind = activityKind({
   about: gameSubject,
   ...gameTiming,
+  async undatedIds(database, courseId) {
+    const live = await tablesOf<GamesTables>(database)
+      .selectFrom("games")
+      .select("id")
+      .where("course_id", "=", courseId)
+      .where("pace", "!=", "homework")
+      .execute();
+    return live.map(({ id }) => id);
+  },
   part: "games",
   facts: gameFacts,
   showsKeys: true,

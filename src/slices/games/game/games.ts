@@ -31,7 +31,7 @@ import type { GamesTable, GamesTables } from "../tables.ts";
 /** A game without its questions, which lists don't need. */
 export type GameHead = Omit<GamesTable, "questions" | "confirmed_work">;
 
-/** Creating a game confirmed what it would reveal then. */
+/** By creating a game, its host agreed to reveal the questions of the graded work that was known at that time. */
 export const confirmationOf = ({ created_at, confirmed_work }: GamesTable): Confirmation => ({
   at: created_at,
   ids: confirmed_work ?? undefined,
@@ -164,7 +164,7 @@ export async function saveStage(
     await setActivity(tx, id, { ended_at: saved.phase_started_at });
     await setMaximum({ tx, emit }, id, 100 * saved.scored_count);
   }
-  // Once at the start, so that an assistant can no longer change what it's worth.
+  // Facts are also recorded once when the game starts, so that an assistant can no longer change what the game is worth.
   if (saved?.phase === "podium" || (saved?.phase === "countdown" && columns.number === 1))
     await recordAllFacts(tx, id);
 }

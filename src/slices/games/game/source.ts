@@ -129,7 +129,10 @@ export const examRefusals = {
   reveals_exam: "failed_precondition",
 } as const;
 
-/** Refuses while someone is taking such a quiz. If they only could, the instructor decides. */
+/**
+ * Refuses while someone is taking a graded quiz that the game would reveal. If students can only take it later, an instructor
+ * decides.
+ */
 export function requireNoExam(
   { inProgress: [running], upcoming: [upcoming] }: ExamsAtRisk,
   { revealsExam, isInstructor }: { readonly revealsExam: boolean; readonly isInstructor: boolean },

@@ -11,7 +11,7 @@ import { gameIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { numberField, playRefusals, requireNotOver } from "./progress.ts";
 
-/** It names the question that it leaves, so that a double click can't skip one. There is no way back. */
+/** The input names the question that the student is leaving, so that a double click can't skip one. There is no way back. */
 export const continueHomework = operation({
   name: "games.continueHomework",
   summary: "Moves on to the next question of a game that you play on your own, or to its podium.",

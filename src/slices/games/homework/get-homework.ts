@@ -15,7 +15,7 @@ import { gameIdField } from "../schema.ts";
 import { type GamesTable, type GamesTables, operation } from "../tables.ts";
 import { loadProgress, type Progress, playRefusals, requireGameKeys } from "./progress.ts";
 
-/** It has the shapes of a live game, without the countdown and the leaderboard between questions. */
+/** The output has the same types as a live game, without the countdown and the leaderboard between questions. */
 export const getHomework = operation({
   name: "games.getHomework",
   summary: "Shows where you are in a game that you play on your own.",

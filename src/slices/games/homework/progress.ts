@@ -16,7 +16,7 @@ import type { GameAnswersTable, GamePlayersTable, GamesTable, GamesTables } from
 
 type Db = Kysely<GamesTables>;
 
-/** Homework has no socket whose delay could be measured, so everyone gets this much. */
+/** The allowance for network delay. Homework has no socket whose delay could be measured, so everyone gets the same. */
 export const delayMs = 500;
 
 export const numberField = z
@@ -79,7 +79,7 @@ export function requireNotOver(game: GamesTable, now: number): void {
   if (isOver(game, now)) throw new Refusal("game_over", "This game is over.");
 }
 
-/** Refuses while other work pauses the game. */
+/** Returns the function that gives answer keys. Refuses while other work pauses the game. */
 export function requireGameKeys(asking: Asking, { row, ...inCourse }: FoundRow<GamesTable>): Promise<Keys> {
   const game = { id: row.id, isGraded: row.graded, confirmed: confirmationOf(row) };
   return requireKeys(asking, { ...inCourse, ...game, itemIds: itemIdsIn(row.questions) });

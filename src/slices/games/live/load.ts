@@ -27,7 +27,7 @@ export async function loadGame(db: Db, id: string): Promise<LiveGame | null> {
     if (row.phase === "podium") rankPlayers(game);
     return game;
   }
-  // First as it was when the question opened. The rest then happens as it did the first time.
+  // Restore the game as it was when the question opened, then replay what has happened since.
   await loadStandings(db, game);
   await loadAnswers(db, game);
   if (row.phase === "question") expectAnswers(game);

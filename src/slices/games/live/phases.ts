@@ -1,5 +1,5 @@
 /**
- * The course of a live game. Only a change of phase may go through all players.
+ * The phases of a live game. Only a change of phase may loop over all players, so that everything else stays fast.
  *
  *     lobby ─► countdown ─► question ─► reveal ─► leaderboard ─► countdown … reveal ─► podium
  */

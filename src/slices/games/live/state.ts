@@ -28,7 +28,7 @@ export interface Player {
   behind: number;
   /** To the current question. */
   answer: ScoredAnswer | null;
-  /** Whether they let the last question pass. */
+  /** Whether the player didn't answer the previous question. */
   wasSilent: boolean;
 }
 

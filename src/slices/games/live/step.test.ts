@@ -85,12 +85,14 @@ test("the leaderboard shows the first 10, and everyone else sees their own place
   assert.partialDeepStrictEqual(seenBy(last).player, { place: 11, playerCount: 11, behind: 500 });
 });
 
-test("once a graded game has begun, only an instructor can remove a student", () => {
+test("once a graded game has begun, only an instructor can remove a student or cut a question short", () => {
   const { game, room, host, join, next } = gameInMemory();
   game.row = { ...game.row, graded: true };
   join("Ada");
   next();
   assert.throws(() => room.send(host, "kick", { name: "Ada" }), { code: "forbidden" });
+  assert.throws(() => room.send(host, "end", {}), { code: "forbidden" });
+  assert.throws(() => next(), { code: "forbidden" });
   room.send({ ...host, profile: host.profile && { ...host.profile, isInstructor: true } }, "kick", {
     name: "Ada",
   });

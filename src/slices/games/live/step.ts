@@ -182,6 +182,15 @@ function control(
   if (profile?.isHost !== true) throw new Refusal("forbidden", "Only the host can do this.");
   const { phase, number } = game.row;
   if (phase === "podium") return;
+  const endsQuestion =
+    phase === "question" &&
+    (input.type === "end" ||
+      (input.type === "next" && input.data.phase === phase && input.data.number === number));
+  if (endsQuestion && game.row.graded && profile.isInstructor !== true && advancesAt(game) !== null)
+    throw new Refusal(
+      "forbidden",
+      "Students who haven't answered would lose points, so only an instructor can end this question early.",
+    );
   if (input.type === "end") finish(game, room);
   else if (input.type === "lock") updateStage(game, { locked: input.data.isLocked }, room);
   else if (input.type === "kick") kick(game, input.data.name, room, profile.isInstructor === true);

@@ -82,7 +82,7 @@ function playerView(game: LiveGame, { row, points, streak, place, behind, answer
     place,
     playerCount: game.rankedCount,
     behind,
-    // It goes away with the outcome, so that the next question is the same frame for everyone.
+    // The answer is cleared together with the outcome, so that everyone gets an identical frame for the next question.
     answer: game.row.phase === "leaderboard" ? null : (answer?.response ?? null),
     outcome: game.row.phase === "reveal" ? outcomeOf(answer) : null,
   };

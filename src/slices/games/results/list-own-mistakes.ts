@@ -15,7 +15,7 @@ const OwnMistake = z
   })
   .meta({ id: "OwnGameMistake" });
 
-/** Without options, answers or keys. */
+/** The questions come without their options, answers or keys. */
 export const listOwnMistakes = operation({
   name: "games.listOwnMistakes",
   summary: "Lists the questions that you missed in a game.",

@@ -37,6 +37,10 @@ eachCourse(
       const { test: school, people } = built();
       const input = { isGraded: true, settings: { countdownSeconds: 0 } };
       const { gameId } = await buildGame(built(), input, [numberQuestion(7)]);
+      const { can } = await as<{ can: JsonObject }>("instructor", "activities.getActivity", {
+        activityId: gameId,
+      });
+      assert.deepEqual([can.dates, can.extension], [[], []]);
       const enter = (who: Persona) =>
         connectMember(school.kernel, { room: "games.game", id: gameId }, people[who].token);
       const [host, ada, pest] = [await enter("instructor"), await enter("student"), await enter("classmate")];

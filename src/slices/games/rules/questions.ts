@@ -24,7 +24,7 @@ export interface Question {
   readonly shown: GameQuestion;
   /** Has the key. Null for polls and word clouds. */
   readonly variant: Variant | null;
-  /** Without them, nothing is revealed. */
+  /** The function that gives answer keys. Without it, nothing is revealed. */
   readonly keys?: Keys;
 }
 

@@ -7,7 +7,7 @@ export interface Ranked<Entry> {
   readonly entry: Entry;
   /** From 1. Equal points share a place, and the next one is skipped. */
   readonly place: number;
-  /** How many points the next better place has more. */
+  /** How many points this entry is behind the next better place. */
   readonly behind: number;
 }
 

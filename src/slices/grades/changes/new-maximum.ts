@@ -18,7 +18,10 @@ import { writeCell } from "../write-cell.ts";
 /** Every command that offers the choice has it in this field. */
 const ScaleChoice = z.object({ scalesGrades: z.boolean().default(true) });
 
-/** Call it after a command's handler, with the activities as they were before. So no kind of work has to remember the gradebook. */
+/**
+ * Call it after a command's handler, with the activities as they were before. That way, no kind of work has to update the
+ * gradebook itself.
+ */
 export async function followNewMaximums(
   command: WatchedCommand,
   before: readonly ActivityRow[],

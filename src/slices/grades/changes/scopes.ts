@@ -9,7 +9,7 @@ interface Asking<Input> extends School {
   readonly input: Input & { readonly courseId: string };
 }
 
-/** The scheme only changes single grades through late days. */
+/** The grades that a change of the grading scheme can affect: all totals, but single grades only if the course has late days. */
 export async function gradesOfScheme(
   question: Asking<{ readonly lateDays?: number | undefined }>,
 ): Promise<GradeScope> {
@@ -18,7 +18,7 @@ export async function gradesOfScheme(
   return { courseId, activityIds: changesWork ? undefined : [], withTotals: true };
 }
 
-/** An excuse or an entered grade gives the work's late days to other work. */
+/** The grades that setting these cells can affect. An excuse or an entered grade frees the work's late days for other work. */
 export function gradesOfCells(
   courseId: string,
   cells: readonly { readonly columnId: string; readonly studentId: string }[],

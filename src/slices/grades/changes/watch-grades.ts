@@ -37,7 +37,10 @@ export const gradeWatcher = gradeWatchers(async (command, scope) => {
   };
 });
 
-/** Calculates what students see now. What it returns calculates that again, and announces and reports the difference. */
+/**
+ * Calculates what students see now. Returns a function that calculates it again after the command, then announces and reports the
+ * difference.
+ */
 async function startComparison(
   command: WatchedCommand,
   scope: GradeScope,
@@ -100,7 +103,7 @@ async function whatToCompare(command: WatchedCommand, scope: GradeScope, work: r
   const graded = new Set([
     ...released,
     ...entered.map((row) => row.column_id),
-    // Their stored facts may be out of date.
+    // Also include work whose facts are still being recorded, because its stored facts may be out of date.
     ...candidates.flatMap((row) => (row.facts_cursor === null ? [] : row.id)),
   ]);
   const isGiven = (id: string) => scope.isGiven !== undefined && scope.activityIds?.includes(id);
@@ -112,7 +115,7 @@ async function whatToCompare(command: WatchedCommand, scope: GradeScope, work: r
   return {
     columnIds,
     withTotals: scope.withTotals === true && graded.size > 0,
-    // It must not depend on any one student's work. Even a count would tell, after an extension, whether they were late.
+    // This list must not depend on any one student's work. After an extension, even a count would reveal whether that student was late.
     anonymousWork: affected
       .filter((row) => row.hides_names && canChangeGrades(row) && !isGiven(row.id))
       .map(({ id, title }) => ({ activityId: id, title })),

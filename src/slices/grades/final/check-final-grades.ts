@@ -50,6 +50,7 @@ export const checkFinalGrades = operation({
     const findings = [
       ...findingsIn({ courseId, scheme: book.scheme, columns, students, sectionNames }),
       ...requests.map(({ title, path, count }) => ({ ...finding("regrade", title, path), count })),
+      ...(await notRegraded(db, book)),
       ...(await drafts(db, book)),
     ];
     const rank = ({ kind }: Finding) => FindingKind.options.indexOf(kind);
@@ -75,12 +76,22 @@ async function loadStudents(db: Db, book: Book, now: Time) {
         name,
         sectionIds: sectionIds.get(studentId) ?? [],
         cells: new Map(line?.cells.map((cell) => [cell.columnId, cell])),
+        inProgressIds: book.activities.flatMap(({ id }) => (line?.standingIn(id).isInProgress ? id : [])),
         overriddenLetter: overrides.get(studentId)?.letter ?? null,
       });
     }
     cursor = page.nextCursor ?? undefined;
   } while (cursor !== undefined);
   return students;
+}
+
+async function notRegraded(db: Db, { activities }: Book): Promise<Finding[]> {
+  const findings: Finding[] = [];
+  for (const work of activities) {
+    const path = await work.declared.pathToRegrade?.(db, work);
+    if (path) findings.push(finding("not_regraded", work.title, path));
+  }
+  return findings;
 }
 
 /** Work that would count, but has no column because students can't see it. */

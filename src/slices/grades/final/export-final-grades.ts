@@ -9,7 +9,7 @@ import { operation } from "../tables.ts";
 import { gradeIn } from "./overrides.ts";
 import { gradesInRecord, recordIdField, requireRecord } from "./records.ts";
 
-/** It has the grades of the record, whatever has changed since, with the students' names and IDs of today. */
+/** The file has the grades as they were finalized, whatever has changed since, with the students' current names and IDs. */
 export const exportFinalGrades = operation({
   name: "grades.exportFinalGrades",
   summary: "Exports a course's final grades as CSV, for the registrar.",

@@ -1,6 +1,7 @@
 /** From a gradebook to the registrar's file: curves, overrides, the record, and what changes afterward. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { gradebookFacts } from "#contributions/gradebook.ts";
 import type { CourseGrade, GradeCell, GradeTotal } from "#shared/grade-totals/schema.ts";
 import { buildGrade, buildSubmission } from "#slices/assignments/fixtures.ts";
 import { assignmentsSlice } from "#slices/assignments/slice.ts";
@@ -41,6 +42,21 @@ eachCourse("final grades", [observersSlice, materialsSlice, assignmentsSlice, gr
   const column = async (title: string) =>
     (await call<GradeColumn>("addGradeColumn", { title, pointsMax: 10 })).columnId;
   const leaveOut = (columnId: string) => call("updateGradeColumn", { columnId, counts: false });
+  /** What "May need help" goes by. */
+  async function percentForProgress(columnId: string) {
+    const { test: school, course, people } = built();
+    const { slices } = school.kernel.registry;
+    const question = {
+      courseId: course.courseId,
+      studentIds: [people.student.id],
+      now: school.clock.now(),
+      slices,
+    };
+    const { value } = await school.kernel.store.read(async (database) =>
+      gradebookFacts.of(slices)[0]?.totals(database, question),
+    );
+    return value?.get(people.student.id)?.work.find((each) => each.columnId === columnId)?.percent;
+  }
 
   test("the registrar's file has the finalized grades, and a later change shows as a difference", async () => {
     const studentId = built().people.student.id;
@@ -111,6 +127,7 @@ eachCourse("final grades", [observersSlice, materialsSlice, assignmentsSlice, gr
     await call("curveGradeColumn", { columnId, curve: { method: "add", amount: 1, isCapped: true } });
     await call("updateGradeColumn", { columnId, pointsMax: 5 });
     assert.equal((await cell()).curvedPoints, 4.5);
+    assert.equal(await percentForProgress(columnId), 90);
     assert.deepEqual([(await cell()).points, (await cell()).earlierPointsMax], [4, undefined]);
     await call("updateGradeColumn", { columnId, pointsMax: 100, scalesGrades: false });
     assert.deepEqual([(await cell()).points, (await cell()).earlierPointsMax], [4, undefined]);

@@ -19,7 +19,10 @@ const studentsPerStep = 50;
 
 type Db = Kysely<GradesTables>;
 
-/** Starts over if it's interrupted, or if the rules or columns change on the way, so that all students have the same. */
+/**
+ * Records everyone's final grade. Starts over if it's interrupted, or if the rules or columns change while it runs, so that the
+ * same rules apply to all students.
+ */
 export const recordFinalGrades = jobFor<GradesTables>()({
   name: "grades.recordFinalGrades",
   title: "Record final grades",

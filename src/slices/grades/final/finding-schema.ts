@@ -6,6 +6,7 @@ import { pathField } from "#contributions/subject.ts";
 export const FindingKind = z
   .enum([
     "anonymous",
+    "not_regraded",
     "missed_exam",
     "droppable",
     "unknown_letter",
@@ -14,6 +15,7 @@ export const FindingKind = z
     "unusual_grade",
     "above_max",
     "to_grade",
+    "in_progress",
     "empty",
     "zero",
     "missing",
@@ -38,7 +40,7 @@ const NamedStudent = z
     usualPercent: z
       .number()
       .optional()
-      .meta({ description: "What they get elsewhere, if they have other grades." }),
+      .meta({ description: "What their other grades and their classmates' lead you to expect." }),
     letter: z.string().optional().meta({ description: "The override that isn't a letter of the course." }),
   })
   .meta({ id: "FinalGradeFindingStudent" });

@@ -34,8 +34,7 @@ const ordinary = (): Grades => [
   [8, 6.5, 9, 62],
 ];
 
-/** Each finding in one line. */
-function check(grades: Grades, { all = work, letters = [] as string[] } = {}): string[] {
+function findingsFor(grades: Grades, { all = work, letters = [] as string[] } = {}) {
   const columns = all.map(
     (each): CheckedColumn => ({
       ...{ columnId: each.title, assignmentId: null, dueAt: null, posted: true, counts: true },
@@ -66,13 +65,18 @@ function check(grades: Grades, { all = work, letters = [] as string[] } = {}): s
     return {
       ...{ studentId: `${at}`, name: `Student ${at}`, sectionIds: at < 4 ? ["morning"] : [] },
       cells: new Map(calculate(cells).cells.map((cell) => [cell.columnId, cell])),
+      inProgressIds: [],
       overriddenLetter: letters[at] ?? null,
     };
   });
   const sectionNames = new Map([["morning", "Morning"]]);
-  return findingsIn({ courseId: "course", scheme, columns, students, sectionNames }).map(
-    ({ kind, title, within, students }) =>
-      [kind, title, within, ...students.map(({ name }) => name)].filter(Boolean).join(", "),
+  return findingsIn({ courseId: "course", scheme, columns, students, sectionNames });
+}
+
+/** Each finding in one line. */
+function check(...given: Parameters<typeof findingsFor>): string[] {
+  return findingsFor(...given).map(({ kind, title, within, students }) =>
+    [kind, title, within, ...students.map(({ name }) => name)].filter(Boolean).join(", "),
   );
 }
 
@@ -114,6 +118,15 @@ const mistakes: Record<string, readonly [Grades, string[]]> = {
 };
 for (const [name, [grades, expected]] of Object.entries(mistakes))
   test(`the check points to ${name}`, () => assert.deepEqual(check(grades), expected));
+
+test("an unusual grade comes with the grade that it's far from", () => {
+  const [found] = findingsFor([
+    [9, 9, 9, 95],
+    [3, 3, 3, 20],
+    [2, 2, 2, 20],
+  ]);
+  assert.deepEqual(found?.students, [{ name: "Student 0", points: 95, usualPercent: 20 }]);
+});
 
 test("an exam, large work or work without a category is a finding in a category that drops grades", () => {
   for (const odd of [

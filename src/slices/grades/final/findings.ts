@@ -1,7 +1,7 @@
 /** What would make final grades wrong. Pure functions. */
 import { median, sum } from "simple-statistics";
 import { present } from "#base/assert.ts";
-import { countedPoints, filteredPath, hasState } from "#shared/grade-totals/cell-states.ts";
+import { countedPoints, filteredPath, hasState, isAboveMax } from "#shared/grade-totals/cell-states.ts";
 import type { GradeCell } from "#shared/grade-totals/schema.ts";
 import { originalIdOf } from "#slices/activities/api.ts";
 import type { GradeColumn, GradingScheme } from "../schema.ts";
@@ -21,6 +21,8 @@ export interface CheckedStudent {
   readonly name: string;
   readonly sectionIds: readonly string[];
   readonly cells: ReadonlyMap<string, GradeCell>;
+  /** The columns whose work they have started and not submitted. */
+  readonly inProgressIds: readonly string[];
   /** The letter that an instructor has given instead of the calculated one. */
   readonly overriddenLetter: string | null;
 }
@@ -83,7 +85,7 @@ const isZero = (cell: GradeCell) =>
 const lacksGrade = (cell: GradeCell) =>
   isZero(cell) || cell.fate === "missing_ignored" || hasState(cell, "empty");
 
-function findingKindsOf(cell: GradeCell, column: WeighedColumn): FindingKind[] {
+function findingKindsOf(cell: GradeCell, column: WeighedColumn, isInProgress: boolean): FindingKind[] {
   if (cell.fate === "made_up") return [];
   if (!column.counts)
     return cell.isUnassigned || column.replaces?.rule === "if_better" ? [] : ["not_counted"];
@@ -92,16 +94,18 @@ function findingKindsOf(cell: GradeCell, column: WeighedColumn): FindingKind[] {
   // No one has to do work for extra credit.
   if (lacksGrade(cell) && pointsMax === 0) return [];
   if (isZero(cell)) return [weight >= examWeightMin ? "missed_exam" : "zero"];
-  if (lacksGrade(cell)) return [cell.isMissing ? "missing" : "empty"];
-  const isAboveMax = pointsMax > 0 && countedPoints(cell) !== null && (cell.points ?? 0) > pointsMax;
+  if (lacksGrade(cell)) return [cell.isMissing ? "missing" : isInProgress ? "in_progress" : "empty"];
   const states = (["to_grade", "unreleased", "not_counted"] as const).filter((state) =>
     hasState(cell, state),
   );
-  return isAboveMax ? [...states, "above_max"] : states;
+  return !cell.isExcused && isAboveMax(cell.points, pointsMax) ? [...states, "above_max"] : states;
 }
 
 function pathOf(courseId: string, kind: FindingKind, { columnId, work, posted }: GradeColumn): string {
-  if (work !== null && (kind === "anonymous" || kind === "to_grade" || (kind === "unreleased" && posted)))
+  if (
+    work !== null &&
+    (["anonymous", "to_grade", "in_progress"].includes(kind) || (kind === "unreleased" && posted))
+  )
     return work.gradingPath;
   if (kind === "missed_exam" || kind === "zero") return filteredPath(courseId, "missing", columnId);
   const isState = kind === "to_grade" || kind === "empty" || kind === "missing" || kind === "unreleased";
@@ -110,11 +114,14 @@ function pathOf(courseId: string, kind: FindingKind, { columnId, work, posted }:
 
 function aboutCells({ courseId, columns, students }: WeighedCourse): Finding[] {
   return columns.flatMap((column) => {
-    const found = students.flatMap(({ name, cells }) => {
+    const found = students.flatMap(({ name, cells, inProgressIds }) => {
       const cell = cells.get(column.columnId);
       return cell === undefined
         ? []
-        : findingKindsOf(cell, column).map((kind) => ({ kind, student: { name } }));
+        : findingKindsOf(cell, column, inProgressIds.includes(column.columnId)).map((kind) => ({
+            kind,
+            student: { name },
+          }));
     });
     return [...Map.groupBy(found, ({ kind }) => kind)].map(([kind, some]) =>
       finding(
@@ -157,8 +164,8 @@ function aboutUnusualGrades({ courseId, columns, students, sectionNames }: Weigh
         groups.push({ ...finding("unusual_section", title, path), percent, within });
       } else if (Math.abs(unusual.gap) * weight >= effectMin) {
         const { name, cells } = present(byId.get(unusual.studentId), "only these students were compared");
-        const usual = unusual.usual === null ? {} : { usualPercent: Math.round(100 * unusual.usual) };
-        named.push({ name, points: countedPoints(cells.get(columnId)) ?? 0, ...usual });
+        const usualPercent = Math.round(100 * unusual.expected);
+        named.push({ name, points: countedPoints(cells.get(columnId)) ?? 0, usualPercent });
       }
     }
     return named.length === 0
@@ -186,7 +193,10 @@ function aboutDrops({ courseId, scheme, columns }: WeighedCourse): Finding[] {
   });
 }
 
-/** Work stands out if it's twice as large as the rest. So does an exam or uncategorized work of at least their size, if most of them are neither. */
+/**
+ * Whether work seems too important to be dropped like the `others` in its category: it's worth at least twice their median. An
+ * exam or uncategorized work only has to reach the median, if it's in the minority.
+ */
 function isOutOfPlace(column: CheckedColumn, others: readonly CheckedColumn[]): boolean {
   if (others.length === 0) return false;
   const size = column.pointsMax / median(others.map(({ pointsMax }) => pointsMax));
@@ -207,7 +217,7 @@ function aboutScheme({ courseId, scheme, columns, students }: CheckedCourse): Fi
   );
   const hasLetters = scheme.letters.length > 0;
   const found: (Finding | false)[] = [
-    // Three thirds of 33.33 are meant to be the whole.
+    // Allow for rounding: three weights of 33.33 are meant to add up to 100.
     weighted.length > 0 &&
       Math.abs(weights - 100) > 0.05 && { ...finding("weights", "", path), percent: weights },
     ...weighted.map(({ categoryId, title }) => !isUsed(categoryId) && finding("empty_category", title, path)),

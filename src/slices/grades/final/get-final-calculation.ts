@@ -6,7 +6,7 @@ import { GradeColumn, GradingScheme, studentIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { recordIdField, requireRecord } from "./records.ts";
 
-/** It has the shape of `getStudentGrades`, with everything as it was when the grades were finalized. */
+/** The output has the same shape as that of `getStudentGrades`, with everything as it was when the grades were finalized. */
 export const getFinalCalculation = operation({
   name: "grades.getFinalCalculation",
   summary: "Returns how a student's final grade was calculated.",

@@ -6,7 +6,8 @@ import type { GradesTables } from "../tables.ts";
 /** The overrides of these students, by student. */
 export async function overridesOf(db: Kysely<GradesTables>, courseId: string, studentIds: readonly string[]) {
   const all = db.selectFrom("total_overrides").selectAll().where("course_id", "=", courseId);
-  // A course has few, but one student's page shouldn't depend on the others'.
+  // A course has few overrides, so we usually load them all. For one student we filter, so that their page doesn't depend on
+  // other students' rows.
   const rows = await all
     .$if(studentIds.length === 1, (own) => own.where("student_id", "in", studentIds))
     .execute();

@@ -12,18 +12,18 @@ export interface GradedStudent {
   readonly shares: ReadonlyMap<string, number>;
 }
 
-/** `gap` is negative if the grades are lower than expected. `usual` is null for a student without other grades. */
+/** `gap` is negative if the grades are lower than expected. `expected` is the share that a grade is far from. */
 export type Unusual = { readonly columnId: string; readonly gap: number } & (
   | { readonly of: "class" }
   | { readonly of: "section"; readonly sectionId: string }
-  | { readonly of: "student"; readonly studentId: string; readonly usual: number | null }
+  | { readonly of: "student"; readonly studentId: string; readonly expected: number }
 );
 
 /** With fewer values, one mistake would move their median. */
 const valuesMin = 3;
 /** Smaller gaps are everyday differences, however rare they are in this course. */
 const gapMin = { student: 0.3, section: 0.2 };
-/** Points out of half the maximum give a ratio of 0.5. A hard exam rarely falls below this. */
+/** A class that was graded out of half the maximum by mistake gets 0.5 of its usual grades. A hard exam rarely falls below this ratio. */
 const classRatioMax = 0.6;
 /** The usual limit for an outlier, in standard deviations. For a section, in standard errors (Welch's t). */
 const deviationsMin = 3;
@@ -33,7 +33,6 @@ const deviationsPerMad = 1.4826;
 interface Grade {
   readonly student: GradedStudent;
   readonly share: number;
-  readonly usual: number | null;
   readonly gap: number;
 }
 
@@ -55,13 +54,16 @@ export function unusualGrades(columnIds: readonly string[], students: readonly G
       const [share, usual] = [student.shares.get(columnId), usualFor(columnId)];
       return share === undefined
         ? []
-        : { student, share, usual, gap: share - (isUniform ? typical : (usual ?? typical)) };
+        : { student, share, gap: share - (isUniform ? typical : (usual ?? typical)) };
     });
     return unusualIn(columnId, grades);
   });
 }
 
-/** Returns what the student gets in these columns, to compare one grade with. Among few, that one is left out. */
+/**
+ * Returns a function that gives the student's median share in these columns, to compare one grade with. If they have few grades,
+ * the compared grade is left out of the median.
+ */
 function usualOf({ shares }: GradedStudent, columns: readonly { readonly columnId: string }[]) {
   const medianWithout = (leftOut: string | null) => {
     const others = columns.flatMap(({ columnId }) =>
@@ -84,15 +86,18 @@ function unusualIn(columnId: string, all: readonly Grade[]): Unusual[] {
     return [...found, { of: "class", columnId, gap: ofClass }];
   const spread = rest.length < valuesMin ? 0 : deviationsPerMad * medianAbsoluteDeviation(gapsOf(rest));
   const students = rest
-    .map(
-      ({ student: { studentId }, usual, gap }) =>
-        ({ of: "student", columnId, studentId, usual, gap: gap - ofClass }) as const,
-    )
+    .map(({ student: { studentId }, share, gap }) => {
+      const expected = Math.min(1, Math.max(0, share - gap + ofClass));
+      return { of: "student", columnId, studentId, expected, gap: gap - ofClass } as const;
+    })
     .filter(({ gap }) => Math.abs(gap) >= Math.max(gapMin.student, deviationsMin * spread));
   return [...found, ...students.sort((one, other) => Math.abs(other.gap) - Math.abs(one.gap))];
 }
 
-/** Begins with the section that is farthest from its students' other grades, so that the right ones aren't blamed for it. */
+/**
+ * Finds unusual sections and separates their grades from the rest. Starts with the section that deviates most from its students'
+ * other grades, so that it doesn't make correctly graded sections look unusual.
+ */
 function withoutUnusualSections(all: readonly Grade[]) {
   const isIn = (sectionId: string) => (grade: Grade) => grade.student.sectionIds.includes(sectionId);
   const farthestFirst = [...new Set(all.flatMap(({ student }) => student.sectionIds))]

@@ -65,7 +65,7 @@ async function setCells(
     const before = set.find(
       (each) => each.column_id === cell.column_id && each.student_id === cell.student_id,
     );
-    // An excuse keeps the points of its cell, and must not make a 0 for missing work last.
+    // Changing an excuse keeps the cell's points, and must not turn a temporary 0 for missing work into a permanent one.
     const is_for_missing =
       cell.hundredths === 0 && before?.is_for_missing === true && cell.excused !== before.excused;
     await writeCell(step, {

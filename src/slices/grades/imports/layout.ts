@@ -21,7 +21,7 @@ export interface Layout {
   readonly id: number;
   readonly email: number;
   readonly name: number;
-  /** Only if `name` is just the family name. */
+  /** The position of the column with the given name. Only used if the `name` column has just the family name. */
   readonly given: number;
   readonly base: number;
   readonly columns: readonly MatchedColumn[];

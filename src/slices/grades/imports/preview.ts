@@ -101,7 +101,7 @@ async function compare(db: Db, comparison: Comparison): Promise<NewCell[]> {
   for (const { line, student } of known) {
     const label = labelOf(line, layout);
     if ("problem" in student) {
-      // With its grades in view, someone can enter them by hand.
+      // Show the grades of the unmatched row in the preview, so that someone can enter them by hand.
       const file_text = layout.columns
         .flatMap(({ at }) => field(line, at) || [])
         .join("; ")

@@ -69,7 +69,7 @@ export const courseGradesSection = personSectionFor<GradesTables>()({
   },
 });
 
-/** A final grade includes grades that aren't released, and the student could work those out from it. */
+/** Whether a final grade is safe to export. It can include grades that aren't released, and the student could work those out from it. */
 function revealsNothing(recorded: readonly GradeCell[], seen: readonly GradeCell[]): boolean {
   return recorded.every(
     ({ columnId, points, isReleased }) =>

@@ -6,7 +6,10 @@ const Applied = z.object({
   deductionId: z.string(),
   title: z.string(),
   hundredths: z.number(),
-  /** Once it was scaled: its unrounded share of the maximum. It comes from the list, so that both round alike the next time. */
+  /**
+   * Set once the deduction was scaled: its unrounded share of the maximum. It's copied from the shared list of deductions, so
+   * that both round alike the next time.
+   */
   exactShare: z.number().nullable().optional(),
 });
 /** A deduction as it was when it was applied. */

@@ -65,7 +65,7 @@ export const deductionRows = courseRow<GradingTables>()({
   isThere: async (database, row) => (await activitiesByIds(database, [row.activity_id])).length > 0,
 });
 
-/** Every grader until it's used. Then it decides other people's grades, so only instructors. */
+/** Any grader can change a deduction until it's used. After that it affects existing grades, so only instructors can. */
 export const changesDeduction = deductionRows.policy(
   "manages the deduction's course, or teaches it while the deduction is unused",
   ({ row, access }) => {
@@ -143,7 +143,7 @@ export async function insertDeduction(tx: Database, row: DeductionRow): Promise<
   await tablesOf<GradingTables>(tx).insertInto("part_deductions").values(row).execute();
 }
 
-/** Removes it from the list. The grades that have it need a job. */
+/** Removes a deduction from the list. The caller must start a job to update the grades that have it. */
 export async function dropDeduction(tx: Database, id: string): Promise<void> {
   await tablesOf<GradingTables>(tx).deleteFrom("part_deductions").where("id", "=", id).execute();
 }

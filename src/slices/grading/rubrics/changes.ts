@@ -80,7 +80,7 @@ export async function loadScoreMover(
     const applied = score.deductions?.applied ?? [];
     const deducted = sumOf(applied);
     const { difference, total } = adjustmentOf(score);
-    // A zero in spite of the levels or the tests is a verdict.
+    // If a grader gave zero although the levels or the tests give points, that was deliberate, so the zero stays.
     const isOwnZero = score.is_adjusted && (difference === 0 || addsToTests(current));
     if (score.replaces_tests && (difference < 0 || isOwnZero) && total <= deducted) return moved;
     const whole = (start: number) => ({

@@ -49,9 +49,9 @@ export const rubricsPart = ({ kind, choice }: { readonly kind: string; readonly 
       async adapt({ tx }, row) {
         const [activity] = await activitiesByIds(tx, [row.activity_id]);
         const points_max_hundredths = activity?.points_max_hundredths ?? 0;
-        // Less than the activity's points leaves the rest to tests.
+        // The rubric may be worth less than the activity. The remaining points are then left to tests.
         requireSound(row.criteria, Math.min(bestOf(row.criteria), points_max_hundredths));
-        // The activity's settings can have a rubric too.
+        // The activity's imported settings may already have created a rubric. In that case, skip this row.
         const other = await tx
           .selectFrom("rubric_versions")
           .select("version")

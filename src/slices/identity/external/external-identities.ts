@@ -23,7 +23,10 @@ import { type Causes, credentialOf, recordCredential, type Signature } from "../
 
 const externalIdentitiesPerPersonMax = 20;
 
-/** The protocol is part of it, so that an LTI platform can't claim to be the school's identity provider. */
+/**
+ * Identifies an account in another system. It includes the protocol, so that an LTI platform can't claim to be the school's
+ * identity provider.
+ */
 export type ExternalIdentity = Readonly<Pick<ExternalIdentitiesTable, "protocol" | "issuer" | "subject">>;
 
 /** An identity that a provider or platform has just vouched for. */

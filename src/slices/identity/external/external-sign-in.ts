@@ -55,7 +55,7 @@ export async function signInExternal(
     throw new Refusal("account_inactive", "Your account is deactivated. Contact your school.", {
       kind: "forbidden",
     });
-  // An account on a platform can outlive the one at the school's provider.
+  // An LTI launch must not bypass required single sign-on, because a platform's account can outlive the one at the school's provider.
   if (identity.protocol === "lti") await refuseIfProviderRequired(context, person);
   const { id } = await tx
     .updateTable("external_identities")

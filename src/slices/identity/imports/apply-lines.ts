@@ -39,7 +39,7 @@ export const peopleApplier: Applier<IdentityTables, PeopleImportsTable, Line> = 
 };
 
 interface Applied extends Partial<Line> {
-  /** Ended sessions, since each is a row. */
+  /** How many sessions were ended. Each is a changed row. */
   readonly sessions?: number;
 }
 
@@ -121,10 +121,11 @@ async function deactivate(step: ImportStep, line: Line): Promise<Applied> {
 
 /** The person as in the preview, or null if they have changed since. */
 async function unchanged({ tx }: ImportStep, line: Line) {
+  if (line.person_id === null) return null;
   const row = await tx
     .selectFrom("people")
     .select(["id", "active", "version", "password_hash"])
-    .where("id", "=", line.person_id ?? "")
+    .where("id", "=", line.person_id)
     .executeTakeFirst();
   return row !== undefined && row.version === line.person_version ? row : null;
 }

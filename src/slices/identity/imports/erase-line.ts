@@ -2,7 +2,7 @@
 import { rowErasureFor } from "#kernel/declare/person-life.ts";
 import type { IdentityTables } from "../tables.ts";
 
-/** The reason in a cleared row. It may have been about someone with the same name. */
+/** The reason shown in a cleared row. The row may have been about a different person with the same name as the erased one. */
 export const erasedLineReason =
   "Someone with this name or email address was erased. If this is a different person, import the file again.";
 

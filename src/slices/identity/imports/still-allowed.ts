@@ -6,7 +6,10 @@ import type { ImportColumns } from "#kernel/imports/tables.ts";
 import { actorOfPerson } from "../sessions/authenticator.ts";
 import type { IdentityTables } from "../tables.ts";
 
-/** The `problem` of an applier, from the policy of the operation that applies the import. */
+/**
+ * Builds an applier's `problem` function, which says why an import must stop. It checks `policy` again for the person who applied
+ * the import.
+ */
 export function unlessAllowed(policy: Policy<{ readonly importId: string }>) {
   return async (database: Database, row: ImportColumns, now: number): Promise<string | null> => {
     const actor = await activeActor(database, row.applied_by ?? row.made_by);

@@ -28,7 +28,7 @@ export type PersonFields = {
   readonly studentNumber: string;
   /** Normalized. */
   readonly email: string;
-  /** The highest that they have. */
+  /** The person's highest role. */
   readonly role: "admin" | "instructor" | "student";
   readonly status: "active" | "removed";
 };

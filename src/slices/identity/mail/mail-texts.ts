@@ -61,6 +61,13 @@ export function accountMergedMail(reader: Reader, address: string): Text {
   ]);
 }
 
+export function mergeNoticeMail(reader: Reader, address: string): Text {
+  return letter(reader, translatable(`Your accounts at ${reader.schoolName} were merged`), [
+    `An admin merged two accounts of yours into one. From now on, sign in with ${address}.`,
+    "If you didn't expect this, contact your school right away.",
+  ]);
+}
+
 export function passwordChangedMail(reader: Reader): Text {
   return letter(reader, translatable("Your password was changed"), [
     `The password of your account at ${reader.schoolName} was reset with a link, and you were signed out everywhere.`,

@@ -49,7 +49,7 @@ export const answerPasswordReset = job({
   },
 });
 
-/** The old address doesn't get a link to the kept account, but it learns which one that is. */
+/** Answers a reset request for a merged account's address. The email has no reset link, but says which account was kept. */
 async function tellOfMerge(
   step: MailStep,
   options: { readonly personId: string; readonly address: string; readonly requestId: string },

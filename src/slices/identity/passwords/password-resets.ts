@@ -19,7 +19,7 @@ export const handedResetMs = dayMs;
 /** How long we can still tell people what happened to a link. */
 const resetKeptMs = 30 * dayMs;
 
-/** Many requests would fill someone's mailbox. The first links stay valid. */
+/** The limit of reset requests per email address, so that no one can flood a mailbox. Links that were already sent stay valid. */
 const perAddress = { attemptsMax: 3, windowMs: hourMs };
 /** On the first day, a whole school may ask from one address. The limit per account protects each mailbox. */
 const perNetwork = { attemptsMax: 100, windowMs: hourMs / 12 };

@@ -23,10 +23,11 @@ const lanesMax = 16;
 
 /** Node uses the same few threads for hashing and reading files. This keeps one of them free. */
 const hashing = createLimiter({
-  // A whole school can sign in from one address, which gets two of these.
+  // One caller, such as a whole school behind one IP address, can use two of these slots.
   atOnceMax: 3,
   waitingMax: 512,
-  // We can't tell a first sign-in from a guess before hashing, without revealing which accounts exist.
+  // A caller's newest request goes first, so that no one waits behind guesses that piled up from the same IP address. We can't
+  // tell a first sign-in from a guess before hashing, without revealing which accounts exist.
   newestFirst: true,
   busy: "Too many people are signing in right now. Try again in a moment.",
 });

@@ -37,7 +37,8 @@ export const confirmEmail = operation({
   async handle(context) {
     const { tx, actor, facts, now, emit } = context;
     const row = await usableChange(tx, facts.changeId, now);
-    // Anyone can type another person's address when they sign up. One click by its owner must not give it to them.
+    // Anyone can type another person's address when they sign up. One click by the address's owner must not attach it to that
+    // stranger's account.
     const isFromSignUp = row.askedBy === row.id && !isAddress(row.email);
     if (isFromSignUp && !isPerson(actor, row.id))
       throw new Refusal(
@@ -45,7 +46,8 @@ export const confirmEmail = operation({
         "Sign in with your username, then open this link again. If you didn't create an account, ignore the email.",
         { kind: "forbidden" },
       );
-    // Otherwise, opening the link while signed in proves nothing: an admin who got it could have passed it on.
+    // Being signed in only counts as proof for an address from sign-up. In other cases, an admin who got the link could have
+    // passed it on.
     await changeEmail(context, row, row.newEmail, isFromSignUp ? [actor] : []);
     await tx.updateTable("email_changes").set({ used_at: now }).where("id", "=", facts.changeId).execute();
     emit(personUpdated, { personId: row.id });

@@ -18,7 +18,7 @@ export const erasePrivateData = operation({
   output: z.object({}),
   policy: systemOnly,
   async handle(context) {
-    // The number of entries would tell how much there was.
+    // No audit entry, because the number of entries would reveal how much private data there was.
     context.skipAudit();
     await erasePrivateRows(context as never, context.slices, context.input);
     return {};

@@ -9,7 +9,7 @@ import { operation } from "../tables.ts";
 
 /** How long the archive can be downloaded. It is created for each download, so no copy is stored. */
 const exportHoldsMs = dayMs;
-/** Expired permissions deleted with the next one. */
+/** How many expired export permissions are deleted each time a new one is created. */
 const endedAtOnce = 100;
 
 /**

@@ -3,6 +3,7 @@
  * addresses, and what files said about them. Collected once before anything is deleted, because it would be impossible
  * later, and stored in the erasure's row.
  */
+import { present } from "#base/assert.ts";
 import { type ErasureDependencies, wordsOf } from "#kernel/person/person-erasure.ts";
 import type { PersonWords } from "#kernel/person/person-words.ts";
 import { lastAddressOf } from "../people/email-changes.ts";
@@ -10,7 +11,7 @@ import { displayNameOf } from "../people/names.ts";
 import type { KnownAs } from "../stored-values.ts";
 import type { PeopleTable, PersonErasuresTable } from "../tables.ts";
 
-/** Collects it. `accounts` are their own, and any that were merged into it. */
+/** Collects everything that identifies the person. `accounts` are their own account, and any that were merged into it. */
 export async function gatherKnownAs(
   dependencies: Omit<ErasureDependencies, "words" | "personIds">,
   { person_id, name, email }: Pick<PersonErasuresTable, "person_id" | "name" | "email">,
@@ -20,7 +21,7 @@ export async function gatherKnownAs(
   const onRecord = accounts.flatMap(({ sort_name }) =>
     sort_name ? [sort_name, displayNameOf(sort_name)] : [],
   );
-  const personIds = [person_id ?? "", ...merged.map(({ id }) => id)];
+  const personIds = [present(person_id, "the erasure isn't done yet"), ...merged.map(({ id }) => id)];
   const addresses = [email ?? "", ...merged.map(lastAddressOf)];
   const names = [...new Set([name ?? "", ...merged.map((account) => account.name), ...onRecord])];
   const words = await wordsOf({ ...dependencies, personIds });
@@ -28,12 +29,12 @@ export async function gatherKnownAs(
   return { personIds, addresses, names, others };
 }
 
-/** For rows that contain nothing but one of these. */
+/** The words for finding rows whose whole value is one of the person's names or addresses. */
 export function personWordsOf({ addresses, names, others }: KnownAs): PersonWords {
   return { addresses, others: [...names, ...others] };
 }
 
-/** For texts that may contain them anywhere. Only what is certainly a name or an email address. */
+/** The words to search for anywhere inside a text. Only includes what is certainly a name or an email address. */
 export function wordsWithin({ addresses, names, others }: KnownAs): string[] {
   return [...addresses, ...names, ...others.filter((word) => word.includes("@"))];
 }

@@ -14,7 +14,7 @@ import { type IdentityTables, job } from "../tables.ts";
 import { mergePeopleType, type Share } from "./merges.ts";
 
 const sweepAfterMs = hourMs;
-/** After these rounds, the later run moves what is left. */
+/** The most rounds in one run. The follow-up run an hour later moves whatever is left. */
 const roundsMax = 4;
 
 export const mergePeopleJob = job({

@@ -3,8 +3,11 @@ import { invalidField } from "#kernel/declare/errors.ts";
 import { hasRole, personOf } from "#kernel/declare/policy.ts";
 import { demandSignInForAdmins } from "../access-tokens/admins-by-token.ts";
 import { personDeactivated } from "../events.ts";
+import { mergeNoticeMail } from "../mail/mail-texts.ts";
+import { postMail } from "../mail/mails.ts";
 import { fillStudentNumber, requireAnotherAdmin } from "../people/people.ts";
 import { nameLengthMax } from "../schema.ts";
+import { findSchool } from "../school/school.ts";
 import { endAddedAccess } from "../sign-up/end-earlier-access.ts";
 import { operation } from "../tables.ts";
 import { closeAccount } from "./close-account.ts";
@@ -72,6 +75,9 @@ export const mergePeople = operation({
         ended_at: null,
       })
       .execute();
+    const reader = { name: into.name, schoolName: (await findSchool(tx))?.name ?? "" };
+    const { subject, text: body } = mergeNoticeMail(reader, into.email);
+    await postMail(context, { personId: into.id, key: `merge notice ${id}`, kind: "message", subject, body });
     await enqueue(mergePeopleType, { mergeId: id, sweep: false });
     return mergeOfRow(tx, await mergeById(tx, id), into);
   },

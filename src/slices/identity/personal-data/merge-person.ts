@@ -21,7 +21,8 @@ export async function mergeInIdentity(
     .execute();
   await tx.updateTable("people").set({ merged_into: into }).where("merged_into", "=", from).execute();
   if ((await isAdmin(tx, from)) && !(await isAdmin(tx, into))) {
-    // Together, so that no link created in between opens an admin's account.
+    // Close the kept account's links in the same transaction that makes it an admin's, so that no link created in between opens
+    // an admin's account.
     await closeLinks(tx, into);
     await forgetEmailChange(tx, into);
     await tx

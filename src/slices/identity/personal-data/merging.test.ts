@@ -66,6 +66,11 @@ eachEngine("merging accounts", (engine) => {
     const told = await signIn(school, thirdStudent.email);
     assert("failure" in told && told.failure.code === "account_merged");
     assert.match(told.failure.message, /ada@lindenhof\.example/);
+    const notified = school.mailer.sent.filter(({ text }) => text.includes("An admin merged two accounts"));
+    assert.deepEqual(
+      notified.map(({ to }) => to),
+      [student.email],
+    );
     assert.equal(codeOf(await signIn(school, thirdStudent.email, "eight loud herons")), "wrong_credentials");
     assert.equal(codeOf(await signIn(school, student.email)), "done");
 

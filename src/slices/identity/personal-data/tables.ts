@@ -84,7 +84,7 @@ export const personalDataTables = {
     key: ["id"],
     indexes: { person_erasures_by_person: ["person_id"] },
     personal: ["person_id", "name", "email", "known_as", "asked_by"],
-    // Its own row names the person until the end, so it isn't processed like the others.
+    // The erasure's own row must name the person until the end, so it isn't erased like their other rows.
     person: { authored: ["asked_by"], inView: false },
   }),
 };

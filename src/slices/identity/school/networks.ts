@@ -10,7 +10,10 @@ export async function schoolNetworks(database: Database): Promise<string[]> {
   return (await findSchool(database))?.networks ?? [];
 }
 
-/** gRPC never counts. It knows no trusted proxies, so a load balancer on campus would make every caller look local. */
+/**
+ * Whether a call comes from one of these networks. Never for gRPC: it knows no trusted proxies, so a load balancer on campus
+ * would make every caller look local.
+ */
 export function comesFrom(networks: readonly string[], origin: Origin | undefined): boolean {
   if (origin === undefined || origin.transport === "grpc") return false;
   const [address = ""] = origin.address?.split("%") ?? [];

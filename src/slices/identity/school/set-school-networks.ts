@@ -7,7 +7,7 @@ import { schoolId } from "./school.ts";
 
 const networksMax = 100;
 
-/** Replaces the list. It applies to open attempts too. */
+/** Replaces the list of networks. The new list also applies to quiz attempts that are in progress. */
 export const setSchoolNetworks = operation({
   name: "identity.setSchoolNetworks",
   summary: "Sets the school's networks.",

@@ -36,7 +36,8 @@ export const setUpSchool = operation({
   }),
   output: SignedIn,
   policy: anyone,
-  // A backup can be older than the setup. Otherwise no one could ever open the school.
+  // Allowed while a restored school is closed. If the backup is older than the setup, there would otherwise be no admin to open
+  // the school.
   whileClosed: "open",
   refusals: {
     set_up_token_invalid: "unauthenticated",

@@ -37,7 +37,7 @@ export function createAuthenticator(tokens: TokenSealer): Authenticator {
   };
 }
 
-/** The part that needs no key, for a process that gets claims and never tokens. */
+/** The part of authentication that needs no key, for processes that only get a token's claims and never the token itself. */
 export const actorOfSession: Authenticator["actorOf"] = async (database, { sessionId }, now) => {
   // Nearly all calls come from people's sessions, so these come first and usually take a single query.
   const rows = await sessionRows(database, sessionId);

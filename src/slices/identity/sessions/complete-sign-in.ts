@@ -68,7 +68,7 @@ export function completeSignInWith(coursesTaughtBy: CoursesTaughtBy) {
       await spendChallenge(tx, challenge.id);
       await spendProof(tx, proof, now);
       const person = present(await findPerson(tx, proof.personId), "the person with this proof has a row");
-      // If the password was changed in the meantime, it may have been because of the person who is signing in here.
+      // A password change cancels a pending sign-in, because the owner may have changed it to lock out the person who is signing in here.
       const isOutdated =
         challenge.password_version !== null &&
         challenge.password_version !== (await passwordVersionOf(tx, person.id));

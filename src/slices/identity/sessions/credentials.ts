@@ -60,7 +60,7 @@ export async function checkCredentials(
 
   const isMerged = account !== null && account.mergedIntoEmail !== null;
   const stored = account?.active || isMerged ? account.passwordHash : null;
-  // A known device has its own turn, so that a flood from the school's network doesn't keep its owner waiting.
+  // A known device gets its own place in the hashing queue, so that a flood from the school's network doesn't keep its owner waiting.
   const caller = deviceId === null ? currentCaller() : `person:${account?.id}`;
   const right = await asCaller(caller, () => verifyPassword(input.password, stored));
   if (account === null || stored === null || !right) throw wrongCredentials();

@@ -26,7 +26,7 @@ export function renewSessionWith(coursesTaughtBy: CoursesTaughtBy) {
     examples: [{ summary: "Stay signed in", input: {} }],
     async handle(context) {
       const { actor, now } = context;
-      // The session is the viewer's own.
+      // Works while viewing as someone else too, because the session belongs to the viewer.
       const tx = evenInView(context.tx);
       const row = await tx
         .selectFrom("sessions")

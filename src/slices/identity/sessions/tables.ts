@@ -211,7 +211,7 @@ export const signInTables = {
       /** The known device on which it started. */
       device_id: text.orNull,
       expires_at: integer,
-      /** For the session, from the first step. */
+      /** The untrusted credentials of the first step, which are passed on to the session. */
       untrusted_credential: json(z.array(Credential).readonly()).orNull,
     },
     key: ["id"],

@@ -1,4 +1,4 @@
-/** What the guards are asked about before a file is accepted. */
+/** The action that access guards check before an uploaded file is accepted. */
 import type { Action } from "#kernel/access/token-limits.ts";
 import { anyone } from "#kernel/declare/policy.ts";
 

@@ -10,7 +10,7 @@ import { tryInsertPerson } from "../people/people.ts";
 import type { FirstCredential } from "../stored-values.ts";
 import type { IdentityTables } from "../tables.ts";
 
-/** Anyone can type any address. A few a day leave room for a student who signs up twice. */
+/** Limits confirmation emails, because anyone can type any address. A few a day leave room for a student who signs up twice. */
 const confirmationsPerDayMax = 3;
 
 interface Admitted {

@@ -24,7 +24,7 @@ export async function endEarlierAccess(
   step: Step<IdentityTables> & WithSlices,
   personId: string,
 ): Promise<void> {
-  // The account has no second step, or it would have no link. But one may be half set up.
+  // An instructor can't create a link for an account with a second step, but a second step may be half set up.
   await clearSecondSteps(step.tx, personId);
   // The address from signing up may be the instructor's, and could get a link by email once it's confirmed.
   await forgetEmailChange(step.tx, personId);

@@ -21,7 +21,10 @@ export interface InstructorReset {
 export const resetObjection =
   contributionPoint<(database: Database, reset: InstructorReset) => Promise<boolean>>();
 
-/** Only a student without an address, a second step, a linked or merged account, or anything that another slice objects to. */
+/**
+ * An instructor may only reset the password of a student without an address, a second step, a linked or merged account, or
+ * anything that another slice objects to.
+ */
 export async function instructorMayReset(
   database: Database,
   slices: Contributors,
@@ -32,7 +35,7 @@ export async function instructorMayReset(
   if (!person?.active || isAddress(person.email) || person.roles.join() !== "student") return false;
   if (!(await findPerson(db, reset.instructorId))?.active) return false;
   if (!(await allowsSignUp(db, slices))) return false;
-  // The link can't remove a second step, which may be the student's, or keep it, because it may be the instructor's.
+  // Refuse accounts with a second step. We can't remove it, since it may be the student's, or keep it, since it may be the instructor's.
   if (isTwoStep(await secondStepsOf(db, person.id))) return false;
   const linked = db.selectFrom("external_identities").select("id").where("person_id", "=", person.id);
   const merged = db.selectFrom("people").select("id").where("merged_into", "=", person.id);
@@ -80,7 +83,10 @@ export async function forgetInstructorResets(database: Database, personId: strin
     await tablesOf<IdentityTables>(database).deleteFrom("password_resets").where("id", "=", id).execute();
 }
 
-/** Names no new column in SQL, so that tokens and passwords keep working during a rolling update. */
+/**
+ * The person's used reset links from instructors. It filters in code instead of naming the new column in SQL, so that tokens and
+ * passwords keep working during a rolling update.
+ */
 async function usedInstructorResets(database: Database, personId: string) {
   const resets = tablesOf<IdentityTables>(database).selectFrom("password_resets").selectAll();
   return (await resets.where("person_id", "=", personId).execute()).filter((row) => row.by_instructor);

@@ -15,7 +15,7 @@ import type { IdentityTables } from "../tables.ts";
 
 type Db = Kysely<IdentityTables>;
 
-/** Whose word was taken for an external identity. */
+/** Who vouched for an external identity. */
 export interface Signature {
   /** Everything in the settings that decided it, such as the address of the keys. */
   readonly signer: string;
@@ -43,7 +43,8 @@ export type Causes = readonly (Actor | Credential)[];
 /**
  * The step for every new or changed credential. Call it before the change. An account's first one needs no cause.
  *
- * An owner who can only prove their mailbox may not have been the first one in, so the others are no longer trusted.
+ * If the owner can only prove access to their mailbox, someone else may have used the account first, so its other credentials
+ * lose their trust.
  * The caller must then end what those have opened.
  */
 export async function recordCredential(
@@ -86,7 +87,10 @@ export async function isRequiredPasskey(db: Db, personId: string, passkeyId: str
   return row.requires_own_sign_in && includes(trusted, credentialOf.passkey(passkeyId));
 }
 
-/** A trusted address can replace its key. A trusted key never vouches for an address, which may have an admin's key too. */
+/**
+ * Follows a provider's key rotation: trusts the new key if the signer's URL is already trusted. A trusted key never vouches for a
+ * new URL, which may also serve an admin's key.
+ */
 export async function followKey(tx: Db, personId: string, credential: Credential): Promise<void> {
   const { trusted } = await loadTrust(tx, personId);
   const known = trusted.find(({ id }) => id === credential.id);

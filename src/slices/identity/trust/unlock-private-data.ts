@@ -29,7 +29,7 @@ export const unlockPrivateData = operation({
     }),
   }),
   output: z.object({}),
-  // Starting over must find the rows that it erases.
+  // Allowed in a locked session, because starting over must be able to find the private rows that it erases.
   whileLocked: "open",
   policy: signedInThemselves,
   refusals: { ...confirmPasswordRefusals, password_untrusted: "forbidden" },
@@ -58,7 +58,7 @@ export const unlockPrivateData = operation({
     if (added === null) return {};
     const { trusted } = await loadTrust(tx, personId);
     if (input.startsOver) {
-      // Nothing shows who the owner is, so the earlier ways in must not open what is written from now on.
+      // Nothing proves who the owner is, so the earlier credentials must not unlock data that is written from now on.
       await trustOnly(tx, personId, password === null ? added : [...added, password]);
       await endOtherAccess(context, personId, sessionId);
     } else if (password !== null && includes(trusted, password))

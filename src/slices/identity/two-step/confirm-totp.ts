@@ -43,7 +43,7 @@ export const confirmTotp = operation({
     const attempt = { account: personId, place: "enroll", deviceId: sessionId, placeIsKnown: true };
     const succeeded = beginSecondStep(services.limiter, attempt, now);
     const app = { enrollmentId: input.enrollmentId, lastStep: 0 };
-    // It was a typo by someone who is signed in, and stays so.
+    // A wrong code here is only a typo by someone who is signed in, so the refusal must not sign them out.
     const step = await asked(async () => requireTotp(context, app, input.code));
     succeeded();
     return { step, codes: newRecoveryCodes(services.tokens, random) };

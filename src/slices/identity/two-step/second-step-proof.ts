@@ -57,7 +57,7 @@ export async function checkSecondStep(
 export async function spendProof(tx: Kysely<IdentityTables>, proof: Proof, now: number): Promise<void> {
   switch (proof.kind) {
     case "enrollment": {
-      // Someone else with the password started too, and the owner was faster. It stays the owner's.
+      // Someone else with the password may have started a setup too. If the owner finished first, the owner's second step stays.
       if (isTwoStep(await secondStepsOf(tx, proof.personId))) throw twoStepIsOn();
       await confirmTotpEnrollment(tx, proof, now);
       return;
@@ -158,7 +158,7 @@ async function countAttempt(
   { person_id: personId, device_id: deviceId }: SignInChallengesTable,
 ): Promise<() => void> {
   const place = placeOf(origin.address);
-  // Signatures can't be guessed, and the start was already counted.
+  // A sign-in with only a passkey needs no count: signatures can't be guessed, and starting the sign-in was already counted.
   if (personId === null) return () => {};
   const account = await read(async (db) => {
     const session = await db

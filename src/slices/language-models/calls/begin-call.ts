@@ -33,7 +33,8 @@ export const beginCall = operation({
         .insertInto("language_model_requests")
         .values({ ...sent, ...when, person_id: charge.person, course_id: charge.course })
         .execute();
-      // In other requests, the person is an instructor, and `quoting` logs the students.
+      // Only tutor requests are logged here. In other requests, the person is an instructor, and `quoting` logs the disclosure
+      // for the students.
       if (isPrivateRequest(sent)) {
         const kind = sent.kind === "search" ? "web_search" : "tutor_model";
         await logDisclosure({ tx, now }, { kind, personIds: [charge.person], recipient: sent.host });

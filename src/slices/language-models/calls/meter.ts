@@ -18,7 +18,7 @@ import { countPlaceholders } from "./redactor.ts";
 import { settleCall } from "./settle-call.ts";
 import type { Charge } from "./usage.ts";
 
-/** English has about four. A reservation should be too high, not too low. */
+/** English has about four bytes per token. We assume fewer, because a reservation should be too high, not too low. */
 const bytesPerToken = 2;
 /** About what providers count for a slide. */
 const tokensPerImage = 1_500;
@@ -68,7 +68,8 @@ export function createMeter({ command, account, purpose, keepsText }: MeterOptio
           }
         : {};
       const beginning = command(beginCall, { ...account, answers, cost, ...record }, everyTime);
-      // A job runs again later. If it blamed the model, it would finish without it.
+      // A job lets this error through, so that it's retried later. If it treated the error as a model failure, it would finish
+      // without the model.
       const begun = await (account.isBatch ? beginning : beginning.catch(nullIfUnavailable));
       // Without a leader nothing can be counted, so nothing is sent.
       if (begun === null) throw new ModelFailure("down");

@@ -6,6 +6,7 @@ import type { Usage } from "#engines/language-models/port.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { evenInView } from "#kernel/access/private-tables.ts";
+import type { Services } from "#kernel/declare/services.ts";
 import { hasConsent } from "#slices/consent/api.ts";
 import { schoolDay } from "#slices/identity/api.ts";
 import { hostedPhotos } from "../rules/purposes.ts";
@@ -33,6 +34,10 @@ interface Asked extends Readonly<Record<"personId" | "courseId" | "ability", str
   readonly now: number;
 }
 
+/** The `defaultModel` for `modelOffer`, in a command's `prepare`. A read has it in its context. */
+export const defaultModelOf = ({ languageModels }: Pick<Services, "languageModels">) =>
+  languageModels.defaultName;
+
 /** Null if there is no model with this ability that the person may use. `host` is null if their work stays in the school. */
 export async function modelOffer(database: Database, asked: Asked) {
   const db = tablesOf<LanguageModelsTables>(evenInView(database));
@@ -40,7 +45,10 @@ export async function modelOffer(database: Database, asked: Asked) {
   return chat && { host: hostOf(chat), photos: await photosFor(db, chat, asked.personId) };
 }
 
-/** The same for a job with pictures, with what `usage` would cost in the school's currency. The model in a node's own settings sees none. */
+/**
+ * Like `modelOffer`, for a job that sends pictures, plus what `usage` would cost in the school's currency. The default model from
+ * a node's settings can't see pictures.
+ */
 export async function jobOffer(
   database: Database,
   { usage, ...asked }: Omit<Asked, "defaultModel"> & { readonly usage: Usage },

@@ -26,6 +26,14 @@ test("names and addresses are removed, and can be put back", () => {
   }
 });
 
+test("a word of the question stays in an answer, unless it's written as a name", () => {
+  const redactor = new Redactor(["Miles Stone", "Jonas Weber"], "Jonas walks 8 km. How many miles is that?");
+  assert.equal(
+    redactor.blank("5 miles, says jonas. Miles or miles stone"),
+    "5 miles, says […]. […] or […] […]",
+  );
+});
+
 test("math, code, dates and citations stay as they are", () => {
   const text =
     "O(n), 299792458 m/s, 0.012345678901, 0101 1100 1010, x+123456789, 2026-10-21, a @ b, @property [1]";

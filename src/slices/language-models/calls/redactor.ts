@@ -60,10 +60,17 @@ export class Redactor {
   readonly #pairs = new Set<string>();
   /** Names in scripts without capitals. Most of those also join words without a space. */
   readonly #uncased: RegExp | null;
+  readonly #contextWords: ReadonlySet<string>;
   readonly #keys = new Map<string, string>();
   readonly #originals = new Map<string, string>();
 
-  constructor(names: readonly string[]) {
+  /** `context` is what the texts are about, such as an exam's question. Its lower-case words, such as "miles", are everyday words. */
+  constructor(names: readonly string[], context = "") {
+    this.#contextWords = new Set(
+      plain(context)
+        .match(casedWord)
+        ?.filter((word) => word === word.toLowerCase()),
+    );
     const uncased = new Set<string>();
     for (const name of new Set([...names, ...names.map(withoutUmlauts)])) {
       const words = (name.match(casedWord) ?? []).map(folded);
@@ -95,7 +102,8 @@ export class Redactor {
       const isInFullName =
         this.#pairs.has(`${words[index - 1]} ${word}`) || this.#pairs.has(`${word} ${words[index + 1]}`);
       const isCapitalMidSentence = /^[\p{L},] \p{Lu}\p{Ll}/u.test(text.slice(at - 2, at + 2));
-      const isName = isOnlyName(word) || isInFullName || isCapitalMidSentence;
+      const isName =
+        (isOnlyName(word) && !this.#contextWords.has(found)) || isInFullName || isCapitalMidSentence;
       return isName ? this.#hide("NAME", found) : found;
     });
   }

@@ -9,7 +9,7 @@ import { covers, rulesOf } from "../rules/rules.ts";
 import { batchShare, million } from "../schema.ts";
 import type { LanguageModelsTables, ModelUsageTable } from "../tables.ts";
 
-/** Not `personId` and `courseId`: the audit trail would show admins who asked when. */
+/** The fields aren't named `personId` and `courseId`, because the audit trail would record those and show admins who asked when. */
 export const Charge = z.strictObject({
   person: personField("the person who asked"),
   course: idField("the course"),
@@ -60,7 +60,10 @@ export async function obstacleTo(
     : null;
 }
 
-/** How many budgets of students are added: for a course all of its students, and for the school everyone who asks this month. */
+/**
+ * How many student budgets are added to a budget: for a course, one for each of its students; for the school, one for everyone
+ * who has asked this month.
+ */
 async function countStudents(
   db: Kysely<LanguageModelsTables>,
   { course_id: courseId, month }: ModelUsageTable,
@@ -88,7 +91,7 @@ export async function addUsage(tx: Kysely<LanguageModelsTables>, charge: Charge)
       .execute();
 }
 
-/** The three rows as they would be with the charge. */
+/** The usage rows of the person, the course and the school, as they would be after the charge. */
 async function usageAfter(
   db: Kysely<LanguageModelsTables>,
   { person, course, day, answers, cost, isBatch }: Charge,

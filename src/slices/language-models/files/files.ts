@@ -66,7 +66,10 @@ export function adapterHolder(id: string): string {
 
 const silentMsMax = 10 * minuteMs;
 
-/** Otherwise a node that has left would be downloading forever. One that is still there reports again. */
+/**
+ * Deletes downloads that have stopped reporting. Otherwise a node that has left would appear to be downloading forever. A node
+ * that is still there reports again.
+ */
 export async function forgetSilentDownloads(
   { read, write }: Steps<LanguageModelsTables>,
   now: number,

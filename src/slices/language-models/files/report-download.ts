@@ -7,7 +7,10 @@ import { switchToFile } from "./switch-to-file.ts";
 
 export const problemLengthMax = 500;
 
-/** The school switches as soon as one machine has the file. The others quote until they have it too. */
+/**
+ * The school switches to the model as soon as one machine has the file. Until the others have it too, their tutor only quotes
+ * from the course.
+ */
 export const reportDownload = operation({
   name: "language-models.reportDownload",
   summary: "Records how far a machine is with a model file. Only for Lyceum itself.",

@@ -19,7 +19,7 @@ export const hostedModels: Purpose = {
 /** Photos of a person's work, for a model outside the school. Nothing can be removed from them. */
 export const hostedPhotos: Purpose = { name: "hosted_photos", mode: "opt_in" };
 
-/** Both purposes of one person, on the scale of the school's rule. */
+/** A person's consent to both purposes as one value, on the same scale as the school's rule: `none`, `school` or `any`. */
 export async function consentOf(database: Database, personId: string): Promise<Consent> {
   if (!(await hasConsent(database, anyModels, personId))) return "none";
   return (await hasConsent(database, hostedModels, personId)) ? "any" : "school";

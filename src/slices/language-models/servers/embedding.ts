@@ -28,7 +28,8 @@ export async function chosenEmbedding(
 
 /** Refuses a server that returns no vector, because every node would fall back to searching by words. */
 export async function requireEmbeddings({ url, name, key, isHosted }: Server): Promise<void> {
-  // It sees every question and every answer that is graded, with no way to ask each person or to leave out names.
+  // Hosted servers are refused. An embedding model sees every question and every graded answer, with no way to ask each person or
+  // to leave out names.
   if (isHosted)
     throw invalidField(
       "url",

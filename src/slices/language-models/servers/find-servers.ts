@@ -3,7 +3,7 @@ import { Unavailable } from "#kernel/declare/errors.ts";
 import { seesModels } from "../policy.ts";
 import { operation } from "../tables.ts";
 
-/** Tries their usual ports. A stream, because open pages repeat reads. */
+/** Tries the usual ports of model servers. It's a stream instead of a read, because open pages repeat their reads. */
 export const findServers = operation({
   name: "language-models.findServers",
   summary:

@@ -6,7 +6,10 @@ import { ServerInput } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { enteredServer } from "./servers.ts";
 
-/** It saves nothing. A stream, because the key must not be part of an address, and open pages repeat reads. */
+/**
+ * It saves nothing. It's a stream instead of a read, because a read would put the API key into its URL, and open pages repeat
+ * their reads.
+ */
 export const listServerModels = operation({
   name: "language-models.listServerModels",
   summary: "Asks a provider or a server which chat models it has.",

@@ -1,4 +1,4 @@
-/** API keys only open for the address of their server. */
+/** Encrypts API keys so that each can only be decrypted for the URL of its own server. */
 import { openSecret, sealSecret } from "#kernel/access/stored-secrets.ts";
 import type { TokenSealer } from "#kernel/declare/services.ts";
 

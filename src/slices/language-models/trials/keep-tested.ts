@@ -32,7 +32,10 @@ export const keepTested = scheduleFor<LanguageModelsTables>()({
   },
 });
 
-/** The model in the settings can be replaced by another with the same name. */
+/**
+ * Discards the test results if the model's fingerprint has changed. The model in the settings can be replaced by another with the
+ * same name.
+ */
 async function forgetIfChanged(
   { read, write }: Steps<LanguageModelsTables>,
   chat: Server,
@@ -51,7 +54,7 @@ async function forgetIfChanged(
   });
 }
 
-/** A pause lasts as long as the test has been going, so it doubles each time. */
+/** Whether the test may run now. A paused test waits as long as it has been going so far, so the pause doubles each time. */
 function isDue(test: ModelTestsTable | undefined, now: number): boolean {
   if (test === undefined || test.state === "done") return true;
   if (test.state !== "paused" || test.ended_at === null) return false;

@@ -48,7 +48,8 @@ export class TestedModel {
     this.#failure = null;
     if (failure === null) return;
     if (failure.kind !== "slow") throw new TestPaused(failure);
-    // If it still answers a greeting, the prompt was too much for it on this machine. That is a result.
+    // If the model still answers a greeting, the prompt was too slow for it on this machine. That counts as a test result, not as
+    // an outage.
     await this.greet(signal);
   }
 

@@ -10,7 +10,7 @@ import { classesMax } from "../schema.ts";
 import { type ClassRow, job, type LiveClassesTables } from "../tables.ts";
 
 const rowsAtOnce = 480;
-/** The class, its event, and the row that its assignees belong to. */
+/** The rows written for each class: the class itself, its event, and the row that its assignees belong to. */
 const rowsPerClass = 3;
 
 const NewClasses = z.object({
@@ -78,7 +78,7 @@ export async function addClasses(step: Step<LiveClassesTables>, input: NewClasse
   return rows;
 }
 
-/** Works in `finish`, which happens exactly once, so that no class is added twice. */
+/** Adds the remaining classes. It does its work in `finish`, which happens exactly once, so that no class is added twice. */
 export const addClassesJob: Job & JobType<NewClasses> = job({
   name: "live-classes.addClasses",
   title: "Schedule weekly classes",

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { lookUp } from "#base/look-up.ts";
 import { teaches } from "#slices/courses/api.ts";
 import { schoolNetworks } from "#slices/identity/api.ts";
 import { materialSubject } from "#slices/materials/api.ts";
@@ -36,7 +37,7 @@ export const getClass = operation({
         ? null
         : await materialSubject.seenBy({ database: db, actor, now }, materialIds);
     const linkTo = (id: string | null) => {
-      const title = materials?.get(id ?? "")?.title;
+      const title = lookUp(materials, id)?.title;
       return id === null || title === undefined
         ? null
         : { title, path: materialSubject.path({ courseId, id }) };

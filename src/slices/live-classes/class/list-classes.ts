@@ -3,7 +3,8 @@ import { exactTime } from "#base/time.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { courseIdField, coursePolicy, notAssignedTo } from "#slices/courses/api.ts";
 import { onlyParticipants } from "../policy.ts";
-import { LiveClass } from "../schema.ts";
+import { loadRecords } from "../roll-call/records.ts";
+import { AttendanceStatus, LiveClass } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { selectClasses, shownClass } from "./classes.ts";
 
@@ -15,6 +16,9 @@ export const listClasses = operation({
   input: z.strictObject({ courseId: courseIdField, isPast: z.boolean().default(false), ...pageFields }),
   output: pageOf(LiveClass).extend({
     schoolHasVideo: z.boolean().meta({ description: "Whether the school has set up audio and video." }),
+    myAttendance: z
+      .array(z.object({ classId: z.string(), status: AttendanceStatus }).meta({ id: "OwnAttendance" }))
+      .meta({ description: "What is recorded for you at the classes on this page." }),
   }),
   policy: coursePolicy("studies or teaches in the course", onlyParticipants),
   async handle({ input: { courseId, isPast, limit, cursor }, actor, db, now, hasMediaServer }) {
@@ -40,6 +44,9 @@ export const listClasses = operation({
       .limit(limit + 1)
       .execute();
     const page = cutPage(rows, limit, (row) => [row.starts_at, row.id], shownClass);
-    return { ...page, schoolHasVideo: hasMediaServer };
+    const classIds = page.items.map(({ classId }) => classId);
+    const records = await loadRecords(db, classIds, actor.kind === "person" ? [actor.personId] : []);
+    const myAttendance = records.map(({ class_id, status }) => ({ classId: class_id, status }));
+    return { ...page, schoolHasVideo: hasMediaServer, myAttendance };
   },
 });

@@ -75,7 +75,10 @@ async function syncRoom(sync: Sync, room: string): Promise<void> {
   }
 }
 
-/** Someone without attendance never got a token, or has been erased since. There is no row to remember them by. */
+/**
+ * Whether a participant has reconnected after Lyceum ended their media session. Also true without an attendance row: that person
+ * never got a token, or has been erased since.
+ */
 function hasComeBack({ id, sessionId }: MediaParticipant, { attendance }: MediaRights): boolean {
   const ended = attendance.get(id)?.ended_media_session;
   return ended !== null && ended !== sessionId;

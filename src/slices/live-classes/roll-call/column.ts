@@ -61,7 +61,7 @@ async function recordsInCourse(database: Database, courseId: string, studentIds:
   );
 }
 
-/** They don't depend on the column, or on its free absences. */
+/** Each student's absences from classes. They don't depend on the attendance column, or on its free absences. */
 export const absencesFromClasses = classAbsences(async (database, courseId, studentIds) =>
   (await recordsInCourse(database, courseId, studentIds)).flatMap(({ status, person_id }) =>
     status === "absent" ? person_id : [],

@@ -3,7 +3,7 @@ import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { attendanceIn, freeAbsencesIn } from "./column.ts";
 
-/** Students see the same among their grades. */
+/** Only staff need this operation, because students see the same information among their grades. */
 export const getAttendanceGrading = operation({
   name: "live-classes.getAttendanceGrading",
   summary: "Returns what attendance is worth in a course.",

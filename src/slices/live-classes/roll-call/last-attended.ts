@@ -16,7 +16,7 @@ export const lastAttended = lastActive({
       .select(({ fn }) => ["person_id", fn.max("joined_at").as("at")])
       .groupBy("person_id")
       .execute();
-    // A mark has no time, so it has its class's. A class that hasn't started has none either.
+    // An attendance mark has no time of its own, so we use its class's. A class that hasn't started has no time yet.
     const marked = await classes
       .innerJoin("attendance_marks", "class_id", "id")
       .select(({ fn }) => ["person_id", fn.max(fn.coalesce("live_since", "ended_at")).as("at")])

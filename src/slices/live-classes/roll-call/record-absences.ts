@@ -38,7 +38,7 @@ async function recordSome(
   const [row] = await classesByIds(tx, [classId]);
   if (row === undefined) return false;
   const { statuses, attendedCount } = await loadRoll(tx, row);
-  // The host was only trying it out.
+  // If no student attended, the host was only trying the class out, so no one counts as absent.
   if (attendedCount === 0) return false;
   const sections = isForgotten ? await sectionIdsByPerson(tx, [row.course_id]) : undefined;
   const sectionsOf = (personId: string) => sections?.get(personId) ?? [];

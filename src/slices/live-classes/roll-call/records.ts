@@ -9,7 +9,7 @@ import type { ClassRow, LiveClassesTables, MarkRow } from "../tables.ts";
 
 type Db = Kysely<LiveClassesTables>;
 
-/** Being late counts. */
+/** Being late counts as having attended. */
 export const hasAttended = ({ status }: { readonly status: AttendanceStatus }) =>
   status === "present" || status === "late";
 

@@ -8,6 +8,7 @@ import { standingIn } from "#slices/activities/testing.ts";
 import { chatSlice } from "#slices/chat/slice.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
+import { gradesSlice } from "#slices/grades/slice.ts";
 import { materialsSlice } from "#slices/materials/slice.ts";
 import { moderationSlice } from "#slices/moderation/slice.ts";
 import { buildClass } from "../fixtures.ts";
@@ -16,7 +17,9 @@ import { liveClassesSlice } from "../slice.ts";
 import { codeMs } from "./codes.ts";
 import { attendanceIn } from "./column.ts";
 
-eachCourse("roll call", [materialsSlice, moderationSlice, chatSlice, liveClassesSlice], (built) => {
+const slices = [materialsSlice, gradesSlice, moderationSlice, chatSlice, liveClassesSlice];
+
+eachCourse("roll call", slices, (built) => {
   const call = <Output = JsonObject>(name: string, input: JsonObject, as: Persona = "instructor") =>
     built().test.must<Output>(built().people[as].token, name, input);
   const inCourse = (input: JsonObject = {}) => ({ courseId: built().course.courseId, ...input });
@@ -55,6 +58,13 @@ eachCourse("roll call", [materialsSlice, moderationSlice, chatSlice, liveClasses
       course: { courseId },
     } = built();
     await call("live-classes.setAttendanceGrading", inCourse({ title: "Attendance", points: 6 }));
+    await (await meet()).mark("classmate", "excused");
+    const { cells } = await call<{ cells: JsonObject[] }>("grades.getStudentGrades", inCourse(), "classmate");
+    assert.deepEqual(
+      cells.map(({ points, isOwed }) => [points, isOwed]),
+      [[null, undefined]],
+      "an excused student owes nothing",
+    );
     const online = await meet({ isInRoom: false });
     await call("live-classes.startClass", { classId: online.classId });
     (
@@ -66,7 +76,10 @@ eachCourse("roll call", [materialsSlice, moderationSlice, chatSlice, liveClasses
     const lecture = await meet();
     await lecture.mark("student", "absent");
     await lecture.mark("classmate", "late");
-    await (await meet()).mark("classmate", "excused");
+    const listed = async (as: Persona) =>
+      (await call("live-classes.listClasses", inCourse(), as)).myAttendance;
+    assert.deepEqual(await listed("student"), [{ classId: lecture.classId, status: "absent" }]);
+    assert.deepEqual(await listed("instructor"), []);
     const rehearsal = await meet();
     await rehearsal.showCode();
     await rehearsal.end();

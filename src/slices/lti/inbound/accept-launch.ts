@@ -99,7 +99,7 @@ export const acceptLaunch = operation({
       claims: claims && { ...claims, signedBy },
       return_key: frame,
     });
-    // `completeLaunch` is in the audit trail, with the person.
+    // No audit entry for this step, because `completeLaunch` records the launch together with the person.
     context.skipAudit();
     return { launchId, problem };
   },

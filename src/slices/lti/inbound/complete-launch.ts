@@ -87,10 +87,16 @@ async function requireSameBrowser({
 
 const schoolRolesFor = ({ role }: Incoming) => [role === "instructor" ? "instructor" : "student"] as const;
 
-/** The course there, because someone who teaches one course can be a student in another. */
+/**
+ * The source of a role is the platform's course, not the whole platform, because someone who teaches one course can be a student
+ * in another.
+ */
 const roleSourceOf = ({ platform, message }: Incoming) => `${platform.id} ${message[claim.context].id}`;
 
-/** Otherwise someone could leave the page open on a shared computer, and wait for the next person to sign in. */
+/**
+ * Refuses unless the launch is for the signed-in person. Otherwise someone could leave the page open on a shared computer, and
+ * wait for the next person to sign in.
+ */
 function requireSignedInAs(actor: Actor, person: Person | null): Person {
   if (person !== null && isPerson(actor, person.id)) return person;
   throw new Refusal("other_account", "This launch is for another account. Sign in to that one.", {
@@ -200,7 +206,7 @@ export const continueLaunch = operation({
   },
 });
 
-/** Needs proof of both accounts: the launch for that on the platform, and a recent sign-in for the one here. */
+/** Needs proof of both accounts: the launch proves the one on the platform, and a recent sign-in proves the one in Lyceum. */
 export const linkPlatformAccount = operation({
   name: "lti.linkPlatformAccount",
   summary: "Links your account to the one in the other LMS that you've just come from.",

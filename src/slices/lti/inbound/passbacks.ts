@@ -10,7 +10,10 @@ import { claim, scope } from "../protocol/claims.ts";
 import type { LtiTables } from "../tables.ts";
 import { activityParameter, type Incoming } from "./launch-message.ts";
 
-/** Many events share a transaction. Further columns of one activity are compared when their time comes. */
+/**
+ * How many passbacks one event marks as stale. It's low, because many events share a transaction. The activity's other passbacks
+ * wait for their regular check.
+ */
 const markedAtOnceMax = 5;
 
 /** Notes that the platform wants this student's grade, if the link has a column there. */
@@ -53,7 +56,7 @@ export async function followGrades(
     .execute();
 }
 
-/** Has the grades of the activity that an event names compared soon. */
+/** When an event names an activity, schedules an early comparison of its grades with what the platforms have. */
 export const onGrades: ClusterSubscriber = {
   where: "once",
   name: "lti.onGrades",

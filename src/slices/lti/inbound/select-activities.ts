@@ -1,6 +1,7 @@
 /** Deep linking, as the tool: an instructor chooses activities, and the platform gets them as a signed message. */
 
 import { z } from "zod";
+import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { hasCome } from "#base/time.ts";
 import { formPost } from "#kernel/declare/endpoint.ts";
@@ -62,7 +63,8 @@ export const selectActivities = operation({
       );
     if (input.activityIds.length > 1 && settings.accept_multiple !== true)
       throw invalidField("activityIds", `${platform.name} only takes one activity here.`);
-    const offered = await activitiesIn({ database: tx, actor, now }, slices, connection?.course_id ?? "");
+    const courseId = present(connection, "the policy needs a connected course").course_id;
+    const offered = await activitiesIn({ database: tx, actor, now }, slices, courseId);
     const items = input.activityIds.map((id) => {
       const activity = offered.find(({ activityId }) => activityId === id);
       if (activity === undefined)

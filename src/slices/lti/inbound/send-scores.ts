@@ -58,7 +58,7 @@ export const sendScores = schedule({
         .limit(1)
         .executeTakeFirst(),
     );
-    // One that waits for a lease or a retry has its `check_at` in the past.
+    // A passback that only waits for a lease or a retry has its `check_at` in the past, so it isn't overlooked here.
     if (due === undefined) return restUntilDue(read, "lti_passbacks", "check_at");
     const update = (changes: Partial<LtiPassbacksTable>, waitsUntil: number) =>
       write(({ tx }) =>
@@ -95,7 +95,7 @@ async function takeTurn(
   const changed = platform?.enabled === true ? await changedScores(run, passback) : [];
   if (platform === undefined || changed.length === 0) return { isDone: true, problem: null };
 
-  // Students whom the platform refuses, such as people who have left, must not always be the ones who get the turn.
+  // Rotate the starting point, so that students whom the platform always refuses, such as people who have left, don't use up every turn.
   const from = (Math.floor(run.now / retryMs) * scoresPerTurnMax) % changed.length;
   const turn = [...changed.slice(from), ...changed.slice(0, from)].slice(0, scoresPerTurnMax);
   const problems: string[] = [];

@@ -55,6 +55,7 @@ const isWaiting = (launch: LtiLaunchesTable | undefined, now: number): launch is
   now < launch.created_at + choosingMs;
 
 const notWaiting = () => invalidMessage("This choice was already added, or has expired.");
+const notTeaching = () => invalidMessage("You no longer teach this course.");
 
 export const acceptDeepLinks = operation({
   name: "lti.acceptDeepLinks",
@@ -89,12 +90,13 @@ export const acceptDeepLinks = operation({
     const { launchId, tool, items, response, problem } = context.facts;
     const launch = await findLaunch(tx, launchId, "outgoing");
     if (!isWaiting(launch, now)) throw notWaiting();
-    const [courseId, personId] = [launch.course_id ?? "", launch.person_id ?? ""];
+    const { course_id: courseId, person_id: personId } = launch;
+    if (courseId === null || personId === null) throw notTeaching();
     const actor = await actorOfPerson(tx, personId);
     const decision = actor && (await isCourseStaff.decide({ actor, input: { courseId }, database: tx, now }));
-    if (!actor || !decision?.allowed) throw invalidMessage("You no longer teach this course.");
+    if (!actor || !decision?.allowed) throw notTeaching();
     if (decision.closed !== null) throw decision.closed;
-    // After a problem it keeps waiting, so that a forged response can't spoil the real one.
+    // After a problem, the launch keeps waiting for a response, so that a forged one can't spoil the real one.
     await updateLaunch(tx, launchId, { response, problem, state: problem === null ? "returned" : "sent" });
     for (const item of items) await addItem({ ...context, actor }, item, { tool, courseId });
     return { courseId, problem };

@@ -54,7 +54,7 @@ export const authorizeLaunch = operation({
   refusals: messageRefusals,
   prepare: async ({ services }) => ({ issuer: services.publicUrl() }),
   async handle({ input: { personId, request }, facts: { issuer }, tx, now, skipAudit }) {
-    // `beginLaunch` is in the audit trail, with the person.
+    // No audit entry for this step, because `beginLaunch` has recorded the launch together with the person.
     skipAudit();
     const launch = await findLaunch(tx, request.lti_message_hint, "outgoing");
     if (launch?.person_id !== personId) throw invalidMessage("This launch wasn't started with your account.");

@@ -15,7 +15,7 @@ import { insertPlatform, takenRefusals } from "./platforms.ts";
 import { askPlatform } from "./requests.ts";
 
 const purpose = "lti-platform-registration";
-/** Another person may run the other LMS. */
+/** How long a registration URL is valid. It's a week, because the admin may have to pass it to the person who runs the other LMS. */
 const urlMs = 7 * dayMs;
 
 export const beginPlatformRegistration = operation({

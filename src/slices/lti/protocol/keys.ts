@@ -84,10 +84,8 @@ export const rotateKey = operation({
   prepare: generateKey,
   async handle(context) {
     const [current] = await selectKeys(context.tx);
-    await context.tx
-      .deleteFrom("lti_keys")
-      .where("id", "!=", current?.id ?? "")
-      .execute();
+    if (current !== undefined)
+      await context.tx.deleteFrom("lti_keys").where("id", "!=", current.id).execute();
     await insertKey(context, context.facts);
     return {};
   },

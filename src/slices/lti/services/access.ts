@@ -5,6 +5,7 @@
 
 import type { Kysely } from "kysely";
 import { z } from "zod";
+import { present } from "#base/assert.ts";
 import {
   type Endpoint,
   type EndpointReply,
@@ -98,7 +99,7 @@ export function serviceEndpoint(
       return handle(request, {
         toolId: String(claims.toolId),
         scope,
-        courseId: request.params.courseId ?? "",
+        courseId: present(request.params.courseId, "the path of a service names its course"),
       });
     },
   };

@@ -1,6 +1,7 @@
 /** The services of LTI Advantage over HTTP, with their media types and `Link` headers. */
 
 import type { z } from "zod";
+import { present } from "#base/assert.ts";
 import { type EndpointReply, type EndpointRequest, jsonReply } from "#kernel/declare/endpoint.ts";
 import { pageLimitMax, pageOfList } from "#kernel/declare/paging.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
@@ -36,7 +37,8 @@ function pageReply({ url }: EndpointRequest, body: unknown, mediaType: string, c
 }
 
 function urlOf({ services, params }: EndpointRequest, id: string): string {
-  return lineItemUrl(services.publicUrl(), { id, course_id: params.courseId ?? "" });
+  const courseId = present(params.courseId, "the path of a service names its course");
+  return lineItemUrl(services.publicUrl(), { id, course_id: courseId });
 }
 
 const withUrl = (request: EndpointRequest, item: z.output<typeof LineItem>) => ({

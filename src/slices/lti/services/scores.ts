@@ -60,10 +60,10 @@ export const saveScore = operation({
     if ((await roleOf(tx, courseId, studentId)) !== "student")
       throw new Refusal("not_a_student", "This user isn't a student of the course.");
     const changedAt = instantOf(score.timestamp);
-    // Without an offset, it still puts the scores of one tool in order.
+    // A timestamp without a UTC offset is read as UTC, which still puts the scores of one tool in order.
     const scoredAt = changedAt ?? instantOf(`${score.timestamp}Z`);
     if (scoredAt === null) throw invalidField("timestamp", timeAdvice);
-    // It would block all later scores.
+    // A timestamp in the future would block all later scores.
     if (scoredAt > now + dayMs) throw invalidField("timestamp", "This time is in the future.");
     const key = { course_id: courseId, line_item_id: item.id, person_id: studentId };
     const before = await tx

@@ -58,7 +58,10 @@ const leaveWhenClosed = `addEventListener("message", ({ data, origin }) => {
   if (origin === new URL(src).origin && data?.subject === "org.imsglobal.lti.close") location.replace("/integrations/lti");
 })`;
 
-/** The tool says that it's done with a message to its opener, which the app's own pages are isolated from. */
+/**
+ * A separate page for the registration. The tool reports that it's done with a message to the window that opened it, and the
+ * app's own pages are isolated from such messages.
+ */
 const registrationPage = browserEndpoint({
   title: "Couldn't register the tool",
   path: paths.registrationPage,

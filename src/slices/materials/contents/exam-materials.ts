@@ -25,8 +25,8 @@ import { openMaterials } from "./open-materials.ts";
 
 const openMaterialsMax = 200;
 
-const isOpenDuring = ({ open_materials: open }: ActivityRow, materialId: string) =>
-  open !== null && (open.all || open.ids.includes(materialId));
+const isOpenDuring = ({ open_materials: open }: ActivityRow, materialId: string | undefined) =>
+  open !== null && (open.all || (materialId !== undefined && open.ids.includes(materialId)));
 
 /** For `staysOpen` and `openInExamRoom`. Without a material, the request is for all of them. */
 export async function areOpenDuring(
@@ -34,7 +34,7 @@ export async function areOpenDuring(
   _found: unknown,
   { database, input }: Question<{ readonly materialId?: string; readonly materialIds?: readonly string[] }>,
 ): Promise<boolean> {
-  const ids = input.materialIds ?? [input.materialId ?? ""];
+  const ids = input.materialIds ?? [input.materialId];
   return (await activitiesByIds(database, activityIds)).every((work) =>
     ids.every((id) => isOpenDuring(work, id)),
   );
@@ -63,7 +63,7 @@ export const setOpenMaterials = operation({
   },
 });
 
-/** The other things come from what the guards apply, so the lists are always true. */
+/** The list of everything other than materials comes from the same rules that the guards apply, so it's always accurate. */
 export const getOpenMaterials = operation({
   name: "materials.getOpenMaterials",
   summary:

@@ -107,7 +107,10 @@ export const getCourseContents = operation({
   },
 });
 
-/** The latest of the course's dates for publishing that has come, or 0. In a query, it selects the same as the time would. */
+/**
+ * The latest publishing date in the course that has passed, or 0. A query that compares with it selects the same rows as with the
+ * current time.
+ */
 async function lastPublishedAt(db: Kysely<MaterialsTables>, courseId: string, now: Time): Promise<number> {
   const rows = await db
     .selectFrom("materials")

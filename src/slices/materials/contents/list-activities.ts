@@ -24,7 +24,7 @@ const Activity = z
   })
   .meta({ id: "Activity" });
 
-/** Placed or not. `activities.listActivities` says more about each. */
+/** Includes activities whether or not they're placed in a module. `activities.listActivities` says more about each. */
 export const listActivities = operation({
   name: "materials.listActivities",
   summary: "Lists the assignments and other activities that can be placed among the materials of a course.",

@@ -21,7 +21,7 @@ export const onModulesShown: ClusterSubscriber = {
   },
 };
 
-/** An update that hands released materials back to the schedule `releaseDue`. Add which ones. */
+/** An update that hands released materials back to the schedule `releaseDue`. The caller adds a condition that selects the materials. */
 export function releaseAgain(database: Database, now: number) {
   return tablesOf<MaterialsTables>(database)
     .updateTable("materials")

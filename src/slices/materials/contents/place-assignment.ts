@@ -62,12 +62,8 @@ async function wouldShow(
   { courseId, assignmentId, placed, moduleId }: Placing,
 ): Promise<boolean> {
   const [row] = await activitiesByIds(tx, [assignmentId]);
-  const hidden = await hiddenModuleIds(tx, [courseId]);
-  return (
-    row?.published === true &&
-    hidden.includes(row.module_id ?? "") &&
-    !(placed && hidden.includes(moduleId ?? ""))
-  );
+  const hidden = new Set<string | null>(await hiddenModuleIds(tx, [courseId]));
+  return row?.published === true && hidden.has(row.module_id) && !(placed && hidden.has(moduleId));
 }
 
 /** Refuses an activity or module that the course doesn't have, and a module that is full. */

@@ -8,13 +8,17 @@ import { rowSchema, storedInstant } from "#kernel/schema/row-schema.ts";
 import { markImportedSyllabus } from "../material/syllabus.ts";
 import { PrerequisiteKind, prerequisitesMax, releaseGroupsMax } from "../schema.ts";
 import { type MaterialsTables, materialsTables } from "../tables.ts";
-import { hasOldDate, releaseDueAt } from "./release.ts";
+import { closesCircle, draftColumns, hasOldDate, releaseDueAt } from "./release.ts";
+import { requiredIn } from "./set-material-release.ts";
 
 /** The kinds of portable content that are materials. */
 const materialKinds = ["page", "file", "link"];
 
 const instant = storedInstant.nullable();
-/** The module is only there so that a material whose module is refused arrives as a draft. */
+/**
+ * A material's release rules in an export. `module_id` is only included so that the material arrives as a draft if its module is
+ * refused.
+ */
 const Release = z.object({
   id: z.string(),
   module_id: z.string(),
@@ -33,7 +37,8 @@ export const portableRelease: PortablePart<MaterialsTables, unknown, z.output<ty
   ownerOf: (row) => row.id,
   adapt({ keepsDates, note, now }, row) {
     if (keepsDates && !hasOldDate(row.publish_at, row.available_from, now)) return row;
-    // Its dates may have kept solutions closed during an exam, which is now open again.
+    // A material with dates arrives as a draft. Its dates may have kept solutions hidden during an exam that students can take
+    // again in this course.
     const published = row.published && row.available_from === null && row.available_until === null;
     if (published !== row.published || row.publish_at !== null)
       note("It's a draft, because it opened or closed on a date. Publish it when students may see it.");
@@ -70,9 +75,17 @@ export const portablePrerequisites: PortablePart<MaterialsTables, Prerequisite, 
   ownerOf: (row) => row.material_id,
   nameOf: (row) => row.required_id,
   requiredIdOf: (row) => row.required_id,
+  async adapt({ tx, courseId, note }, row) {
+    if (row.kind !== "material") return row;
+    if (!closesCircle(row.material_id, [row.required_id], await requiredIn(tx, courseId))) return row;
+    // It may be a solution, so it must not appear without its lock.
+    await tx.updateTable("materials").set(draftColumns).where("id", "=", row.material_id).execute();
+    note("It's a draft without one of its rules, because materials would wait for each other.");
+    return null;
+  },
 };
 
-/** Without what it waits for, a material would stay locked. */
+/** The materials that have an item as a prerequisite. They depend on it, because they would stay locked without it. */
 export const materialsThatWait = dependentItems((database, { courseId, id }) =>
   tablesOf<MaterialsTables>(database)
     .selectFrom("materials")

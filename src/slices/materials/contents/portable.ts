@@ -127,7 +127,8 @@ async function listOfKind(db: Db, courseId: string, kind: MaterialKindName) {
       id: row.id,
       title: row.title,
       ...withImages(text, new Map(images.map((image) => [image.id, fileOf(image)]))),
-      // Only Lyceum's own rows have release rules, so what they hold back must not arrive open without them.
+      // Only Lyceum's own export format has release rules, so a material with rules is exported as a draft. Otherwise it could be
+      // imported unlocked.
       isPublished: row.published && !(await hasReleaseRules(db, row)),
       moduleId: row.module_id || null,
       order: row.place,

@@ -10,7 +10,7 @@ export interface Dates {
   readonly availableUntil: number | null;
 }
 
-/** One that was deleted still locks, until staff take it out of the rules. */
+/** A prerequisite of a material. Even after it's deleted, it locks the material until staff remove it from the rules. */
 export interface RequiredItem {
   readonly kind: PrerequisiteKindName;
   readonly id: string;

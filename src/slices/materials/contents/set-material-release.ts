@@ -126,7 +126,7 @@ async function setGroups(
 }
 
 /** Which materials each material of the course requires. */
-async function requiredIn(
+export async function requiredIn(
   tx: Kysely<MaterialsTables>,
   courseId: string,
 ): Promise<ReadonlyMap<string, readonly string[]>> {
@@ -161,7 +161,7 @@ async function isOfCourse(
   return found !== undefined;
 }
 
-/** The work whose end opens a material. One in the trash may have been read already. */
+/** The work whose end opens a material. Materials in the trash count too, because students may already have read them. */
 export const workAwaitedByMaterials = awaitedWork(async ({ database }, courseId) => {
   const rows = await tablesOf<MaterialsTables>(database)
     .selectFrom("material_prerequisites")

@@ -63,7 +63,7 @@ export const startPdfModel = operation({
       throw new Refusal("no_model", "No model can read pages for this course right now.");
     const earlier = await jobAbout(tx, [readPdfWithModel], row.id);
     if (!hasStopped(earlier)) return {};
-    // Otherwise it would show as the latest job once this one is done.
+    // Withdraw the parked job. Otherwise it would show as the latest job once the new one is done.
     if (earlier?.state === "parked") await withdrawJob(tx, earlier.id, now);
     await enqueue(
       readPdfWithModel,

@@ -1,4 +1,4 @@
-/** Has a model that sees write a page as text. It knows no database, so the trial runs it too. */
+/** Has a vision model transcribe a page. It doesn't use the database, so the model's trial can run it too. */
 
 import { withoutHidden } from "#base/folding.ts";
 import { type ChatImage, type ChatModel, ModelFailure } from "#engines/language-models/port.ts";

@@ -86,7 +86,7 @@ function materialOf(db: Kysely<MaterialsTables>, { materialId, sha256 }: Input) 
     .executeTakeFirst();
 }
 
-/** The index reads the whole file again, so that only happens at the end. */
+/** Announces that the material has changed. Search then indexes the whole file again, so this is only done at the end of the job. */
 async function announce({
   tx,
   emit,

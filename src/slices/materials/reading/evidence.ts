@@ -1,4 +1,4 @@
-/** Reading a material to its end starts the skills that it teaches. */
+/** Reading a material to its end counts as starting on the skills that it teaches. */
 
 import { learningEvidence } from "#contributions/evidence.ts";
 import { tablesOf } from "#engines/store/port.ts";

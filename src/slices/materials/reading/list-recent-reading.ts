@@ -1,5 +1,5 @@
 import { z } from "zod";
-import type { Time } from "#base/time.ts";
+import type { StartedQuestion } from "#contributions/reading.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Person } from "#kernel/declare/actor.ts";
 import { signedIn } from "#kernel/declare/policy.ts";
@@ -28,11 +28,11 @@ export const listRecentReading = operation({
   }),
   output: z.object({ items: z.array(Material) }),
   policy: signedIn,
-  async handle({ input, actor, db, now }) {
+  async handle({ input, actor, db, now, slices }) {
     if (actor.kind !== "person") return { items: [] };
     const mine = (await coursesOf(db, actor)).map(({ courseId }) => courseId);
     const courseIds = input.courseId === undefined ? mine : mine.filter((id) => id === input.courseId);
-    return { items: await recentReading(db, actor, { courseIds, limit: input.limit, now }) };
+    return { items: await recentReading(db, actor, { courseIds, limit: input.limit, now, slices }) };
   },
 });
 
@@ -40,11 +40,7 @@ export const listRecentReading = operation({
 export async function recentReading(
   database: Database,
   actor: Person,
-  {
-    courseIds,
-    limit,
-    now,
-  }: { readonly courseIds: readonly string[]; readonly limit: number; readonly now: Time },
+  { courseIds, limit, now, slices }: Omit<StartedQuestion, "actor">,
 ): Promise<Material[]> {
   if (courseIds.length === 0) return [];
   const db = tablesOf<MaterialsTables>(database);
@@ -59,7 +55,7 @@ export async function recentReading(
     .orderBy("material_readings.opened_at", "desc")
     .limit(lookedAtMax)
     .execute();
-  return (await seenOf(db, actor, rows, now))
+  return (await seenOf(db, actor, rows, now, slices))
     .filter(({ locks }) => locks.length === 0)
     .sort((one, other) => (other.myReading?.openedAt ?? 0) - (one.myReading?.openedAt ?? 0))
     .slice(0, limit);

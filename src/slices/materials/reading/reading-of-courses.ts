@@ -12,6 +12,7 @@ import type {
 } from "#contributions/reading.ts";
 import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
 import { membersOfGroups } from "#slices/courses/api.ts";
 import { openMaterials } from "../contents/open-materials.ts";
 import type { Material } from "../schema.ts";
@@ -35,33 +36,41 @@ async function rowsInSeenModules(database: Database, courseId: string): Promise<
     .execute();
 }
 
-const materialsOfStudent = oncePerSnapshot(
-  async (database, courseIds: readonly string[], studentId: string, isForGraders: boolean, now: Time) => {
-    const rows: MaterialsTable[] = [];
-    for (const courseId of courseIds) rows.push(...(await rowsInSeenModules(database, courseId)));
-    return materialsAsSeen(database, studentViewer(studentId, { isForGraders }), rows, now);
-  },
-);
+const loaderWith = (slices: Contributors) =>
+  oncePerSnapshot(
+    async (database, courseIds: readonly string[], studentId: string, isForGraders: boolean, now: Time) => {
+      const rows: MaterialsTable[] = [];
+      for (const courseId of courseIds) rows.push(...(await rowsInSeenModules(database, courseId)));
+      return materialsAsSeen(database, { ...studentViewer(studentId, { isForGraders }), slices }, rows, now);
+    },
+  );
+
+/** A loader's arguments must be plain values, so each list of slices has its own loader. */
+const loaders = new WeakMap<Contributors, ReturnType<typeof loaderWith>>();
+
+type CoursesQuestion = Omit<ReaderQuestion, "courseId"> & { readonly courseIds: readonly string[] };
+
+function materialsOfStudent(
+  database: Database,
+  { courseIds, studentId, isForGraders, now, slices }: CoursesQuestion,
+) {
+  const load = loaders.get(slices) ?? loaderWith(slices);
+  loaders.set(slices, load);
+  return load(database, courseIds, studentId, isForGraders, now);
+}
 
 /** The materials of a course as this student sees them, with locks and reading activity. */
-export async function readingOfStudent(
-  database: Database,
-  { courseId, studentId, isForGraders, now }: ReaderQuestion,
-): Promise<OwnReading[]> {
-  return (await materialsOfStudent(database, [courseId], studentId, isForGraders, now)).map(ownReadingOf);
+export async function readingOfStudent(database: Database, question: ReaderQuestion): Promise<OwnReading[]> {
+  const materials = await materialsOfStudent(database, { ...question, courseIds: [question.courseId] });
+  return materials.map(ownReadingOf);
 }
 
 /** The same for several courses. The student's own rows are loaded once. */
 export async function readingByCourse(
   database: Database,
-  {
-    courseIds,
-    studentId,
-    isForGraders,
-    now,
-  }: Omit<ReaderQuestion, "courseId"> & { readonly courseIds: readonly string[] },
+  question: CoursesQuestion,
 ): Promise<ReadonlyMap<string, OwnReading[]>> {
-  const materials = await materialsOfStudent(database, courseIds, studentId, isForGraders, now);
+  const materials = await materialsOfStudent(database, question);
   const courses = Map.groupBy(materials, ({ courseId }) => courseId);
   return new Map([...courses].map(([courseId, own]) => [courseId, own.map(ownReadingOf)]));
 }

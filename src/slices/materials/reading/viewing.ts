@@ -38,7 +38,7 @@ export interface Viewer {
   readonly boundBy: ReaderFacts["boundBy"];
   /** Whether a grader looks at what this person sees. Then anonymous work must not open anything. */
   readonly isForGraders: boolean;
-  /** Without them, only dates can end the work that a material waits for, so it may stay locked for longer. */
+  /** Without `slices`, only dates can tell that the work a material waits for is over, so the material may stay locked for longer. */
   readonly slices?: Contributors | undefined;
 }
 
@@ -183,7 +183,8 @@ async function loadFacts(
   );
   const bound = viewer.personId === null || viewer.seesAll ? [] : rows;
   const withGroups = courseIdsOf(bound.filter(({ id }) => groupsOf.has(id)));
-  const ownGroups = await groupsOfPersonByCourse(db, withGroups, viewer.personId ?? "");
+  const ownGroups =
+    viewer.personId === null ? null : await groupsOfPersonByCourse(db, withGroups, viewer.personId);
   const afterWork = rows.filter(
     (row) => !viewer.seesAll && prerequisites(row).some(({ kind }) => kind !== "material"),
   );
@@ -197,11 +198,12 @@ async function loadFacts(
       ({ title, published, publishAt, moduleId, removedAt }) =>
         removedAt === null &&
         title !== null &&
-        seenModules.has(moduleId ?? "") &&
+        moduleId !== null &&
+        seenModules.has(moduleId) &&
         (published === true || (publishAt !== null && hasCome(publishAt, now))),
     );
     const groupIds = withGroups.includes(courseId) ? [...new Set(ofCourse.flatMap(groupIdsOf))].sort() : [];
-    const ownGroupIds = new Set((ownGroups.get(courseId) ?? []).map(({ groupId }) => groupId));
+    const ownGroupIds = new Set((ownGroups?.get(courseId) ?? []).map(({ groupId }) => groupId));
     const reader = { now, boundBy: viewer.boundBy, readIds, ...work, groupIds: ownGroupIds };
     facts.set(courseId, {
       rules,

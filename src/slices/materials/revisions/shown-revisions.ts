@@ -40,7 +40,10 @@ export async function shownToAudience(
   return wasShown.no;
 }
 
-/** The material opens to more students, so it no longer counts that others could read a revision. */
+/**
+ * Withdraws the earlier revisions when a material opens to more students. That other students could read them doesn't mean the
+ * new ones may.
+ */
 async function hideFromNewReaders(tx: Kysely<MaterialsTables>, materialId: string): Promise<void> {
   await tx
     .updateTable("material_revisions")

@@ -30,7 +30,7 @@ export const withdrawMaterialRevision = operation({
         "This is the current revision. Replace it first, or unpublish the material.",
       );
     const { withdrawn } = input;
-    // In doubt, the instructor decides.
+    // If we couldn't tell whether students had seen this revision, the instructor's choice settles it.
     await tx
       .updateTable("material_revisions")
       .set({ shown: wasShown.yes })

@@ -10,7 +10,8 @@ const materialsMax = 20;
 const passagesMax = 100;
 
 /**
- * As many as a model reads: the instructor's own, then those that the materials around the recording introduce, nearest
+ * As many terms as fit into the model's prompt: the instructor's own, then those that the materials around the recording
+ * introduce, nearest
  * first. Drafts are left out, because a model can write down a term that no one said.
  */
 export async function courseTerms(

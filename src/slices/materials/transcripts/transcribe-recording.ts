@@ -14,7 +14,7 @@ import { changeTranscript, type TranscribeInput, transcribeType, transcriptOf } 
 
 type Part = { cues: Cue[]; doneMs: number; language: string };
 
-/** A model that hears fewer words in a whole recording has made them up, typically "Thank you." */
+/** If a whole recording's transcript has fewer letters than this, the model has made them up, typically "Thank you." */
 const lettersMin = 25;
 
 export const transcribeRecording = job<TranscribeInput, { problem: TranscriptProblem | null }, Part>({
@@ -93,7 +93,7 @@ async function runningTranscript(db: Kysely<MaterialsTables>, { materialId, tran
     : null;
 }
 
-/** Other failures may pass, so the job tries again. */
+/** The problem to record for a permanent failure. Other failures may be temporary, so they're rethrown and the job tries again. */
 function lastingProblemOf(error: unknown): TranscriptProblem {
   if (error instanceof ModelFailure && error.kind === "not_allowed") return "not_allowed";
   if (error instanceof ModelFailure && ["rejected", "unauthorized", "malformed"].includes(error.kind))

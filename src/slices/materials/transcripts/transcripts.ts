@@ -89,7 +89,10 @@ export async function beginTranscript(
   return row;
 }
 
-/** For a new file. Voices can't be redacted, so a recording only goes to a hosted server when someone asks for that. */
+/**
+ * Starts transcribing a new recording automatically, but only on the school's own server. Voices can't be redacted, so a hosted
+ * server only gets a recording when someone asks for that.
+ */
 export async function wantTranscript(step: Asking, material: MaterialsTable): Promise<void> {
   const { tx, actor } = step;
   if (!isRecording(material.media_type)) return;

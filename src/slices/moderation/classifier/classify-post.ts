@@ -39,7 +39,10 @@ const thresholds: Scores = { abuse: 0.43, distress: 0.45, frustration: 0.45 };
 const sentenceWeight = 0.75;
 /** Bounds the work for a long post. Its sentences are then read in groups. */
 const passagesMax = 20;
-/** A decision starts to count from the first cosine, and overrules the classifier from the second. */
+/**
+ * Cosine similarities to an earlier passage. A moderator's decision about it starts to count at `from`, and overrules the
+ * classifier at `to`.
+ */
 const similarity = { from: 0.6, to: 0.9 };
 
 /** Waits until the examples are embedded with this model. Otherwise the first posts would be classified by spelling alone. */

@@ -14,7 +14,7 @@ import { preferencesOfPeople } from "../preferences.ts";
 import { type NotificationsTables, schedule } from "../tables.ts";
 import { sendPushJob } from "./send-push.ts";
 
-/** Someone who has the page open has read it by then. */
+/** A push waits this long, because someone who has the page open will have read the notification by then. */
 export const pushDelayMs = 5_000;
 /** An email that would go out immediately waits this long for the push, and is only sent if that has failed. */
 export const mailAfterPushMs = 5 * minuteMs;

@@ -69,7 +69,7 @@ export const sendPushJob = job({
       await step.tx.deleteFrom("push_subscriptions").where("id", "=", input.subscriptionId).execute();
     if (outcome === "accepted") await moveMailToDigest(step, input);
   },
-  // A restored school waits with these, and its admin can drop them.
+  // After a restore from a backup, these jobs are held back, and an admin can discard them.
   async discard() {},
 });
 
@@ -85,7 +85,7 @@ async function isSignedIn(
   try {
     const actor = await actorOfSession(db, { sessionId: device.session_id, expiresAt: now }, now);
     if (isView(actor)) return true;
-    // The person may have been given a role since, which this session can't use.
+    // The session must still have all of the person's roles. They may have been given one since, which this session can't use.
     return personOf(actor).roles.length === (await personById(db, device.person_id))?.roles.length;
   } catch (error) {
     if (error instanceof Refusal) return false;
@@ -135,7 +135,10 @@ function shortened(line: string): string {
   return characters.length > lineLengthMax ? `${characters.slice(0, lineLengthMax - 1).join("")}…` : line;
 }
 
-/** People are interrupted once. What they don't open still shows up in their digest. */
+/**
+ * Moves the emails of pushed notifications to the digest, so that people are only interrupted once. What they don't open still
+ * shows up there.
+ */
 async function moveMailToDigest(
   { tx, now }: Step<NotificationsTables>,
   { subscriptionId, notificationIds }: Input,

@@ -16,7 +16,7 @@ export const signedInFully: Policy<unknown> = {
     const decision = await signedInThemselves.decide(question);
     if (isLocked(actor)) return privateDataLocked;
     if (!decision.allowed || actor.kind !== "person" || isForWholePerson(actor)) return decision;
-    // After an instructor's link, signing in on the web wouldn't help.
+    // If an instructor has reset this password, say so, because advising them to sign in on the web wouldn't help.
     const afterReset = await decideNoInstructorReset(question.database, actor.personId);
     return both(decision, afterReset.allowed ? denyForbidden("Sign in on the web to do this.") : afterReset);
   },

@@ -17,7 +17,7 @@ export function questionsOf(db: Db, { id }: Pick<ExamRow, "id">): Promise<Questi
   return db.selectFrom("paper_questions").selectAll().where("exam_id", "=", id).orderBy("position").execute();
 }
 
-/** Saves what no form edits. */
+/** Saves columns of an exam that aren't edited in any form. */
 export async function setExam(
   tx: Db,
   id: string,
@@ -26,7 +26,7 @@ export async function setExam(
   await tx.updateTable("paper_exams").set(columns).where("id", "=", id).execute();
 }
 
-/** What its codes begin with. A copy of the exam in another course has others. */
+/** The prefix of the codes that are printed on an exam's pages. A copy of the exam in another course has a different one. */
 export const codeOf = ({ id }: Pick<ExamRow, "id">) => hash("sha256", id).slice(0, 6).toUpperCase();
 
 /** Whether any file of scans or photos was uploaded and gave pages, or still may. */

@@ -248,7 +248,7 @@ async function shownUnreadable(db: Db, exam: ExamRow, among: ReadonlySet<string>
     stackId: row.id,
     paperId: row.paper_id,
     title: row.title,
-    studentName: nameOf(row.student_id ?? ""),
+    studentName: row.student_id === null ? "" : nameOf(row.student_id),
     holdsUpPages: row.page_count > 0 && !row.accepts_gaps,
   }));
 }

@@ -19,7 +19,10 @@ interface NewPoints {
   readonly scalesGrades: boolean;
 }
 
-/** Call it for each question that was there before. With 0 points, there are none to keep. */
+/**
+ * Handles a question's new maximum. Call it for each question that existed before. If the question is worth 0 points, there are
+ * no points to keep.
+ */
 export async function changePoints(
   step: Writing,
   earlier: QuestionRow,
@@ -38,7 +41,10 @@ export async function changePoints(
     .execute();
 }
 
-/** Only for what people have graded. Boxes that were read automatically are all or nothing. */
+/**
+ * Keeps the points of answers that people have graded. Automatically read boxes need no such step, because they get all points or
+ * none.
+ */
 async function keepPoints(step: Writing, earlier: QuestionRow, hundredths_max: number): Promise<void> {
   const scores = await scoresOfQuestion(step.tx, earlier.exam_id, earlier.id);
   const answers = await step.tx

@@ -3,6 +3,7 @@
 import type { PageArea, Strip } from "#engines/documents/cutting/strips.ts";
 import type { Box } from "#engines/documents/scans/geometry.ts";
 import { wholePage } from "#engines/documents/scans/sheet.ts";
+import { boxesIn } from "#shared/questions/answer-boxes.ts";
 import { outlineOf, spansOf } from "#shared/sheets/spans.ts";
 import { toHundredths } from "#slices/grading/api.ts";
 import { findMarks } from "#slices/problems/api.ts";
@@ -14,7 +15,7 @@ export type Proposed = Pick<QuestionRow, "label" | "text" | "hundredths_max" | "
 type Size = { readonly width: number; readonly height: number };
 
 const textLengthMax = 300;
-/** In points. Less at the top of a page is only its margin and running head. */
+/** The least height of an answer area, in PDF points. A smaller space at the top of a page is only its margin and running head. */
 const answerHeightMin = 60;
 
 /** A number in brackets, with a word or alone in square ones, as in "(10 points)" and "[2,5 Punkte]". */
@@ -59,12 +60,8 @@ function hasRoomBefore(strips: readonly Strip[], at: number): boolean {
   return last?.page !== next?.page || (next?.top ?? 0) - (last?.top ?? 0) > 0.7 * answerHeightMin;
 }
 
-const boxesIn = (area: PageArea | undefined, found: readonly PageArea[]): Box[] =>
-  found
-    .filter(
-      ({ page, top, bottom }) => page === area?.page && top >= area.top - 2 && bottom <= area.bottom + 2,
-    )
-    .map(({ page: _, ...box }) => box);
+/** A line such as "(b): ____" is where students fill in a blank, and begins no part. */
+const isBlankToFill = ({ text }: Strip) => /^(?:\(\w{1,4}\):[\s_.…]*)+$/.test(text.slice(0, 200));
 
 /** Parts become questions if they have points of their own. Without any numbers, each page is a question. */
 export function proposeQuestions(
@@ -72,7 +69,8 @@ export function proposeQuestions(
   pages: readonly Size[],
   found: readonly PageArea[],
 ): Proposed[] {
-  const outline = outlineOf(spansOf(findMarks(strips), { problems: strips.length, solutions: 0 }));
+  const marks = findMarks(strips.map((strip) => (isBlankToFill(strip) ? { ...strip, text: "" } : strip)));
+  const outline = outlineOf(spansOf(marks, { problems: strips.length, solutions: 0 }));
   const hundredthsIn = pointsReader(strips);
   const starts = outline.flatMap(({ problem, parts }, place) => {
     const pointsOf = ({ at, end }: { at: number; end: number }) =>
@@ -117,7 +115,10 @@ export function proposeQuestions(
   });
 }
 
-/** Around the lines before the first question that ask for something. Otherwise all that comes before it. */
+/**
+ * Proposes the box for the student's name: around the lines before the first question that ask for something, or else everything
+ * before that question.
+ */
 export function proposeNameBox(
   strips: readonly Strip[],
   { width, height }: Size,

@@ -99,10 +99,14 @@ function requireOnPage(exam: ExamRow, field: string, page: number, { left, top, 
     throw invalidField(field, "A region must be on a page of the exam, and can't be empty.");
 }
 
-function requireFitting(
-  exam: ExamRow,
-  { questions, nameBox, numberGrid }: z.output<z.ZodObject<typeof layoutFields>>,
-): void {
+export interface Regions {
+  readonly questions: readonly Pick<QuestionRow, "label" | "areas" | "boxes" | "correct">[];
+  readonly nameBox: ExamRow["name_box"];
+  readonly numberGrid: ExamRow["number_grid"];
+}
+
+/** Refuses regions that don't fit the exam's pages, or its kind. */
+export function requireFitting(exam: ExamRow, { questions, nameBox, numberGrid }: Regions): void {
   for (const [at, { label, areas, boxes, correct }] of questions.entries()) {
     const field = `questions.${at}`;
     if (isHomework(exam) && areas.length > 0)
@@ -139,7 +143,7 @@ async function removeQuestions(tx: Db, removed: readonly QuestionRow[]): Promise
   }
 }
 
-/** Pages that are already scanned are cut again, and grades follow new right boxes. New points scale them. */
+/** Pages that are already scanned are cut again. Grades follow a change of the correct boxes, and are scaled to new points. */
 export const saveQuestions = operation({
   name: "paper-exams.savePaperQuestions",
   summary: "Saves all questions of a paper exam or handwritten homework, with their points and regions.",

@@ -57,7 +57,10 @@ export async function pictureReader(db: Db, pages: readonly PageRow[], names?: r
   };
 }
 
-/** What may have more of an answer than its pictures show. `pages` are the paper's placed ones. */
+/**
+ * Where more of an answer could be than its pictures show: missing pages, and extra pages that belong to no question. `pages` are
+ * the paper's placed pages.
+ */
 export function gapsOf(paper: PaperRow, pages: readonly PageRow[], { areas }: QuestionRow) {
   return {
     missingPages: paper.missing_pages.filter((number) => areas.some(({ page }) => page === number)),

@@ -60,7 +60,7 @@ export async function gradableQuestion(
     pointsMax: fromHundredths(question.hundredths_max),
     byHandBecause: null,
     handwriting: {
-      // Ids grow with time.
+      // Oldest first: ids increase with time.
       deductions: deductions
         .toSorted((one, other) => (one.id < other.id ? -1 : 1))
         .map(({ id, title, hundredths }) => ({ deductionId: id, title, points: fromHundredths(hundredths) })),
@@ -130,7 +130,7 @@ function requireShort(feedback: string): void {
 
 /**
  * The answers that can be graded, or those of `ids`, with the pictures that graders see. Papers without a student are
- * among them, or matching one would show whose number it has.
+ * included. Otherwise a paper would appear when it's matched, which would reveal which student has that paper number.
  */
 async function loadWritten(db: Db, question: QuestionRow, ids?: readonly string[]) {
   const wanted = db

@@ -7,7 +7,7 @@ import { saveAnswerScore, selectScores, startOf } from "#slices/grading/api.ts";
 import { paperById } from "../papers/papers.ts";
 import type { AnswerRow, Db, Writing } from "../tables.ts";
 
-/** It names no student, so nothing changes when a paper is matched. */
+/** The key of an answer's score. It names no student, so nothing changes when a paper is matched. */
 export function placeOf({ paper_id, question_id, exam_id, course_id }: AnswerRow): AnswerPlace {
   return { work_id: paper_id, student_id: "", part_id: question_id, activity_id: exam_id, course_id };
 }
@@ -55,7 +55,10 @@ export async function gradedQuestionIds(db: Db, examId: string): Promise<string[
   return rows.map((row) => row.part_id);
 }
 
-/** The same levels keep what they gave, so that a new comment doesn't scale points that were kept. Null for other levels. */
+/**
+ * The earlier points before deductions, if the grader chose the same levels again, or else null. That way, adding a comment
+ * doesn't rescale points that were kept when the maximum changed.
+ */
 export function keptStart(
   earlier: AnswerScore | null,
   levels: readonly ChosenLevel[] | null,

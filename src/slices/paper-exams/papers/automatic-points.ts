@@ -45,7 +45,8 @@ export function automaticPoints(
   if (reading.marked.length > correct.length) return null;
   // A wrong answer earns nothing, whether or not it was canceled.
   if (!isSameJson(reading.marked, correct)) return 0;
-  // Reading the pages again can change what is usual, and no one would be asked first.
+  // A returned answer keeps its points. Reading the pages again can change the student's usual coverage, and would lower the
+  // grade without anyone being asked.
   if ((returned?.hundredths ?? 0) > 0) return question.hundredths_max;
   const others = readings.filter((other) => other !== reading);
   return mayBeCanceled(reading, others) ? null : question.hundredths_max;

@@ -8,7 +8,7 @@ import { examIdField, questionIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { isReturned, papersByStudent } from "./papers.ts";
 
-/** Separate from the paper, which must never wait for a search. A question is secret until the paper is returned. */
+/** It's a separate operation, so that loading a paper never waits for a search. A question is secret until the paper is returned. */
 export const findPractice = operation({
   name: "paper-exams.findPaperPractice",
   summary: "Finds the slide that teaches a question of your returned paper, and a problem to try.",

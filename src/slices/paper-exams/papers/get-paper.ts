@@ -187,7 +187,7 @@ export const getMyPaper = operation({
       return { paper: counted(await loadPaper(db, exam, paper, now), standing), homework: null };
     if (!isHomework(exam)) return { paper: null, homework: null };
     const stacks = paper ? await stacksOfPaper(db, paper) : [];
-    // A file's pages come all at once, because it's submitted whole until then.
+    // Leave out the pages of files that are still being read. Until a file is done, it's submitted as a whole.
     const unread = stacks.flatMap(({ id, state }) => (state === "done" ? [] : id));
     const pages = (paper ? await pagesOfPaper(db, paper) : []).filter(
       (page) => isPlaced(page) || !unread.includes(page.stack_id),

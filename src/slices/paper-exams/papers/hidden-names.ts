@@ -37,13 +37,13 @@ export async function showNames({ tx, emit }: Writing, exam: ExamRow): Promise<v
   emit(paperNamesShown, { courseId: exam.course_id, examId: exam.id });
 }
 
-/** For a change from which a grader could work out whose paper it is. */
+/** Records in the audit trail a change from which a grader could work out whose paper it is. */
 export function recordReveal(emit: Writing["emit"], exam: ExamRow, paperId: string): void {
   if (exam.hides_names)
     emit(paperNameRevealed, { courseId: exam.course_id, revealedExamId: exam.id, revealedPaperId: paperId });
 }
 
-/** For a change that shows whose paper it is. Like showing all names, that's for instructors, and it's on record. */
+/** Call it for a change that shows whose paper it is. Like showing all names, only instructors may do that, and it's recorded. */
 export function revealName(
   emit: Writing["emit"],
   { row: exam, access }: Pick<FoundRow<ExamRow>, "row" | "access">,
@@ -65,12 +65,12 @@ export async function paperEventData(
 
 export const namesRefusals = { names_hidden: "failed_precondition" } as const;
 
-/** For files that have names next to the numbers of papers. */
+/** Refuses while names are hidden. Call it for files that have names next to the numbers of papers. */
 export function requireNamesShown(exam: ExamRow): void {
   if (exam.hides_names)
     throw new Refusal(
       "names_hidden",
-      "This shows whose papers they are. Return all papers, or show names first.",
+      "This shows whose papers they are. Release all grades, or show names first.",
     );
 }
 
@@ -83,14 +83,14 @@ export function forMatching(exam: ExamRow, papers: readonly PaperRow[]): (PaperR
     .map((paper, at) => ({ ...paper, number: papersMax + 1 + at }));
 }
 
-/** A paper's own id, from that or from its id in the list for matching. */
+/** A paper's real id, given either that id or the separate id that the paper has in the list for matching. */
 export async function ownPaperId(db: Db, id: string): Promise<string> {
   return (
     (await db.selectFrom("papers").select("id").where("matching_id", "=", id).executeTakeFirst())?.id ?? id
   );
 }
 
-/** Takes either id, so it's only for commands that return nothing of the paper. */
+/** Accepts a paper's real id or its id in the list for matching, so only use it for commands that return nothing about the paper. */
 export const isStaffOfMatchedPaper: typeof isStaffOfPaper = {
   ...isStaffOfPaper,
   async decide(question) {

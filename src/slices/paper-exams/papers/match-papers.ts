@@ -137,7 +137,7 @@ export const listToMatch = operation({
     const fileOf = await fileReader(
       db,
       shown.flatMap(({ id }) => firstPageOf.get(id) ?? []),
-      // The original has answers next to the name.
+      // While names are hidden, leave out the original scan, because it shows answers next to the name.
       exam.hides_names && exam.name_box !== null ? ["name"] : ["name", "original"],
     );
     const withoutPaper = [...candidates.difference(matchedIds)]
@@ -150,7 +150,7 @@ export const listToMatch = operation({
         return {
           paperId,
           number,
-          // Its own name has a part of the page's id.
+          // Use a neutral file name, because the stored one contains part of the page's id.
           file: file && { ...file, fileName: "name.jpg" },
           digits: page?.grid_digits ?? "",
           student: students.get(student_id ?? proposals.get(id) ?? "") ?? null,
@@ -199,9 +199,10 @@ export const matchPapers = operation({
       const paper = await paperById(tx, await ownPaperId(tx, paperId));
       if (paper?.exam_id !== exam.id || paper.page_count === 0)
         throw invalidField(`matches.${at}.paperId`, "This exam has no such paper.");
-      // Graders know this id, and the list for matching shows which paper has changed.
+      // Using the paper's real id reveals the name: graders know that id, and the list for matching shows which paper has changed.
       if (paperId === paper.id) revealName(context.emit, context.found, paper.id);
-      // Success would confirm a guess.
+      // An unchanged match is skipped, except by real id while names are hidden. Success would then confirm a guess about whose
+      // paper it is.
       if (paper.student_id === studentId && !(exam.hides_names && paperId === paper.id)) continue;
       if (!candidates.has(studentId))
         throw invalidField(`matches.${at}.studentId`, "Choose a student that this exam is for.");

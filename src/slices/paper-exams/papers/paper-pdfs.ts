@@ -30,7 +30,7 @@ async function loadPrintable(db: Db, paperId: string, now: number) {
   const exam = row && (await examById(db, row.exam_id));
   if (row === undefined || exam === undefined) return null;
   const { pages, questions, number, points, pointsMax } = await loadPaper(db, exam, row, now);
-  const name = (await namesForStaff(db, [row.student_id ?? ""]))(row.student_id ?? "");
+  const name = row.student_id === null ? "" : (await namesForStaff(db, [row.student_id]))(row.student_id);
   const graded = questions.map(({ regradeEndsAt, regradeRequests, pictures, ...question }) => question);
   const first = (await pagesOfPaper(db, row)).find((page) => isPlaced(page) && page.number === 1);
   const [box, file] = [

@@ -67,11 +67,10 @@ export async function papersByStudent(
     .where("student_id", "in", studentIds)
     .where("exam_id", "=", examId)
     .orderBy("number")
+    .$narrowType<{ student_id: string }>()
     .execute();
   const worth = (paper: PaperRow) => (paper.page_count === 0 ? -2 : (paper.hundredths ?? -1));
-  return new Map(
-    rows.sort((one, other) => worth(one) - worth(other)).map((row) => [row.student_id ?? "", row]),
-  );
+  return new Map(rows.sort((one, other) => worth(one) - worth(other)).map((row) => [row.student_id, row]));
 }
 
 /** All its pages, whatever their state. Those of the exam come first, in order. */

@@ -34,7 +34,7 @@ export function answersOf(db: Db, { id }: Pick<PaperRow, "id">): Promise<AnswerR
 
 const ungraded = { hundredths: null, notes: [] } satisfies Partial<AnswerRow>;
 
-/** Its student doesn't see it anymore, until it's returned again. */
+/** Hides a returned paper from its student until it's returned again. */
 async function takeBack({ tx, emit }: Writing, paper: PaperRow): Promise<void> {
   if (paper.returned_at === null) return;
   await setPaper(tx, paper, { returned_at: null });
@@ -46,7 +46,10 @@ async function takeBack({ tx, emit }: Writing, paper: PaperRow): Promise<void> {
     );
 }
 
-/** What a model has read of the paper was kept as its student's work, and may now be someone else's. */
+/**
+ * Announces that a paper's pages have changed. What a model read from them was stored as this student's work, and may now be
+ * someone else's.
+ */
 function announceRearranged({ emit }: Writing, { student_id, course_id, exam_id }: PaperRow): void {
   if (student_id !== null) emit(workRearranged, { courseId: course_id, workId: exam_id });
 }
@@ -61,7 +64,10 @@ export async function unmatch(step: Writing, paper: PaperRow): Promise<void> {
   await recordFacts(step.tx, paperFacts, paper.exam_id, [paper.student_id]);
 }
 
-/** For a page that joins or leaves a paper. The grades of its questions were given for other work. */
+/**
+ * Call it when a page joins or leaves a paper. The questions on that page need grading again, because their grades were given for
+ * different pages.
+ */
 export async function reopenAnswers(step: Writing, paperId: string, page: PageRow): Promise<void> {
   const paper = present(await paperById(step.tx, paperId), "a page's paper exists");
   await takeBack(step, paper);

@@ -24,7 +24,7 @@ import { job } from "../tables.ts";
 const Order = z.object({
   courseId: z.string(),
   examId: z.string(),
-  /** These narrow it, so that two jobs don't cut the same pages. */
+  /** `stackId` and `paperIds` limit which pages the job cuts, so that two jobs don't cut the same pages. */
   stackId: z.string().nullable(),
   paperIds: z.array(z.string()),
 });

@@ -48,7 +48,8 @@ export async function putInto(
 ): Promise<boolean> {
   const others = (await pagesOfPaper(step.tx, paper)).filter(({ id }) => id !== page.id);
   if (others.length >= paperPagesMax) return false;
-  // A paper whose pages have all left keeps its student for undoing that, and for erasure. Other pages aren't theirs.
+  // A paper that has lost all its pages keeps its student, for undoing and for erasure. But a page from elsewhere may not be that
+  // student's, so it ends the match.
   if (page.paper_id !== paper.id && !others.some(isPlaced)) await unmatch(step, paper);
   const other = others.find((each) => isPlaced(each) && each.number > 0 && each.number === place.number);
   const columns = { ...place, paper_id: paper.id, paper_number: paper.number };

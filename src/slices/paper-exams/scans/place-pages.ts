@@ -49,7 +49,10 @@ async function requirePages(tx: Db, exam: ExamRow, pageIds: readonly string[]): 
   return pages;
 }
 
-/** The papers whose first page is among these. Moving it changes the list for matching, or uncovers the name. */
+/**
+ * The ids of the papers whose first page is among `pages`. The first page has the student's name, so moving it changes the list
+ * for matching papers to students, or uncovers the name.
+ */
 const papersNamedOn = (pages: readonly PageRow[]) =>
   pages.flatMap(({ number, paper_id }) => (number === 1 ? (paper_id ?? []) : []));
 
@@ -109,7 +112,7 @@ export const placeScans = operation({
     const replaced = pageNumber === 1 ? (await pagesOfPaper(tx, paper)).filter(isPlaced) : [];
     const moved = pages.filter((page) => isPlaced(page) || page.state === "discarded");
     for (const id of papersNamedOn([...moved, ...replaced])) revealName(context.emit, context.found, id);
-    // Whoever places a first page by hand has read its name.
+    // The first page has the student's name, so anyone who places it by hand has seen that name. Record this.
     if (pages.some(({ number }) => (pageNumber ?? number) === 1)) recordReveal(context.emit, exam, paper.id);
     for (const page of pages) {
       const place =

@@ -176,7 +176,7 @@ export const readStackJob = job<Order, { failure: string }, Chunk>({
     const printed = (await examById(tx, stack.exam_id))?.last_number ?? 0;
     const fresh = chunk.pages.filter(({ position }) => position >= stack.pages_read);
     for (const read of fresh) {
-      // Anyone can print a code.
+      // Anyone can print a page code, so a copy number that we never printed is treated as a page of another exam.
       const isForged =
         read.finding.kind === "coded" && (read.finding.copy < 1 || read.finding.copy > printed);
       const page = newPage(step, stack, isForged ? { ...read, finding: { kind: "other_exam" } } : read);
@@ -200,7 +200,7 @@ async function placeSorted(
   sorted: Sorted,
   paper: PaperRow | null,
 ): Promise<void> {
-  // A new page would take a returned paper from its student, so it waits for a person.
+  // Adding a page to a paper that was already returned would hide that paper from its student again, so a person has to place it.
   if (
     sorted.isCertain &&
     paper?.returned_at === null &&

@@ -30,11 +30,13 @@ function byOrder(pages: readonly Scanned[], pageCount: number): (Sorted | null)[
     if (candidates.length === 0) return null;
     const ascending = candidates.toSorted((one, other) => one - other);
     const back = ascending.length === 1 ? last - (ascending[0] ?? 0) : -1;
-    // A page or a sheet that comes again is doubled, unless a short exam could have lost all pages between.
+    // A page number that repeats or steps back a little is a duplicate scan. In a short exam, though, it could be from the next
+    // paper, with the pages in between lost.
     if (back >= 0 && back < missingMax && pageCount - 1 - back > missingMax + 1)
       return { isCertain: true, paper: { group }, number: last - back };
     const next = ascending.find((number) => number > last && number <= last + 1 + missingMax);
-    // A page that could be a first page might be the next student's, unless it's the very one that is due.
+    // A page that could be a first page may start the next student's paper, so it only continues this one if it also fits the
+    // very next page number.
     const continues = next !== undefined && (next === last + 1 || !candidates.includes(1));
     if (!continues) group++;
     last = continues ? next : (ascending[0] ?? 0);

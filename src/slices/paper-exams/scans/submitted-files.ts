@@ -27,7 +27,7 @@ export async function hasWork({ tx }: Writing, paper: PaperRow): Promise<boolean
   );
 }
 
-/** Settles homework whose submitted pages have changed, and has them cut. */
+/** After a homework's submitted pages have changed: updates the paper's derived columns, and queues the job that cuts its pages. */
 export async function prepareForGrading(step: Writing, { id, course_id, exam_id }: PaperRow): Promise<void> {
   await settlePaper(step, id);
   await step.enqueue(cutPagesJob, { courseId: course_id, examId: exam_id, stackId: null, paperIds: [id] });

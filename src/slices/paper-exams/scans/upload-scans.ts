@@ -26,7 +26,7 @@ export const stackRefusals = {
   too_many_files: "failed_precondition",
 } as const;
 
-/** For `prepare`. */
+/** Refuses an upload that isn't a scan or a photo, or is too large. Call it in an operation's `prepare`. */
 export async function requireScans(
   context: Parameters<typeof requireAttachable>[0],
   bytesMax: number,
@@ -59,7 +59,10 @@ export function stacksOfPaper(
     .execute();
 }
 
-/** A file that couldn't be finished goes on where it stopped, so no page is stored twice. `paper` is for homework. */
+/**
+ * Adds an uploaded file as a stack. If the same file failed partway before, reading resumes where it stopped, so no page is
+ * stored twice. `paper` is only given for homework.
+ */
 export async function addStack(
   context: Writing & { readonly blob: UploadedBlob | null },
   exam: ExamRow,

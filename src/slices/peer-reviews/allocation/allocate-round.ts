@@ -2,9 +2,9 @@
 
 import { hash } from "node:crypto";
 import { uuidv4 } from "#base/ids.ts";
-import { dayMs } from "#base/time-units.ts";
 import { msUntilNext } from "#kernel/declare/recheck.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { atTimeOfDeadline } from "#slices/activities/api.ts";
 import { loadContributors, loadSubmitters } from "#slices/assignments/api.ts";
 import { studentIdsOf } from "#slices/courses/api.ts";
 import { extraReviewsRequested, reviewsAssigned } from "../events.ts";
@@ -58,17 +58,14 @@ export async function allocateRound(step: Step<ReviewsTables>, round: LoadedRoun
       isExtra: row.is_extra,
       isOverdue: row.submitted_at === null && now > dueAfter(round, row.assigned_at),
     })),
-    // The time in a normal id would tell an author that their reviewer was late.
+    // A random id, because a normal id contains its creation time, which would tell an author that their reviewer was late.
     newId: () => uuidv4(random(16)),
   })
     .take(changesPerStep)
     .toArray();
   // Whole days after the deadline, so that a late student's reviews are due at the usual time of day.
   const starts = new Map(
-    ready.map(({ studentId, deadline }) => [
-      studentId,
-      deadline + Math.round((now - deadline) / dayMs) * dayMs,
-    ]),
+    ready.map(({ studentId, deadline }) => [studentId, atTimeOfDeadline(deadline, now)]),
   );
   await apply(
     step,

@@ -69,7 +69,7 @@ class Plan {
   *fill(): Generator<Change> {
     for (const [reviewerId, ownId] of this.#situation.reviewers)
       while (this.#required(reviewerId).length < this.#situation.reviewsEach && !this.#isOver(reviewerId)) {
-        // Starting after their own makes it rare that two students review each other.
+        // Each reviewer's search starts after their own submission, which makes it rare that two students review each other.
         const at = this.#submissionIds.indexOf(ownId);
         const ring = [...this.#submissionIds.slice(at), ...this.#submissionIds.slice(0, at)];
         const submissionId = this.#neediestFirst(ring).find((id) => this.#canTake(reviewerId, id));
@@ -136,7 +136,10 @@ class Plan {
     return required.length > 0 && required.every(isDone);
   }
 
-  /** Another review would start their time again, and so undo what they have missed. */
+  /**
+   * Whether all of the reviewer's required reviews are done or overdue. They get no more then, because a new review would restart
+   * their deadline and undo the missed one.
+   */
   #isOver(reviewerId: string): boolean {
     const required = this.#required(reviewerId);
     return required.length > 0 && required.every((each) => isDone(each) || each.isOverdue);

@@ -37,7 +37,7 @@ export const moderatedReviews = moderatedContent({
   setHidden,
 });
 
-/** The work may then need another reviewer. */
+/** Hides a review or shows it again. It also schedules an allocation, because the work may then need another reviewer. */
 export async function setHidden(
   { tx, now }: { readonly tx: Database; readonly now: number },
   { id }: { readonly id: string },

@@ -1,13 +1,8 @@
 /** The work that a review is about. In an anonymous round, its files are copies without their names and metadata. */
-import { extname } from "node:path";
 import { z } from "zod";
+import { namelessEnding } from "#engines/documents/metadata/nameless-ending.ts";
 import { canRemoveMetadata, withoutMetadata } from "#engines/documents/metadata/without-metadata.ts";
-import {
-  documentBytesMax,
-  documentFormatOf,
-  readingTypeOf,
-  UnreadableFile,
-} from "#engines/documents/port.ts";
+import { documentBytesMax, readingTypeOf, UnreadableFile } from "#engines/documents/port.ts";
 import { attachments } from "#kernel/attachments/attachments.ts";
 import { columnsOfFile, fileOf } from "#kernel/attachments/file-columns.ts";
 import { jobFor, lanes } from "#kernel/declare/job.ts";
@@ -15,7 +10,6 @@ import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import { storeBytes } from "#kernel/files/store-bytes.ts";
-import { textTypeOf } from "#shared/text/text-kinds.ts";
 import { loadAttempt } from "#slices/assignments/api.ts";
 import type { Db, FilesTable, ReviewsTable, ReviewsTables, RoundsTable } from "../tables.ts";
 
@@ -52,7 +46,7 @@ export async function prepareCopies(
       ...attempt,
       ...columnsOfFile(file),
       id: step.newId(),
-      file_name: `submission-${at + 1}${endingOf(file, type)}`,
+      file_name: `submission-${at + 1}${namelessEnding(file.fileName, type)}`,
     };
     const canCopy = canRemoveMetadata(type, file.fileName) && file.bytes <= documentBytesMax;
     await reviewFiles.insert(step, { ...row, sha256: "", bytes: 0, state: canCopy ? "waiting" : "withheld" });
@@ -63,12 +57,6 @@ export async function prepareCopies(
         { courseId: row.course_id },
       );
   }
-}
-
-/** The original's ending only stays if it decides the type, because `essay.bello` has a name there. */
-function endingOf({ fileName }: FileReference, type: string): string {
-  if (textTypeOf("application/octet-stream", fileName) === type) return extname(fileName).toLowerCase();
-  return `.${documentFormatOf(type) ?? type.split("/")[1]}`;
 }
 
 type Copied = Pick<FilesTable, "state" | "sha256" | "bytes">;

@@ -15,7 +15,7 @@ export const reviewFacts: FactSource = async (database, round, studentIds) => {
     const progress = progressOf(round, own, 0);
     if (progress === null) return [studentId, { is_started }];
     const { dueAt: own_due_at, finishedAt, submitted, hundredths } = progress;
-    // A part only counts after the due date, so that the first review doesn't lower a student's total.
+    // Partial points only count after the due date, so that submitting the first of several reviews doesn't lower a student's total.
     if (finishedAt === null)
       return [
         studentId,

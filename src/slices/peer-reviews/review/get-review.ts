@@ -11,7 +11,7 @@ import { ReviewState, Round, reviewIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { stateOf } from "./reviews.ts";
 
-/** It has no times and no number of the attempt, because classmates may know who was late. */
+/** The result has no timestamps and no attempt number, because they could identify a classmate who is known to have been late. */
 export const getReview = operation({
   name: "reviews.getReview",
   summary: "Returns a review with its notes, and the work that it's about.",

@@ -7,7 +7,7 @@ import { ReviewState, roundIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { loadRound } from "./rounds.ts";
 
-/** It names no one and no submission, so a review can be exchanged unnoticed until it's started. */
+/** The list names no student and no submission, so allocation can swap a review for another unnoticed until it's started. */
 export const listMyReviews = operation({
   name: "reviews.listMyReviews",
   summary: "Lists the reviews that you have to write, and those of your own work.",

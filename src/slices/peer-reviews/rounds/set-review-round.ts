@@ -21,7 +21,7 @@ import { manages } from "#slices/courses/api.ts";
 import { toHundredths } from "#slices/grading/api.ts";
 import { checkAt } from "../allocation/checks.ts";
 import { roundRows } from "../policy.ts";
-import { hasStartedReviews } from "../review/reviews.ts";
+import { hasStartedReviews, selectReviews } from "../review/reviews.ts";
 import { daysMax, Round, reviewsEachMax } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { roundSubject, toRound } from "./rounds.ts";
@@ -93,9 +93,18 @@ export const setReviewRound = operation({
     const [known] = await withActivities(tx, own, { inTrash: true });
     const address = { id: known?.id ?? newId(), course_id: courseId, assignment_id: assignment.id };
     await checkAt(tx, address, now);
+    // A review that only starts after the assignment's deadline counts its days from then.
+    const isLate = (assignment.due_at ?? assignment.closes_at ?? Infinity) < now;
+    const opens_at = isLate ? now : null;
     if (known === undefined) {
       const inherited = { parent_id: assignment.id, hides_names: assignment.hides_names };
-      const row = newActivity(context, { ...address, ...settings, ...inherited, kind: roundSubject.kind });
+      const row = newActivity(context, {
+        ...address,
+        ...settings,
+        ...inherited,
+        kind: roundSubject.kind,
+        opens_at,
+      });
       await roundRows.insert(tx, row);
       await saveCategory(context, row, input.categoryId);
       return toRound(row, { allows_revision });
@@ -110,7 +119,11 @@ export const setReviewRound = operation({
         "anonymous",
         "Students have started their reviews, so you can't change whether they're anonymous.",
       );
-    return toRound(await roundRows.update({ tx, actor, now }, known, { ...settings, deleted_at: null }), {
+    const isStarting =
+      (!known.published || known.deleted_at !== null) &&
+      (await selectReviews(tx).where("round_id", "=", known.id).limit(1).execute()).length === 0;
+    const changes = { ...settings, deleted_at: null, ...(isStarting && { opens_at }) };
+    return toRound(await roundRows.update({ tx, actor, now }, known, changes), {
       allows_revision,
     });
   },

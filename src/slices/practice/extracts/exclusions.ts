@@ -30,7 +30,7 @@ export async function loadExclusionFinder(
   };
 }
 
-/** What each asks for: its term, or its sentence if its term has no card. */
+/** Adds to each extract a `subject` that says what it asks about: its term, or its sentence if the term has no card. */
 function withSubjects(extracts: readonly Worded[]) {
   const cards = extracts.filter(({ kind }) => kind === "card");
   const keys = new Map(cards.map(({ id, prompt }) => [id, termKey(prompt)]));

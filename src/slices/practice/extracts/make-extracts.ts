@@ -100,7 +100,7 @@ export async function makeExtracts(
       ...shared,
       id: idOf("question", `${question.text}\n${question.key}`),
       kind: "question",
-      // Every question waits, because a course rarely has enough terms that make plausible wrong options.
+      // Every question waits for an instructor's approval, because a course rarely has enough terms that make plausible wrong options.
       status: status === "automatic" ? "suggested" : status,
       prompt: excerptOf(contentOfQuestion({ ...wording, explanation: "" }, seededRandom(1))),
       content: "",
@@ -144,7 +144,7 @@ function asWritten({ id, term, definition, skill_id: skillId }: PracticeTermsTab
   return { id, term, definition, meaning, skillId, status: "approved", isCertain: true } as const;
 }
 
-/** One that an instructor has added, or whose sentence is no longer in the material. */
+/** A term that has only its stored row: an instructor added it, or its sentence is no longer in the material. */
 function ownTerm(row: PracticeTermsTable): DecidedTerm {
   const { material_id: sourceId, heading } = row;
   const passage = { sourceId, heading, title: "", place: "", text: "", markdown: "" };

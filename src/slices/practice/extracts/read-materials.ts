@@ -138,7 +138,10 @@ async function saveSource(
   return true;
 }
 
-/** Until it's complete, the row only makes sure that its extracts are deleted with the course. */
+/**
+ * Saves the row of a source material. Until `isComplete`, the row only makes sure that the material's extracts are deleted with
+ * the course.
+ */
 async function storeSource(tx: Kysely<PracticeTables>, source: PracticeSourcesTable, isComplete: boolean) {
   const { revision, edition, reading_minutes } = source;
   await tx

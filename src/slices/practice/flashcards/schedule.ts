@@ -18,7 +18,7 @@ export function loadScheduler(): Promise<Scheduler> {
 
 async function createScheduler(): Promise<Scheduler> {
   const { DefaultScheduler, Rating } = await import("ts-fsrs");
-  // Version 7 would put a new card that felt easy away for 54 days.
+  // We use FSRS-6, because FSRS-7 wouldn't show a new card again for 54 days once it was rated easy.
   // The page repeats a forgotten card in the same session, so there are no steps of minutes.
   const fsrs = await DefaultScheduler({
     version: "FSRS-6",

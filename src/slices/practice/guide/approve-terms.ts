@@ -10,7 +10,7 @@ import { storeDecision } from "./decisions.ts";
 
 const termsAtOnce = 100;
 
-/** It holds for the definition as it is now. One that changes with a new version of its file needs another look. */
+/** An approval applies to the definition as it is now. If a new version of the file changes the definition, it needs another review. */
 export const approveTerms = operation({
   name: "practice.approveTerms",
   summary: "Keeps key terms with their questions. Suggested ones then reach students too.",
@@ -70,7 +70,7 @@ async function withdraw(tx: Kysely<PracticeTables>, course_id: string, termIds: 
       .set({ status: "suggested" })
       .where((row) => row.and({ course_id, term_id: id }))
       .execute();
-    // The decisions can be the same as when the job last ran, and it would then change nothing.
+    // The instructors' decisions may now be the same as when the job last ran, so without this the job would skip the material.
     await markUnread(tx, course_id, material_id);
   }
 }

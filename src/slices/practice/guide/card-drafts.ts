@@ -162,7 +162,7 @@ export const listCardDrafts = operation({
   },
 });
 
-/** It takes one draft, because each needs a person's look. The term is shown and hidden with its material. */
+/** Drafts are reviewed one at a time, because a person should look at each. An accepted term is shown and hidden with its material. */
 export const reviewCardDraft = operation({
   name: "practice.reviewCardDraft",
   summary: "Accepts a drafted flashcard into the study guide, or rejects it.",

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { courseIdField, idField, isCourseStaff } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 
-/** Students can report it again. */
+/** Students can report the same flashcard or question again afterward. */
 export const dismissReports = operation({
   name: "practice.dismissReports",
   summary: "Keeps a reported flashcard or question as it is, and deletes its reports.",

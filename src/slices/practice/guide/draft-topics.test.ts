@@ -19,6 +19,7 @@ eachCourse("drafts for every topic", used, (built) => {
     } = built();
     const call = (name: string, input: JsonObject = {}, by = people.instructor) =>
       school.must<JsonObject>(by.token, name, { courseId, ...input });
+    await assert.rejects(call("practice.draftTopics"), /No model/);
     const cards = [
       { term: "Bedload", definition: "Sediment that a river moves along its bottom.", source },
       {

@@ -6,11 +6,12 @@ import { ModelFailure } from "#engines/language-models/port.ts";
 import { loadPrompt } from "#engines/language-models/prompts.ts";
 import { tagged } from "#engines/language-models/untrusted.ts";
 import { hasOtherAddress, sourceTextOf, supportFor } from "#engines/text-analysis/support.ts";
+import { Refusal } from "#kernel/declare/errors.ts";
 import { FinalFailure, lanes } from "#kernel/declare/job.ts";
 import { hasStopped, jobAbout } from "#kernel/jobs/progress.ts";
 import { readableMaterials } from "#slices/assistants/api.ts";
 import { changedBy, courseIdField, isCourseStaff, isLiveCourse } from "#slices/courses/api.ts";
-import { modelsForJob } from "#slices/language-models/api.ts";
+import { defaultModelOf, modelOffer, modelsForJob } from "#slices/language-models/api.ts";
 import type { OutlinedMaterial } from "#slices/materials/api.ts";
 import { listMaterialOutline, materialSubject, quoteStudents } from "#slices/materials/api.ts";
 import { visibleText } from "#slices/question-bank/api.ts";
@@ -27,6 +28,7 @@ const cardsPerTopic = 5;
 /** About 2,000 words. */
 const sourceCharactersMax = 12_000;
 const ability = "questions";
+const noModel = "No model can write drafts for this course right now.";
 
 const Reply = z.object({
   cards: z.array(z.object({ ...wordingFields, source: z.string().max(1_000) })).max(2 * cardsPerTopic),
@@ -86,9 +88,14 @@ export const draftTopics = operation({
   input: z.strictObject({ courseId: courseIdField }),
   output: z.object({}),
   policy: isCourseStaff,
-  async handle({ input: { courseId }, actor, tx, enqueue }) {
+  refusals: { no_model: "failed_precondition" },
+  prepare: async ({ services }) => defaultModelOf(services),
+  async handle({ input: { courseId }, facts: defaultModel, actor, tx, now, enqueue }) {
+    const use = { courseId, personId: changedBy(actor) };
+    if ((await modelOffer(tx, { ...use, ability, defaultModel, now })) === null)
+      throw new Refusal("no_model", noModel);
     const running = await jobAbout(tx, [draftTopicsType], courseId);
-    if (hasStopped(running)) await enqueue(draftTopicsType, { courseId, personId: changedBy(actor) });
+    if (hasStopped(running)) await enqueue(draftTopicsType, use);
     return {};
   },
 });
@@ -125,7 +132,7 @@ export const draftTopicsJob = job<
       );
       const quotesOthers = await read((db) => quoteStudents(db, courseId, passages));
       const { chat } = await modelsForJob(run, { ...input, purpose: "questions", ability, quotesOthers });
-      if (chat === null) throw new FinalFailure("No model can write drafts for this course right now.");
+      if (chat === null) throw new FinalFailure(noModel);
       const source = passages.map(sourceTextOf).join("\n\n").slice(0, sourceCharactersMax).toWellFormed();
       const request = {
         prompt: prompt.id,

@@ -138,7 +138,7 @@ async function openWaiting(
   }));
 }
 
-/** What students no longer get needs no decision, and is left out. */
+/** The reported cards and questions of a course. Any that students no longer get need no decision, and are left out. */
 async function reportsIn(
   db: Kysely<PracticeTables>,
   courseId: string,

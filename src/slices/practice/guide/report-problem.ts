@@ -7,7 +7,7 @@ import { loadRound, practicingOf } from "../rounds/rounds.ts";
 import { positionField, roundIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 
-/** More would say nothing new, and one command must be able to delete them all. */
+/** The most reports kept for one card or question. More would say nothing new, and one command must be able to delete them all. */
 const reportersMax = 200;
 
 /** Instructors see how many students have reported it, but not who. Each person counts once. */

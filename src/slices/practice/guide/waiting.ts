@@ -16,7 +16,7 @@ export function waitingAmong(cards: readonly Extract[], questions: readonly Extr
     .filter(({ card, question }) => isWaiting(card) || question !== undefined);
 }
 
-/** The same as the list has, with the drafts of models. */
+/** Counts, for each course, the cards that `waitingAmong` lists, plus the cards that models have drafted. */
 export const cardsToReview = waitingCards(async (database, courseIds) => {
   const db = tablesOf<PracticeTables>(database);
   const drafts = await db

@@ -9,9 +9,9 @@ import {
   visibleStudents,
 } from "#slices/courses/api.ts";
 import { listedItems } from "#slices/question-bank/api.ts";
-import { shownEvidence } from "#slices/skills/api.ts";
+import { isRight, shownEvidence } from "#slices/skills/api.ts";
 import { operation } from "../tables.ts";
-import { askingKinds, isMissed } from "./mistakes.ts";
+import { askingKinds } from "./mistakes.ts";
 
 const listedMax = 5;
 const studentsAtOnce = 100;
@@ -21,11 +21,13 @@ const MissedQuestion = z
     itemId: z.string(),
     excerpt: z.string().meta({ description: "The start of its text." }),
     answered: z.int().meta({ description: "The number of students who have answered it." }),
-    missed: z.int().meta({ description: "The number of students whose first answer wasn't fully correct." }),
+    missed: z
+      .int()
+      .meta({ description: "The number of students whose first answer got less than 70% of the points." }),
   })
   .meta({ id: "MostMissedQuestion" });
 
-/** Like mastery, it only counts results that students may see. */
+/** Like mastery, it only counts results that students may see, and takes a mostly right answer as right. */
 export const listMostMissed = operation({
   name: "practice.listMostMissed",
   summary: "Lists the questions that most students missed in a course's quizzes and games.",
@@ -43,9 +45,12 @@ export const listMostMissed = operation({
       const students = await shownEvidence(db, { slices, courseId, studentIds, now }, askingKinds);
       for (const { evidence } of students.values()) {
         const firstAnswers = new Map(evidence.toReversed().map((answer) => [answer.taskId, answer]));
-        for (const [itemId, answer] of firstAnswers) {
+        for (const [itemId, { credit }] of firstAnswers) {
           const { answered = 0, missed = 0 } = counts.get(itemId) ?? {};
-          counts.set(itemId, { answered: answered + 1, missed: missed + Number(isMissed(answer)) });
+          counts.set(itemId, {
+            answered: answered + 1,
+            missed: missed + Number(credit !== null && !isRight(credit)),
+          });
         }
       }
     }

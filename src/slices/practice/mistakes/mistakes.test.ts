@@ -84,4 +84,14 @@ eachCourse("mistakes", practiceSlices, (school) => {
       await buildAttempt(built, quizId, { as, responses: [{ text: "5" }] });
     assert.deepEqual([await plan(), await mostMissed()], [null, ["1 of 2"]]);
   });
+
+  test("a mostly right answer isn't among the most missed", async () => {
+    const { built, mostMissed } = await afterQuiz();
+    const numbers = [{ value: "5" }, { value: "4", credit: 0.8 }];
+    const { itemId } = await buildItem(built, { ...numberQuestion(5), numbers });
+    const quizId = await buildQuiz(built, [{ itemId }]);
+    await buildAttempt(built, quizId, { responses: [{ text: "4" }] });
+    await buildAttempt(built, quizId, { as: "classmate", responses: [{ text: "3" }] });
+    assert.deepEqual(await mostMissed(), ["1 of 1", "1 of 2"]);
+  });
 });

@@ -25,7 +25,7 @@ export const isMissed = ({ credit }: SourcedEvidence): boolean => credit !== nul
 /** The latest first. */
 export function mistakesIn({ shown, evidence }: StudentMastery, now: Time): Mistake[] {
   const skillOfTask = new Map(evidence.map(({ taskId, skillId }) => [taskId, skillId]));
-  /** The ids of tasks and skills. */
+  /** The ids of the tasks that the student has since answered correctly, and of the skills that they have since practiced. */
   const settled = new Set<string>();
   const mistakes: Mistake[] = [];
   for (const answer of shown.toReversed()) {

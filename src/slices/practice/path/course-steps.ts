@@ -157,7 +157,7 @@ function roundSteps({ courseId }: Practicing, student: Student, slots: readonly 
   if (first === undefined) return [];
   const round: Step = {
     kind: "practice",
-    // So that postponing one round doesn't hide a skill that an instructor pins afterward.
+    // A pinned round names its skill, so that postponing one round doesn't hide a skill that an instructor pins afterward.
     ...(first.reason === "pinned" ? { subjectId: first.skillId } : {}),
     title: student.skills.get(first.skillId)?.title ?? "",
     reason: StepReason.safeParse(first.reason).data ?? "extra",

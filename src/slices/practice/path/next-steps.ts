@@ -48,7 +48,7 @@ export const NextStep = z
   .meta({ id: "SuggestedStep" });
 export type NextStep = z.output<typeof NextStep>;
 
-/** These come first whatever the goal, and also once the time for the week is reached. */
+/** Steps with these reasons come first whatever the student's goal is, even after they have reached their weekly practice time. */
 const urgent: readonly StepReason[] = ["due_soon", "pinned", "planned"];
 
 /** Whether the step comes before those of any other course. */

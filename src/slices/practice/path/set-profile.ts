@@ -3,7 +3,10 @@ import { personOf, signedIn } from "#kernel/declare/policy.ts";
 import { Profile } from "../schema.ts";
 import { operation } from "../tables.ts";
 
-/** Replaces all three. Without any, it skips the onboarding, or deletes what was said in it. */
+/**
+ * Replaces the goal, the interests and the time per week together. With none of them, it skips the onboarding, or deletes the
+ * earlier answers.
+ */
 export const setProfile = operation({
   name: "practice.setProfile",
   summary: "Sets your goal, interests and time per week.",

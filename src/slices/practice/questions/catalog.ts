@@ -21,7 +21,7 @@ export interface Practicing {
   readonly courseId: string;
   readonly studentId: string;
   readonly now: Time;
-  /** Whether someone views the course as the student. Then anonymous work must not open anything. */
+  /** Whether someone is viewing the course as the student. Then the student's anonymous work must not unlock anything. */
   readonly isForGraders: boolean;
 }
 
@@ -41,9 +41,9 @@ export type Catalog = Awaited<ReturnType<typeof loadCatalog>>;
 
 /** The rules of the course, and the materials that the student can open and that aren't excluded. */
 export async function loadCatalog(practicing: Practicing, loadedReading?: readonly OwnReading[]) {
-  const { db, courseId, studentId, now, isForGraders } = practicing;
+  const { db, courseId } = practicing;
   const rules = await practiceRulesOf(db, courseId);
-  const all = loadedReading ?? (await readingOfStudent(db, { courseId, studentId, now, isForGraders }));
+  const all = loadedReading ?? (await readingOfStudent(db, practicing));
   const reading = all.filter(({ id, locks }) => locks.length === 0 && !rules.excluded.has(id));
   const open = new Set(reading.map(({ id }) => id));
   const materials = (await listMaterialOutline(db, courseId)).filter(({ materialId }) =>

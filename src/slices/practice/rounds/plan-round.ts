@@ -107,7 +107,7 @@ export function planRound(learner: Learner): Slot[] {
 export function planOutlineRound(skills: readonly PlannedSkill[], lastSkillId: string | null): Slot[] {
   const next = skills.findIndex(({ id }) => id === lastSkillId) + 1;
   const rotated = [...skills.slice(next), ...skills.slice(0, next)];
-  // Further pins count as the outline, or a round full of them would never move on.
+  // Only one pinned skill goes first. The others keep their place in the outline, or rounds would fill with pins and never move on.
   const pinned = rotated.filter(({ isPinned }) => isPinned).slice(0, 1);
   return [...new Set([...pinned, ...rotated])]
     .flatMap((skill) => repeated(skill, rightInARowToMoveOn, pinned.includes(skill) ? "pinned" : "outline"))

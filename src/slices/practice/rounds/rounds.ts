@@ -73,7 +73,10 @@ export async function loadRound(practicing: Practicing, roundId: string) {
   return { round, catalog, questions, rows: all.filter(({ question_id }) => questions.has(question_id)) };
 }
 
-/** Refuses while the student has graded work open with one of these questions. Work to come only withdraws unanswered ones. */
+/**
+ * Returns the answer keys for a round. Refuses while the student has graded work open that asks one of these questions. Upcoming
+ * graded work causes no refusal: it only withdraws the unanswered questions.
+ */
 export async function requireRoundKeys(
   { db, now, slices }: Practicing,
   { actor, found }: { readonly actor: Actor; readonly found: InCourse },

@@ -22,7 +22,7 @@ export interface Standing {
   readonly reviewAt: number | null;
   /** Reviews in a row that were due and correct. */
   readonly reviews: number;
-  /** Whether it was ever on track. A slip doesn't lock the skills that build on it again. */
+  /** Whether the student was ever on track in this skill. A later mistake then doesn't lock the skills that build on it again. */
   readonly wasOnTrack: boolean;
 }
 

@@ -45,3 +45,14 @@ test("what is due comes before what is new", () => {
   const tasks = [taskOf(0), taskOf(1, { reason: "due" })];
   assert.deepEqual(labels(spreadOverDays(tasks, { dayCount: 1, todayFrom: 100 })), ["10"]);
 });
+
+test("problems that were started come first, but don't make today longer", () => {
+  const tasks = eight.map((task, place): Task => (place < 5 ? task : { ...task, reason: "started" }));
+  assert.deepEqual(labels(spreadOverDays(tasks, { dayCount: 5, todayFrom: 100 })), [
+    "56",
+    "70",
+    "12",
+    "34",
+    "",
+  ]);
+});

@@ -31,7 +31,8 @@ const daysForReviewMin = 4;
 
 /**
  * The tasks of each day, from today, in the order of the course and with about the same minutes. What was done today stays in
- * today, so that finishing a task doesn't bring another one. A day that is skipped spreads over the others.
+ * today, so that finishing a task doesn't bring another one. What was started comes first, but doesn't make today longer.
+ * A day that is skipped spreads over the others.
  */
 export function spreadOverDays(
   tasks: readonly Task[],
@@ -40,17 +41,18 @@ export function spreadOverDays(
   const {
     done = [],
     due = [],
+    started = [],
     left = [],
   } = Object.groupBy(
     tasks.filter(({ isDone, doneAt }) => !isDone || doneAt >= todayFrom),
-    ({ isDone, reason }) => (isDone ? "done" : reason === "due" || reason === "started" ? "due" : "left"),
+    ({ isDone, reason }) => (isDone ? "done" : reason === "due" || reason === "started" ? reason : "left"),
   );
   const minutesOf = (some: readonly Task[]) => some.reduce((sum, { minutes }) => sum + minutes, 0);
   const workingDays = dayCount >= daysForReviewMin ? dayCount - 1 : dayCount;
-  const perDay = minutesOf([...done, ...due, ...left]) / workingDays;
+  const perDay = minutesOf([...done, ...due, ...started, ...left]) / workingDays;
   const days = Array.from({ length: dayCount }, (_, day): Task[] => (day === 0 ? [...done, ...due] : []));
   let before = minutesOf([...done, ...due]);
-  for (const task of left) {
+  for (const task of [...started, ...left]) {
     days[Math.min(workingDays - 1, Math.floor(before / perDay))]?.push(task);
     before += task.minutes;
   }

@@ -5,7 +5,10 @@ import type { LoggedEvent } from "#kernel/declare/event.ts";
 /** The fields that say who an event is about, best first. */
 const personFields = ["studentId", "studentIds", "personId"];
 
-/** Only instructors may know who asked a question. Graders know anonymous work by the other ids. */
+/**
+ * Fields that are never sent out. Only instructors may know who asked a question, and graders could use the other ids to link
+ * anonymous work to a student.
+ */
 const secretFields = ["askerId", "mentionedIds", "recipientId", "submissionId", "workId", "regradeRequestId"];
 
 /** An accommodation suggests a disability. The time of a grade would tell a grader whose anonymous work it was. */

@@ -67,7 +67,7 @@ export function messagesFor({ position, type, data, at }: LoggedEvent, source: s
       type: `lyceum.${type}`,
       subject: key,
       time: new Date(at).toISOString(),
-      // The extension compares sequences as text.
+      // Padded with zeros, because the CloudEvents sequence extension compares values as text.
       sequence: `${position}`.padStart(16, "0"),
       data,
     }),

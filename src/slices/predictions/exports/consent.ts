@@ -38,7 +38,10 @@ export async function stopExports(
     .execute();
 }
 
-/** An account's consent ends with it, and a merge can bring a refusal. By now, no row says who had consented. */
+/**
+ * Stops all research exports when an account is erased or merged: erasure ends consent, and a merge can bring in a refusal. By
+ * now, no row says whether that person had consented.
+ */
 export const onAccountEnded: ClusterSubscriber = {
   where: "once",
   name: "predictions.onAccountEnded",

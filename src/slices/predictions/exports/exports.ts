@@ -2,7 +2,7 @@
 import { dayMs } from "#base/time-units.ts";
 import type { FeatureExportsTable } from "../tables.ts";
 
-/** A file that no row holds is kept for this long. */
+/** How long an export can be downloaded. No row holds its blob, and such blobs are deleted after this time. */
 export const downloadableMs = dayMs;
 /** For the whole school, within the time that files are kept. */
 export const exportsPerDayMax = 20;

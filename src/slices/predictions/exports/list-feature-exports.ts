@@ -35,7 +35,7 @@ const FeatureExport = z
   })
   .meta({ id: "FeatureExport" });
 
-/** The audit trail has the older ones. */
+/** Only lists the latest exports. Older ones are in the audit trail. */
 export const listFeatureExports = operation({
   name: "predictions.listFeatureExports",
   summary: `Lists the last ${listedMax} exports of features, and says how many people allow research.`,

@@ -28,7 +28,7 @@ export const rollBackModel = operation({
     if (version !== null && version.model !== model.name)
       throw new Refusal("not_found", "This model has no such version.");
     await activate(context, model, version);
-    // Its figures are from the time when it was last used.
+    // Check the restored version again, because its quality figures date from when it was last in use.
     await queueCheck(context, model.name, { isRequested: false });
     return {};
   },

@@ -9,7 +9,7 @@ import type { CheckResult, TrainedVersion } from "./check-model.ts";
 
 interface Checked {
   readonly check: CheckResult;
-  /** As the node that trained knows it. During an upgrade, the leader may have another release. */
+  /** The model as the node that trained it knows it. During an upgrade, the leader may run another release of Lyceum. */
   readonly model: Pick<TrainableModel, "name" | "title" | "format" | "featureNames">;
   readonly schoolUrl: string;
 }

@@ -114,7 +114,7 @@ export const askCoach = operation({
     });
     if (part === undefined)
       throw new Refusal("no_coach", "The coach needs your instructor's solution, and this part has none.");
-    // Its requests are as private as those of the tutor.
+    // The coach uses the purpose `tutor`, because its requests are as private as the tutor's.
     const models = await modelsFor(context, {
       personId,
       courseId,

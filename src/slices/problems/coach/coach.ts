@@ -56,7 +56,8 @@ export async function coach(chat: ChatModel, request: CoachRequest): Promise<Che
   if (!isHelp({ verdict, step, reply })) return { verdict, step: "", reply: "" };
   const safe = (said: string, known: string) =>
     givesAway(said, part, known) || hasOtherAddress(said, "") ? "" : visibleText(said);
-  // Only the step may repeat a result from the student's work. A reply could pick it from a list of guesses.
+  // Only the quoted `step` may repeat a result from the student's own work. Otherwise `reply` could pick the right one from a
+  // list of guesses.
   const written = [part.text, work, ...earlier.map((turn) => turn.work)].join("\n");
   return { verdict, step: verdict === "wrong" ? safe(step, written) : "", reply: safe(reply, part.text) };
 }

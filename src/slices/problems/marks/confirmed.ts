@@ -20,7 +20,7 @@ export function keepingConfirmed(
   const askedIds = new Set(
     outlineOf(spans).flatMap(({ problem, parts }) => {
       const ids = [problem, ...parts].map(({ markId }) => markId);
-      // The problems of a new file have the old ids, but are only proposed.
+      // After a new file is uploaded, its problems reuse the old ids but are only proposals, so the id alone isn't enough.
       const isConfirmed = confirmedIds.includes(problem.markId) && !problem.isProposed;
       return isConfirmed && !ids.includes(example?.solves || example?.markId || 0) ? ids : [];
     }),
@@ -41,7 +41,7 @@ export function keepingConfirmed(
         !closed.some((span) => reaches(span, mark))),
   );
   const all = inOrder([...kept, ...outside]);
-  // A new part after a skip would join the confirmed problem above it.
+  // A newly proposed part after a skipped stretch would attach to the confirmed problem above it, so such parts are left out.
   const targetIds = new Set(
     outlineOf(all)
       .flatMap(({ problem, parts }) => [

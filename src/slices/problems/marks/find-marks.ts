@@ -145,7 +145,7 @@ function addProblems(marker: Marker, source: Source, problems: Problems): void {
   }
 }
 
-/** Their words would be taken for numbers. */
+/** Blanks out the pages' running headers, whose text would otherwise be mistaken for problem numbers. */
 function withoutRunningHeads({ problems, solutions }: SheetFiles): SheetFiles {
   const blank = (strips: Strip[]) =>
     strips.map((strip) => (strip.isRunningHead ? { ...strip, text: "", drawing: 0 } : strip));

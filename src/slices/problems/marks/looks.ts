@@ -25,7 +25,7 @@ function lookOf(strip: Strip): string | null {
 /** Such ink can be handwriting, a figure, or a formula on a scan. */
 export const isGrayInk = (strip: Strip | undefined) => strip !== undefined && lookOf(strip) === grayInk;
 
-/** Whose look a line has, if anyone's. Only text can begin a question. */
+/** Whether a line looks like a solution or a question, or null for neither. Only a line with text can begin a question. */
 export function sideOf(strip: Strip | undefined, looks: Looks | undefined): keyof Looks | null {
   const look = strip && looks ? lookOf(strip) : null;
   if (look === null) return null;

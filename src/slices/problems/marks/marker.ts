@@ -20,7 +20,10 @@ export interface Marker {
   marks(): Mark[];
 }
 
-/** Whether a mark is the instructor's. A script that sets a key doesn't know `isProposed`. */
+/**
+ * Whether a mark is the instructor's own. A mark with an answer counts too, because a script that sets one may not clear
+ * `isProposed`.
+ */
 export const isOwn = ({ isProposed, answer, isDropped }: Mark) => !isProposed || answer !== "" || isDropped;
 
 /** An instructor who moves a mark corrects it by a line or two. */

@@ -14,7 +14,7 @@ export interface Start {
 }
 
 interface Candidate extends Start {
-  /** The same for those that look alike. */
+  /** A key that is equal for all candidates that look alike. */
   readonly look: string;
   readonly rank: number;
   readonly numbers: readonly number[];
@@ -105,11 +105,11 @@ function follows({ numbers: after }: Candidate, { numbers: before }: Candidate, 
   return step > 0 && step <= skipMax;
 }
 
-/** Those that count upward. A list inside a problem starts at 1 again, and is passed over. */
+/** The candidates from `from` on whose numbers count upward. A list inside a problem starts at 1 again, and is skipped. */
 function chainOf(alike: readonly Candidate[], from: number): Candidate[] {
   const chain = alike.slice(from, from + 1);
   let inner: Candidate | null = null;
-  /** Where each label last comes without following the one before it. */
+  /** For each label, the last index at which it appears out of sequence, meaning that it doesn't follow the candidate before it. */
   const lastJumps = new Map(
     alike.flatMap((each, at) => (follows(each, alike[at - 1] ?? each, 1) ? [] : [[each.label, at] as const])),
   );
@@ -182,7 +182,7 @@ export function problemStarts(
   const scoreOf = (chain: readonly Candidate[]) => {
     const [first, last] = [chain[0], chain.at(-1)];
     if (first === undefined || last === undefined || (chain.length < 2 && first.rank < 2)) return 0;
-    // Problems fill their file, so none of them is most of it.
+    // Real problems are spread over the whole file, so a chain scores lower if one gap between its numbers covers most of the file.
     const longest = Math.max(
       first.at - from,
       ...chain.map(({ at }, place) => (chain[place + 1]?.at ?? end) - at),

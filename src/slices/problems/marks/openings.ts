@@ -41,7 +41,7 @@ export function beginningOf(strip: Strip, opening: Opening): Beginning | null {
 
 export interface Comparison {
   readonly ways: readonly Opening["by"][];
-  /** Lines next to the example that are something else. A look that they all have says nothing. */
+  /** Lines near the example that are of another kind. A look that they all share can't tell the example apart from them. */
   readonly others: readonly Strip[];
 }
 

@@ -57,6 +57,15 @@ test("a letterhead is listed with the page numbers, but a sentence or ink under 
   assert.deepEqual(withFirst({ text: "", drawing: 900 }), ["runningHeads 0", "leftOut 2"]);
 });
 
+test("a line of a cover page is no repeat, although a problem has its words", () => {
+  const problems = [1, 2].flatMap((n) => [`Problem ${n}`, "Weigh the cubes.", "Solution: 3 kg"]);
+  const onSecondPage = problems.map((text, at) => ({
+    text,
+    area: { page: 2, left: 0, right: 500, top: 20 * at, bottom: 20 * at + 20 },
+  }));
+  assert.deepEqual(listed(pdfFiles(["You have one hour.", "The cubes", ...onSecondPage])), ["leftOut 0"]);
+});
+
 test("a repeat is found wherever its lines are broken, but not with other words or more ink", () => {
   const axes = { text: "x y", drawing: 1_000 };
   const { problems, solutions } = pdfFiles(

@@ -92,7 +92,10 @@ export async function findStructure(
   return marker.marks().map((mark) => (lacking.has(mark.markId) ? { ...mark, lacksFigure: true } : mark));
 }
 
-/** By their ids. A file that isn't a PDF has its text already, and so has a line that the model passed over. */
+/**
+ * The sheet's paragraphs by id, such as P1 or S1. Lines that the model didn't transcribe, and files that aren't PDFs, use the
+ * text that they already have.
+ */
 function paragraphsOf({ files, texts }: Sheet): Map<string, SheetText> {
   const all = FileRole.options.flatMap((file) => {
     const written = texts.filter((text) => text.file === file && text.markdown !== "");
@@ -114,7 +117,10 @@ interface Placed extends Sheet {
   readonly paragraphs: ReadonlyMap<string, SheetText>;
 }
 
-/** Returns its id, or 0 if it doesn't begin in the file with the problems. */
+/**
+ * Adds the marks for a problem from the model's reply. Returns the id of its mark, or 0 if it doesn't begin in the file with the
+ * problems.
+ */
 function addProblem(problem: z.output<typeof Reply>["problems"][number], placed: Placed): number {
   const { marker, paragraphs } = placed;
   const startOf = ({ begins }: Asked) => (begins.startsWith("P") ? paragraphs.get(begins)?.at : undefined);

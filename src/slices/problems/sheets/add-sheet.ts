@@ -123,7 +123,7 @@ async function addFile(
       : [...new Set(sheet.material_ids).add(about.materialId)];
   await sheetRows.update(context, sheet, { state: "reading", failure: "", job_token: token, material_ids });
   const source = columnsOfFile(file);
-  // Held until the job has read it. The earlier file stays if that fails.
+  // The upload is kept under a temporary name until the job has read it, so the sheet's earlier file stays if reading fails.
   await keepFiles(context, sheet, [{ ...source, role: "cuts", name: "upload" }]);
   await enqueue(readSheet, {
     courseId,

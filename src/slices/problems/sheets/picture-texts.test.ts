@@ -46,6 +46,7 @@ test("a model's paragraph is withheld if it may have run on into the solution", 
   assert.equal(textOf("It equals pi.", runOn), undefined);
   assert.equal(textOf(handwriting, asked, paragraph(1, 2, "It equals pi.")), asked.markdown);
   assert.equal(textOf(handwriting, runOn), undefined);
+  assert.equal(textOf(handwriting, runOn, paragraph(1, 2, "It equals pi.")), undefined);
 });
 
 test("a figure only gets a description that is about nothing else", () => {

@@ -23,6 +23,9 @@ interface Sheet {
 /** A shorter line can be in a problem by chance, so it only counts at the end. */
 const tellingLettersMin = 6;
 
+/** The letters of a model's text, without the commands of TeX. */
+const writtenLetters = ({ markdown }: SheetText) => lettersOf(markdown.replaceAll(/\\[a-z]+/gi, ""));
+
 export function createTexts(written: readonly SheetText[], { spans, figures, files }: Sheet): Texts {
   const hiddenLines = spans
     .filter(({ kind }) => kind === "solution" || kind === "skip")
@@ -38,24 +41,28 @@ export function createTexts(written: readonly SheetText[], { spans, figures, fil
     );
 
   /** A model can miscount lines, and write a solution or a left-out line next to it into a problem's paragraph. */
-  function tellsMore({ file, at, end, markdown }: SheetText): boolean {
+  function tellsMore(paragraph: SheetText): boolean {
+    const { file, at, end } = paragraph;
     const own = lettersOf(
       files[file].strips
         .slice(at, end)
         .map(({ text }) => text)
         .join(" "),
     );
-    const letters = lettersOf(markdown.replaceAll(/\\[a-z]+/gi, ""));
+    const letters = writtenLetters(paragraph);
+    const tells = (hidden: string) =>
+      (hidden.length < tellingLettersMin ? letters.endsWith(hidden) : letters.includes(hidden)) &&
+      !own.includes(hidden);
     return hiddenLines.some((line) => {
       if (line.file !== file || line.at <= at - 3 || line.at >= end + 3) return false;
-      // Handwriting has no letters to look for. If the model gave it no text of its own, it may be in this one.
-      if (line.letters === "")
-        return !written.some((text) => text.file === file && text.at <= line.at && line.at < text.end);
-      const isInText =
-        line.letters.length < tellingLettersMin
-          ? letters.endsWith(line.letters)
-          : letters.includes(line.letters);
-      return isInText && !own.includes(line.letters);
+      if (line.letters !== "") return tells(line.letters);
+      // Handwriting only has the letters that the model wrote for it. If it got no text of its own, it may be in this one.
+      const readings = written.filter(
+        (text) => text.file === file && text.at <= line.at && line.at < text.end,
+      );
+      return (
+        readings.length === 0 || readings.some((text) => text !== paragraph && tells(writtenLetters(text)))
+      );
     });
   }
 
@@ -63,7 +70,7 @@ export function createTexts(written: readonly SheetText[], { spans, figures, fil
     const strips = files[file].strips.slice(at, end);
     const inside = strips.filter((strip) => area && strip.area && overlap(strip.area, area));
     if (!isFigure || file !== own || area === null || inside.length < strips.length) return false;
-    // The model saw these lines whole, with all that the frame leaves out.
+    // The model saw these lines in full, so its text may describe drawings or solutions that are outside the figure's frame.
     const isOutside = (drawing: PageArea) =>
       !overlap(drawing, area) && strips.some((strip) => strip.area && overlap(strip.area, drawing));
     return (

@@ -18,7 +18,7 @@ import {
   problemsTables,
 } from "../tables.ts";
 
-/** For the strips and each picture, which the server reads into its memory. */
+/** The size limit for an imported file of strips and for each picture, because the server reads these into memory. */
 const madeFileBytesMax = 16 * 1024 ** 2;
 
 type Cover = Pick<ProblemSheetsTable, "module_id" | "activity_id">;

@@ -36,7 +36,7 @@ const Source = z.object({
 });
 const ReadOrder = Order.extend({ role: FileRole, source: Source });
 
-/** Each changes three rows. */
+/** How many files are saved in one commit. Saving each changes three rows. */
 const filesPerChunk = 40;
 const cutsMax = 1_500;
 
@@ -68,7 +68,10 @@ function pictureSaver(
 
 type Read = { marks: Mark[]; count: number; strips: Stored };
 
-/** A file that can't be read changes nothing. A file with solutions leaves the marks of the problems as they are. */
+/**
+ * Reads an uploaded file and proposes marks, which say where each problem, part or solution begins. An unreadable file
+ * leaves the sheet's files and marks unchanged. Uploading solutions keeps the marks in the problems file.
+ */
 export const readSheet = job<z.output<typeof ReadOrder>, Read | Failed, { files: Stored[] }>({
   ...shared,
   where: "anyNode",
@@ -99,7 +102,8 @@ export const readSheet = job<z.output<typeof ReadOrder>, Read | Failed, { files:
     const marks = proposeMarks(files, {
       marks: own,
       conventions,
-      // The problems of a corrected file count from 1 again, and so keep the students' work.
+      // Students' work is linked to mark ids. A new problems file gets no `lastId`, so its marks are numbered from 1
+      // again and match the existing work.
       ...(role === "solutions" && { only: role, lastId: lastMarkIdOf(sheet) }),
     });
     const { sha256, bytes } = await storeBytes(
@@ -121,7 +125,7 @@ export const readSheet = job<z.output<typeof ReadOrder>, Read | Failed, { files:
     const count =
       input.role === "problems" ? { problem_strips: result.count } : { solution_strips: result.count };
     const texts = sheet.texts?.filter(({ file }) => file !== input.role) ?? null;
-    // Removals only count in a file whose marks have stayed.
+    // The list of removed marks only stays valid for a file whose marks were kept: the problems file, when new solutions are uploaded.
     const removed =
       sheet.removed_marks?.filter(({ file }) => file === "problems" && input.role !== file) ?? null;
     await release(tx, sheet, { marks: result.marks, removed_marks: removed, texts, ...count, ...earlier });

@@ -40,7 +40,7 @@ const ShownPart = z
   })
   .meta({ id: "ProblemPart" });
 
-/** The only place that takes something out of a solution. */
+/** A part as the student may see it now. This is the only place that reveals anything from a solution. */
 function shownPart(part: Part, work: PartWork): z.output<typeof ShownPart> {
   const stepsLeft = Math.max(0, stepCountOf(part) - work.stepsShown);
   const field = resultField({ key: part.answer, text: part.text });
@@ -90,7 +90,7 @@ export const getProblem = operation({
     .meta({ id: "Problem" }),
   policy: worksInCourse,
   async handle({ input, db, actor, now, slices }) {
-    const { row, sheet, all } = await requireOpenProblem({ database: db, actor, now, slices }, input);
+    const { row, sheet, onSheet } = await requireOpenProblem({ database: db, actor, now, slices }, input);
     const latest = await latestAttempt(db, {
       course_id: row.course_id,
       person_id: personOf(actor).personId,
@@ -98,7 +98,7 @@ export const getProblem = operation({
     });
     const work = shownWork(latest, now);
     const parts = row.parts.map((part) => shownPart(part, workOn(work, part.partId)));
-    const next = all[all.findIndex(({ id }) => id === row.id) + 1];
+    const next = onSheet[onSheet.findIndex(({ id }) => id === row.id) + 1];
     const imageIds = pictureIdsIn([row.statement, parts.map(({ statement, steps }) => [statement, steps])]);
     return {
       sheetTitle: sheet.title,
@@ -107,7 +107,7 @@ export const getProblem = operation({
       parts,
       state: stateOf(latest, row.part_count, now),
       dueAt: latest === undefined ? null : dueAtOf(latest),
-      nextProblemId: next?.sheet.id === sheet.id ? next.id : null,
+      nextProblemId: next?.id ?? null,
       images: await picturesOf(db, sheet, imageIds),
       texts: imageIds.flatMap((id) => row.picture_texts?.find(({ imageId }) => imageId === id) ?? []),
     };

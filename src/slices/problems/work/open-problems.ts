@@ -34,52 +34,57 @@ export function sheetsIn(db: Kysely<ProblemsTables>, courseId: string): Promise<
     .execute();
 }
 
-/** The confirmed problems of a course without their content, sheet by sheet. It checks no access. */
-export async function confirmedProblems(database: Database, courseId: string) {
+/** The confirmed problems of a course, or of one of its sheets, without their content, sheet by sheet. It checks no access. */
+export async function confirmedProblems(database: Database, courseId: string, sheetId?: string) {
   const db = tablesOf<ProblemsTables>(database);
   const sheets = await sheetsIn(db, courseId);
   if (sheets.length === 0) return [];
-  const rows = await db
+  const inCourse = db
     .selectFrom("problems")
     .select(["id", "sheet_id", "label", "text", "part_count"])
     .where("course_id", "=", courseId)
-    .orderBy("position")
-    .execute();
+    .orderBy("position");
+  const rows = await (sheetId === undefined ? inCourse : inCourse.where("sheet_id", "=", sheetId)).execute();
   const bySheet = Map.groupBy(rows, (row) => row.sheet_id);
   return sheets.flatMap((sheet) => (bySheet.get(sheet.id) ?? []).map((row) => ({ ...row, sheet })));
 }
 
 /** The same as `confirmedProblems`, with what each one still waits for. */
-export async function courseProblems(asking: Asking, courseId: string) {
-  const problems = await confirmedProblems(asking.database, courseId);
+export async function courseProblems(asking: Asking, courseId: string, sheetId?: string) {
+  const problems = await confirmedProblems(asking.database, courseId, sheetId);
   return problems.length === 0 ? [] : withWaits(asking, courseId, problems);
 }
 
 export type CourseProblem = Awaited<ReturnType<typeof courseProblems>>[number];
 
 /** Staff can try all of them. Students get those of shown modules that wait for nothing. */
-export async function openProblems(asking: Asking, courseId: string): Promise<CourseProblem[]> {
-  const problems = await courseProblems(asking, courseId);
+export async function openProblems(
+  asking: Asking,
+  courseId: string,
+  sheetId?: string,
+): Promise<CourseProblem[]> {
+  const problems = await courseProblems(asking, courseId, sheetId);
   if (problems.length === 0 || teaches(await loadCourseAccess(asking.database, asking.actor, courseId)))
     return problems;
   const modules = await moduleTitles(asking.database, courseId, { drafts: false });
   return problems.filter(({ sheet, waits }) => waits.length === 0 && modules.has(sheet.module_id));
 }
 
-/** One of `openProblems` with its content. Refuses any other as if it didn't exist. */
+/** One of `openProblems` with its content, and the open ones of its sheet. Refuses any other as if it didn't exist. */
 export async function requireOpenProblem(
   asking: Asking,
   { courseId, problemId }: Readonly<Record<"courseId" | "problemId", string>>,
 ) {
-  const all = await openProblems(asking, courseId);
-  const listed = all.find(({ id }) => id === problemId);
-  if (listed === undefined) throw refusalOfDecision(denyNotFound("problem"));
   const row = await tablesOf<ProblemsTables>(asking.database)
     .selectFrom("problems")
     .selectAll()
+    .where("course_id", "=", courseId)
     .where("id", "=", problemId)
-    .executeTakeFirstOrThrow();
-  return { row, sheet: listed.sheet, all };
+    .executeTakeFirst();
+  const onSheet = row === undefined ? [] : await openProblems(asking, courseId, row.sheet_id);
+  const listed = onSheet.find(({ id }) => id === problemId);
+  if (row === undefined || listed === undefined) throw refusalOfDecision(denyNotFound("problem"));
+  return { row, sheet: listed.sheet, onSheet };
 }
 
 /** The work that instructors have chosen for their sheets, and the work that has their files or problems. */

@@ -22,7 +22,7 @@ export const SuggestedPractice = z
 
 interface Missed {
   readonly courseId: string;
-  /** As it's matched with skills. */
+  /** The id under which the task is matched with a skill. */
   readonly taskId: string;
   readonly text: string;
   /** The SHA-256 of the file that states the task. It can be among the materials, but teaches nothing. */
@@ -65,7 +65,7 @@ async function passageFor(search: Search, { courseId, text, sheet }: Missed) {
   return best === undefined ? null : shownPassage(courseId, best);
 }
 
-/** One on the same skill, or else one with the task's words. Problems that aren't finished come first. */
+/** Finds a problem on the same skill as the missed task, or else one that shares its words. Unfinished problems come first. */
 async function problemFor(asking: Asking, { courseId, taskId, text }: Missed) {
   const own = await problemsOfPerson(asking, courseId);
   if (own.length === 0) return null;

@@ -43,7 +43,8 @@ async function loadHashes(database: Database, courseId: string) {
 }
 
 /**
- * For copies, which have no earlier files and may leave things out: names in each sheet what is otherwise only noticed.
+ * Prepares sheets for a course copy, which lacks earlier files and may leave things out. So each sheet gets an explicit list of
+ * what it waits for, which is otherwise detected from files and wording.
  * `askedIn` is all graded work with one of its files or problems.
  */
 export async function withNoticed(
@@ -114,11 +115,11 @@ export async function withWaits<Problem extends Listed>(
   const found = await gather(await allActivitiesIn(database, [courseId]), async (work) => {
     const { dates, isOnlyColumn, isParticipation, loadSeenText } = kindOf(slices, work);
     if (!work.graded || isOnlyColumn || isParticipation) return [];
-    // Dates cost less than the task, and the task less than the grades of a class.
+    // The cheapest check comes first: dates are cheaper to load than the task's text, and that is cheaper than a class's grades.
     if (dates.includes("closesAt") && (await waitFor(work.id)).length === 0) return [];
     const { text, hashes } = await loadTask(asking, work);
-    // Of a quiz, only the questions that this student has seen: a problem that vanished earlier would say what it asks.
-    // If it never closes, that ends with their last attempt.
+    // For a quiz, only the questions that this student has seen count. A problem that vanished earlier would reveal what the quiz asks.
+    // If the quiz never closes and isn't an exam, those questions stop counting after the student's last attempt.
     const loadSeen = () =>
       own.get(work.id)?.loadText() ??
       (work.closes_at === null && !work.is_exam ? "" : loadSeenText?.(asking, work.id));

@@ -1,5 +1,6 @@
 /** What decisions and interventions can be about, and which students have opened a module. */
 
+import { lookUp } from "#base/look-up.ts";
 import { studyItems } from "#contributions/study-items.ts";
 import { workInGradebook } from "#slices/activities/api.ts";
 import { outlineOf } from "#slices/courses/api.ts";
@@ -52,7 +53,7 @@ export async function moduleOpenings(
     for (const [id, moduleId] of moduleOf)
       if (open.has(id) && !modules.has(moduleId)) modules.set(moduleId, new Map());
     for (const { id, studentId, at } of await uses(db, courseId, studentIds)) {
-      const opened = moduleOf.has(id) ? modules.get(moduleOf.get(id) ?? "") : undefined;
+      const opened = lookUp(modules, moduleOf.get(id));
       opened?.set(studentId, Math.min(at, opened.get(studentId) ?? at));
     }
   }

@@ -27,8 +27,8 @@ export const usualPassingGrade = 50;
 const fallMin = 20;
 const latestGrades = 2;
 
-/** How many activities must be due or graded before grades or submissions put anyone on the list. One bad day says little. */
-const evidenceMin = 3;
+/** How many activities must be due or graded before there is a forecast, and before a total says anything. One bad day says little. */
+const evidenceMin = { forecast: 3, total: 2 };
 
 /** The list is for people to write to, so it has at most this share of a class, or this many in a small one. */
 const listed = { shareMax: 0.15, small: 5 };
@@ -41,9 +41,12 @@ export interface Assessment {
   readonly reasons: readonly HelpReason[];
 }
 
-/** The features, if there is enough work behind them to name anyone. */
-export function withEvidence(known: StudentFeatures | undefined): StudentFeatures | undefined {
-  return known !== undefined && known.evidence >= evidenceMin ? known : undefined;
+/** The features, if there is enough work behind them for this use. */
+export function withEvidence(
+  known: StudentFeatures | undefined,
+  use: keyof typeof evidenceMin = "forecast",
+): StudentFeatures | undefined {
+  return known !== undefined && known.evidence >= evidenceMin[use] ? known : undefined;
 }
 
 /** Leaves the most urgent students on the list. Anyone with a failing total stays, however many they are. */

@@ -64,10 +64,11 @@ export async function loadClassProgress(
     medianFall: medianFall(facts),
   };
   const findings = facts.map((student) => {
-    const { personId, late, missing, standing } = student;
+    const { personId, late, missing } = student;
     const known = withEvidence(features.get(personId));
-    const warnings = warningsOf({ ...student, standing: known && standing }, ofClass);
-    // Reasons have the figures that the page shows next to them.
+    const standing = withEvidence(features.get(personId), "total") && student.standing;
+    const warnings = warningsOf({ ...student, standing }, ofClass);
+    // The reasons use the same counts of late and missing work that the page shows next to them.
     const explained = known && { ...known, late, missing, due: known.due - known.missing + missing };
     // Without personalization there is no forecast. The fixed rules only repeat what instructors see anyway.
     const assessment = withWarnings(

@@ -86,7 +86,7 @@ test("reasons are facts that a student can change, at most three", () => {
   ]);
 });
 
-test("no one is named after one essay, and later only a few, unless they're failing", () => {
+test("there is no forecast after one essay, and later only a few are named, unless they're failing", () => {
   const known = (day: number) =>
     withEvidence(featuresAsOf(classWith(student("x", [null, null, null])), day * dayMs).get("x"));
   assert.deepEqual([known(15), known(35)?.missing], [undefined, 3]);

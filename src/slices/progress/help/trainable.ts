@@ -18,7 +18,7 @@ import {
   trainingDays,
 } from "./model.ts";
 
-/** Each takes a row for every column of the gradebook. */
+/** How many students are loaded together. Each student takes a row for every column of the gradebook. */
 const studentsAtOnce = 100;
 
 export const helpModel: TrainableModel<HelpParameters> = {

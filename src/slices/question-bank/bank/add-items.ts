@@ -33,7 +33,7 @@ export function contentToStore(
 ): ItemContent {
   if (!isMathChecked || !hasMath(content)) refuseFor(problemsOf(content));
   const stored = withStoredIds(tidied(content), previous, newId);
-  // Only keys that were written for the reader of 0.4 have no list of variables.
+  // Always store a list of variables, even an empty one, because a missing list marks a key that was written for Lyceum 0.4.
   return hasMath(stored) ? { ...stored, variables: stored.variables ?? [] } : stored;
 }
 

@@ -86,7 +86,10 @@ export async function loadKeys(asking: Asking, showing: Showing): Promise<Keys> 
   return isReserved ? null : solutionOf;
 }
 
-/** Work that never closes is no longer to come once the student has submitted it. It may still be open to them. */
+/**
+ * Whether any of this work is still upcoming. Work that never closes stops being upcoming once the student has submitted it, even
+ * if it's still open to them.
+ */
 async function isAnyToCome(asking: Asking, showing: Showing, ids: readonly string[]): Promise<boolean> {
   const { database } = asking;
   const { courseId } = showing;
@@ -107,11 +110,14 @@ async function isAnyToCome(asking: Asking, showing: Showing, ids: readonly strin
 
 export const keyRefusals = { exam_in_progress: "failed_precondition" } as const;
 
-/** It doesn't name the work, which would tell what that asks. */
+/** The refusal while graded work reserves the answer keys. It doesn't name that work, because this would reveal what the work asks. */
 export const keysReserved = (): Refusal =>
   new Refusal("exam_in_progress", "This is paused until some graded work in the course is over.");
 
-/** The same before an answer is scored. Without keys, ungraded work pauses, because guesses there cost nothing. */
+/**
+ * Like `loadKeys`, for use before an answer is scored. If the keys are reserved, ungraded work is refused, because students could
+ * try out guesses there for free.
+ */
 export async function requireKeys(asking: Asking, showing: Showing): Promise<Keys> {
   const keys = await loadKeys(asking, showing);
   if (keys === null && !showing.isGraded) throw keysReserved();
@@ -127,7 +133,7 @@ export const questionsOfWork = workContents(async ({ database, itemUses }, cours
     courseId,
     uses.flatMap(({ pools }) => pools.map((pool) => ItemPool.parse(pool))),
   );
-  // How a question is filed only matters to the pools, which are compared too.
+  // Tags, category and difficulty are left out. They only decide which pools a question is in, and the pools are compared too.
   const named = [...asked.values()].map(({ tags, category, difficulty, updatedAt, ...item }) => item);
   return [named, ...[...new Set(pools)].map((pool) => pool.slice(0, pool.length))].map((items) =>
     items

@@ -24,7 +24,7 @@ export const portableQuestions = portableKindFor<QuestionBankTables>()({
     const { courseId, actor } = step;
     for (const image of images) await addImage(step, courseId, image);
     const item = NewItem.parse(settings);
-    // The process that read the package has checked its keys. Here, that would hold up every other command.
+    // The process that read the package has already checked the answer keys. Checking them here would hold up every other command.
     await addItems(step, {
       courseId,
       by: changedBy(actor),

@@ -1,4 +1,4 @@
-/** Between items and their rows. */
+/** Converts between items and their database rows. */
 import type { Kysely } from "kysely";
 import { cleanLine, foldText } from "#base/folding.ts";
 import { plainText } from "#shared/text/plain-text.ts";

@@ -39,7 +39,7 @@ export const near = (value: number, tolerance = 0): NumberRule => ({
   tolerance,
   upTo: "",
 });
-/** The same for a number in a file. A long whole number keeps all its digits. */
+/** Like `near`, for a number as it's written in a file. A long whole number keeps all its digits. */
 export const nearTyped = (typed: string, tolerance: number): NumberRule =>
   hasTooManyDigits(typed) ? { ...near(0, tolerance), value: typed.trim() } : near(numberOf(typed), tolerance);
 export const between = (min: number, max: number): NumberRule => ({

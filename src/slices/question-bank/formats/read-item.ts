@@ -48,7 +48,7 @@ export function readItem(place: string, images: Images, read: (reading: Reading)
       item,
     };
   } catch (error) {
-    // Libraries throw what they like at strange input. That must not cost the other questions.
+    // Libraries can throw any kind of error on strange input. That must only fail this question, not the rest of the file.
     const reason =
       error instanceof Unconvertible ? error.message : `The question can't be read: ${String(error)}`;
     return {
@@ -173,5 +173,5 @@ export function matchingOf(pairs: readonly (readonly [left: string, right: strin
   };
 }
 
-/** What a type adds to the text. */
+/** The fields that a question type adds to the question's text, such as its options and answers. */
 export type Key = Omit<ItemContentInput, "text"> & { text?: string };

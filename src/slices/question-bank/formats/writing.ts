@@ -12,7 +12,7 @@ export type ExportedImages = (imageId: string) => { readonly fileName: string; r
 
 export const noSuchType = () => new Unconvertible("This type of question isn't exported in this format.");
 
-/** One variant, for formats without parameters. */
+/** Fixes the random values of a question to one variant, for formats that have no parameters. */
 export function fixed(content: ItemContent): ItemContent {
   const { values, seed: _, ...variant } = variantOf(content, 1);
   const result = (formula: string) => formula && numberText(calculate(formula, values).exact);

@@ -4,7 +4,7 @@ import { dropGeneration } from "./generations.ts";
 import { reviewsGeneration } from "./policy.ts";
 import { generationIdField } from "./schema.ts";
 
-/** Questions that were rejected in it can then be generated again. */
+/** Questions that were rejected in this set can be generated again once it's deleted. */
 export const deleteGeneration = operation({
   name: "question-bank.deleteGeneration",
   summary: "Deletes a set of drafts. Accepted questions stay in the question bank.",

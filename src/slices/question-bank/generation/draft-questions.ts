@@ -82,7 +82,7 @@ export const draftQuestions = operation({
     const set = { course_id: input.courseId, title: input.title };
     const problems = await citedPassages(context, "questions", input.questions);
     const asked = await read(async (db) =>
-      askedBefore(db, { ...set, id: (await findSet(db, input))?.id ?? "" }, DraftState.options),
+      askedBefore(db, { ...set, id: (await findSet(db, input))?.id ?? null }, DraftState.options),
     );
     const isNew = await newAmong({ asked, embedder: services.embedder });
     const drafts = [];
@@ -115,7 +115,7 @@ export const draftQuestions = operation({
       throw new Refusal("too_many_drafts", `A set can have ${draftsMax} drafts. Use another title.`);
     const columns = {
       wanted: count + drafts.length,
-      // Replacements are generated from these.
+      // Replacements for rejected drafts are generated from these materials.
       material_ids: [
         ...new Set([...(set?.material_ids ?? []), ...drafts.map(({ materialId }) => materialId)]),
       ],

@@ -42,7 +42,7 @@ export async function requireRoomForSet(tx: Db, courseId: string) {
   return others;
 }
 
-/** Any change keeps a generation for longer. */
+/** Also sets `updated_at`, so any change postpones the automatic deletion of the generation. */
 export async function updateGeneration(
   { tx, now }: Change,
   id: string,

@@ -42,7 +42,7 @@ export const generationTables = declareTables({
       model: text.orNull,
       /** Stays if accepting is undone, so that accepting again adds no copy. */
       item_id: text.orNull,
-      /** Edits don't change it. */
+      /** The question as it was first written, to recognize repeats. Editing the draft doesn't change this. */
       asked: json(Asked),
       item: json(NewItem),
       source: json(DraftSource),

@@ -113,10 +113,13 @@ export const writeDrafts: Job & JobType<Order> = job<Order, { wanted: number | n
     (await findGeneration(db, generationId))?.job_id === jobId,
 });
 
-/** The bank, the drafts of other generations that are in one of `states`, and all of this one. */
+/**
+ * The questions that must not be repeated: the bank's, other generations' drafts that are in one of `states`, and all drafts of
+ * this generation.
+ */
 export async function askedBefore(
   db: Kysely<QuestionBankTables>,
-  { id, course_id }: Pick<ItemGenerationsTable, "id" | "course_id">,
+  { id, course_id }: Pick<ItemGenerationsTable, "course_id"> & { readonly id: string | null },
   states: readonly DraftState[],
 ): Promise<Asked[]> {
   const items = await db
@@ -131,12 +134,12 @@ export async function askedBefore(
     .selectFrom("item_drafts")
     .select("asked")
     .where("course_id", "=", course_id)
-    .where("generation_id", "!=", id)
+    .$if(id !== null, (query) => query.where("generation_id", "!=", id))
     .where("state", "in", states)
     .orderBy("id", "desc")
     .limit(comparedMax)
     .execute();
-  const own = await draftsOf(db, id).select("asked").execute();
+  const own = id === null ? [] : await draftsOf(db, id).select("asked").execute();
   return [
     ...items.map(({ search_key }) => ({ text: search_key, key: "", quote: "" })),
     ...[...others.reverse(), ...own].map(({ asked }) => asked),

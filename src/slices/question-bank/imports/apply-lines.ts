@@ -43,7 +43,7 @@ async function addLine(
       courseId: row.course_id,
       by: row.applied_by ?? row.made_by,
       items: [item],
-      // By the process that read the file.
+      // The process that read the file has already checked the mathematics.
       isMathChecked: true,
     });
     return { item_id: itemId, item: null };

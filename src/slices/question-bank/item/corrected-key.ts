@@ -63,7 +63,10 @@ export function fitsCorrectedKey(versions: Versions, responses: readonly ItemRes
 const variants = ({ seen, newer, seed }: Versions) =>
   [variantOf(seen, seed), variantOf(newer, seed)] as const;
 
-/** Rewording is the author's business. But with other numbers, images or units, a right answer would become wrong. */
+/**
+ * Whether the newer version has the same numbers, images and units. Rewording is fine, but other values would make a right answer
+ * wrong.
+ */
 function hasSameValues(seen: Variant, newer: Variant): boolean {
   const valuesIn = ({ text, image, gaps }: Variant) => [
     ...gaps.flatMap(({ prompt }) => prompt?.match(/\p{Nd}+/gu) ?? []),

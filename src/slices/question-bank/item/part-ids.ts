@@ -45,7 +45,7 @@ export function withStoredIds(
   return { ...stored, rubric: criteriaOf(content, newId) };
 }
 
-/** The same for two items that differ only in their ids. */
+/** A hash of the content. It's the same for two items that differ only in their ids. */
 export function fingerprintOf(content: ItemContent): string {
   const places = new Map(content.options.map(({ id }, at) => [`options/${id}`, at]));
   const variables = content.variables?.length ? content.variables : undefined;

@@ -6,7 +6,7 @@ const load = createRequire(import.meta.url);
 
 /** Instructions of all patterns of one item. Matching can take this many steps for each letter. */
 export const patternSizeMax = 1_000;
-/** The same for compiling them. */
+/** The limit for the estimated work of compiling all patterns of one item. */
 export const patternCostMax = 8_000;
 
 /**

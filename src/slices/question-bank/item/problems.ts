@@ -269,10 +269,10 @@ function patternProblems(content: ItemContent): Problem[] {
     for (const [at, { text, match }] of answers.entries()) {
       if (match !== "pattern") continue;
       const field = `${place === 0 ? "" : `gaps.${place - 1}.`}answers.${at}.text`;
-      // A variable could become a count, and make the pattern larger than we measured.
+      // A random value could become a repetition count, and make the pattern larger than we measured.
       if (content.parameters.length > 0 && text.includes("{{"))
         return [{ field, message: "A pattern can't use random values." }];
-      // As it will run. An invisible character could hide a count.
+      // Measure the pattern in the form in which it will run. An invisible character could otherwise hide a repetition count.
       const source = patternSource(text);
       const pattern = compilePattern(source, isCaseSensitive);
       if (typeof pattern === "string") return [{ field, message: pattern }];

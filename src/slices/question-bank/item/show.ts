@@ -28,7 +28,7 @@ export function show(variant: Variant, { shuffle }: { readonly shuffle: boolean 
       return listed(variant.options, false).sort((one) => (one.id === "true" ? -1 : 1));
     if (type !== "ordering")
       return listed(variant.options, type === "matching" || (shuffle && variant.shuffle));
-    // It doesn't start solved, except with two options, where "never solved" would be the key.
+    // An ordering question never starts in the correct order. With two options it may, or the opposite order would always be the answer.
     const tries = ["a", "b", "c", "d", "e", "f", "g", "h"].map((salt) => listed(variant.options, true, salt));
     const mixed = tries.find(
       (order) => order.length < 3 || order.some(({ id }, at) => id !== variant.options[at]?.id),

@@ -24,8 +24,10 @@ function correctAnswer(variant: Variant): Partial<ItemResponse> {
   const { options, values } = variant;
   switch (variant.type) {
     case "single_choice":
-    case "true_false":
-      return { optionIds: [bestOf(options)?.id ?? ""] };
+    case "true_false": {
+      const best = bestOf(options);
+      return { optionIds: best === undefined ? [] : [best.id] };
+    }
     case "multiple_choice":
       return { optionIds: options.filter(({ credit }) => credit > 0).map(({ id }) => id) };
     case "ordering":

@@ -11,7 +11,10 @@ export type Variant = ItemContent & { readonly seed: number; readonly values: Va
 /** The variants that are previewed and checked. */
 export const sampleSeeds = Array.from({ length: 20 }, (_, at) => at + 1);
 
-/** From 0 to below 1. It depends on nothing else, so fixing a key doesn't change what a student was asked. */
+/**
+ * A pseudorandom number from 0 to below 1. It depends only on the seed and the name, so fixing a key doesn't change what a
+ * student was asked.
+ */
 export function chanceOf(seed: number, name: string): number {
   return Number.parseInt(hash("sha256", `${seed}:${name}`).slice(0, 12), 16) / 2 ** 48;
 }

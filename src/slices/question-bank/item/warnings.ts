@@ -9,7 +9,7 @@ export function itemWarnings(content: ItemContent): string[] {
   return [...optionWarnings(content), ...keyWarnings(content)];
 }
 
-/** Only those that take no mathematics, for a whole quiz at once. */
+/** Only the warnings that evaluate no mathematics, so that they're cheap enough for a whole quiz. */
 export function optionWarnings({ type, scoring, options }: ItemContent): string[] {
   const isFreeToGuess =
     type === "multiple_choice" &&

@@ -122,7 +122,7 @@ function treeOf(json: unknown): Tree {
   return node(sameAs[operator] ?? operator, ...operands);
 }
 
-/** 3½ */
+/** Whether a number and a fraction form a mixed number, such as 3½. */
 function isMixedNumber(whole: Tree, fraction: Tree): boolean {
   return Number.isInteger(whole) && isA(fraction, "Divide") && operandsOf(fraction).every(Number.isInteger);
 }

@@ -86,7 +86,7 @@ async function reopenSome(step: Step<QuizzesTables>, quizId: string): Promise<bo
   return attempts.length > reopenedTogether;
 }
 
-/** Only for one of `attemptsToReopen`. */
+/** Reopens a submitted attempt. Only call it for an attempt that `attemptsToReopen` has returned. */
 export async function reopenAttempt(tx: Kysely<QuizzesTables>, id: string): Promise<void> {
   const { quiz_id, student_id } = await tx
     .updateTable("quiz_attempts")
@@ -97,7 +97,10 @@ export async function reopenAttempt(tx: Kysely<QuizzesTables>, id: string): Prom
   await recordAttempts(tx, quiz_id, student_id);
 }
 
-/** Only a student's latest attempt, so that they never have two open. A person's grade must keep its answer. */
+/**
+ * Only a student's latest attempt can reopen, so that they never have two open. An attempt with an answer that a person has
+ * graded stays closed, so that the graded answer can't change.
+ */
 export async function attemptsToReopen(db: Kysely<QuizzesTables>, quiz: QuizzesTable, now: number) {
   const attempts = await db
     .selectFrom("quiz_attempts")

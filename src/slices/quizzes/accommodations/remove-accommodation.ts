@@ -26,7 +26,7 @@ export const removeAccommodation = operation({
   },
 });
 
-/** Within the limits of teaching assistants. */
+/** Removes an accommodation, unless that would break the limits for teaching assistants. */
 export async function dropAccommodation(
   { tx, now, found }: ActivityCommand,
   { id }: ExtensionRow,

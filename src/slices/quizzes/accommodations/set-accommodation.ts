@@ -15,12 +15,13 @@ import { toHundredths } from "#slices/grading/api.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
 import { obstacleOf } from "../attempts/start-attempt.ts";
 import { accommodationGranted } from "../events.ts";
-import { withinAssistantLimits } from "../quiz/assistant-limits.ts";
+import { wereKeysShown, withinAssistantLimits } from "../quiz/assistant-limits.ts";
+import { anyAttempt } from "../quiz/changes.ts";
 import { quizzesByIds, quizzesIn } from "../quiz/quizzes.ts";
 import { operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
 import { accommodationFields, accommodationsMax } from "./accommodation-schema.ts";
 import { ineffectiveExtras } from "./no-effect.ts";
-import { loadAsAssigned, loadRules } from "./rules.ts";
+import { loadAsAssigned, loadClassRules, loadRules, windowAt } from "./rules.ts";
 
 const Input = z.strictObject({ courseId: courseIdField, ...accommodationFields });
 
@@ -75,6 +76,7 @@ export async function accommodate(
     closes_at: input.closesAt,
   };
   if (quizId !== null) emit(accommodationGranted, { quizId, courseId, studentId });
+  const seenKeys = quiz === undefined ? [] : await keysSeen(tx, quiz, { studentId, now });
   const { id: accommodationId } = await withinAssistantLimits({ tx, now, found }, () =>
     saveExtension(command, { ...scope, owner_id: studentId }, columns),
   );
@@ -82,7 +84,22 @@ export async function accommodate(
     quiz === undefined
       ? await unaffectedQuizzes(tx, input, now)
       : await tooLate(tx, quiz, { studentId, now });
-  return { accommodationId, warnings };
+  return { accommodationId, warnings: [...warnings, ...seenKeys] };
+}
+
+/** Says so if the quiz has closed for the student, and has shown its keys. Call it before the extension, which hides them again. */
+async function keysSeen(
+  db: Kysely<QuizzesTables>,
+  quiz: QuizzesTable,
+  { studentId, now }: { readonly studentId: string; readonly now: number },
+): Promise<string[]> {
+  const rules = await loadClassRules(db, [quiz.course_id]);
+  const wereSeen =
+    quiz.graded &&
+    windowAt(rules.of(quiz, studentId), now) === "closed" &&
+    wereKeysShown({ quiz, rules }, now) &&
+    (await anyAttempt(db, quiz.id).executeTakeFirst()) !== undefined;
+  return wereSeen ? ["Students may already have seen the correct answers."] : [];
 }
 
 /** Names the quizzes still to come that get no extra time from an accommodation for the whole course. */
@@ -105,7 +122,7 @@ async function unaffectedQuizzes(
   return [`Extra time has no effect on quizzes without a time limit: “${first.title}”${more}.`];
 }
 
-/** Says so if the student has no attempt in which to use the accommodation. */
+/** Returns a warning if the student has no attempt in which to use the accommodation. */
 async function tooLate(
   db: Kysely<QuizzesTables>,
   quiz: QuizzesTable,

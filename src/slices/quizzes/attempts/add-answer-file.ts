@@ -23,7 +23,6 @@ export const addAnswerFile = operation({
   name: "quizzes.addAnswerFile",
   summary: "Uploads a file for a question. Then save an answer with its id.",
   kind: "command",
-  priority: "high",
   hasDeadline: true,
   accepts: "blob",
   input: z.strictObject({ ...heldFields, position: positionField, uploadId: uploadIdField }),

@@ -30,7 +30,6 @@ export const checkAnswer = operation({
   name: "quizzes.checkAnswer",
   summary: "Checks your saved answer, in a quiz that gives feedback right away.",
   kind: "command",
-  priority: "high",
   hasDeadline: true,
   input: z.strictObject({
     ...heldFields,
@@ -72,7 +71,7 @@ export const checkAnswer = operation({
     // After the last try, `saveAnswer` keeps the response as it is, so no more can be added.
     const isRepeated = isSameJson(withoutLanguage(answer.tries.at(-1)), withoutLanguage(answer.response));
     const { saved } = keyScoresOf(answer);
-    // That the key can't decide an answer often means that it's nearly right, so graded quizzes don't tell that for free.
+    // An answer that the key can't decide is often nearly right, so in a graded quiz it uses up a try. Only an unreadable one is free.
     if (!isRepeated && saved?.fraction === null && (!found.parent.graded || isUnread(saved)))
       throw askAgain(found.parent.graded ? {} : saved);
     const columns = isRepeated ? null : columnsAfterTry(answer);

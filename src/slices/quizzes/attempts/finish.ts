@@ -18,7 +18,7 @@ import { isRunning } from "./holder.ts";
 import { scoreAttempt } from "./scoring.ts";
 import { isUnscored, scoreAttemptJob } from "./unscored-answers.ts";
 
-/** These share a commit. More would hold up the answers of students who still have time. */
+/** How many overdue attempts are submitted in one commit. More would hold up the answers of students who still have time. */
 const submittedTogether = 10;
 
 /** Submits and scores an attempt, unless that has happened. Returns when it counts as submitted. */

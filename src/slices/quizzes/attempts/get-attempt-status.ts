@@ -5,12 +5,13 @@ import { gather } from "#kernel/contributions/point.ts";
 import { deadlineOf, QuizRules } from "../accommodations/rules.ts";
 import { isLocking } from "../exams/lock.ts";
 import { isMonitored } from "../exams/presence.ts";
+import { messagesFor } from "../exams/proctor.ts";
 import { operation } from "../tables.ts";
 import { attemptStates, isInSession, loadAttemptState } from "./holder.ts";
 import { ownsAttempt } from "./policy.ts";
 import { ExamMessage, endsAtField, heldFields, nowField } from "./schema.ts";
 
-/** What the page of an open attempt keeps live. It reads no answers, so saving one never repeats it. */
+/** The live read behind the page of an open attempt. It reads no answers, so saving an answer never makes it run again. */
 export const getAttemptStatus = operation({
   name: "quizzes.getAttemptStatus",
   summary: "Shows whether your attempt is open in this tab, and how much time is left.",
@@ -47,7 +48,7 @@ export const getAttemptStatus = operation({
       state !== "open"
         ? []
         : [
-            ...(quiz.messages ?? []),
+            ...(await messagesFor(db, quiz, row.student_id)),
             ...(await gather(isMonitored(quiz) ? staffMessages.of(slices) : [], (load) =>
               load({ database: db, actor }, quiz.course_id, row.started_at),
             )),

@@ -22,7 +22,7 @@ export function keyScoresOf({ key_scores }: QuizAnswersTable): KeyScores {
   return key_scores ?? { saved: null, checked: null, tries: [] };
 }
 
-/** Whether it needs a person, who must then look at its tries too: the best one counts, less the penalty. */
+/** Whether an answer needs a person, who must then look at its tries too: the best try counts, less the penalty. */
 export function hasTriesToGrade({ key_scores }: Pick<QuizAnswersTable, "key_scores">): boolean {
   const { saved, tries = [] } = key_scores ?? {};
   return tries.includes(null) || (saved?.fraction === null && tries.length > 0);

@@ -99,7 +99,7 @@ function openPeriod(quiz: QuizzesTable, { rules, attempts, now }: Taking): Omit<
   const attempt = running === undefined ? "unused" : "running";
   if (hasAnother && !isEndless) return { attempt, endsAt: rules.closesAt };
   if (running !== undefined) return { attempt, endsAt: deadlineOf(rules, running.started_at) };
-  // Like late work, it still gets no more help than before, but must not pause the tutor forever.
+  // A graded quiz that can always be retaken is treated like late work: the tutor's help stays limited, but isn't paused forever.
   return hasAnother && quiz.graded ? { attempt, endsAt: 0 } : null;
 }
 

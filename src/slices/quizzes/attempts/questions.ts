@@ -114,7 +114,7 @@ export async function keysWanted(db: Kysely<QuizzesTables>, { row, parent, ...in
     ...inCourse,
     id: parent.id,
     isGraded: parent.graded,
-    // Otherwise a final that draws from the whole bank would hide all results for the term.
+    // A graded quiz doesn't wait for upcoming work. Otherwise a final that draws from the whole bank would hide all results for the term.
     confirmed: { at: parent.graded ? Infinity : 0 },
     itemIds: asked.map(({ item_id }) => item_id),
   };

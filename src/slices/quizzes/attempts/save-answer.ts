@@ -4,6 +4,7 @@ import { minuteMs } from "#base/time-units.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { preparedForRow } from "#kernel/declare/prepared.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { removedFilesMax } from "#shared/questions/removed-files.ts";
 import { withoutLanguage } from "#shared/questions/same-response.ts";
 import { ItemResponse, isBlank, responseProblem } from "#slices/question-bank/api.ts";
 import { admitDevice } from "../exams/device.ts";
@@ -27,7 +28,7 @@ type Saved = Pick<
 /** An essay is saved every few seconds. The audit trail only gets an answer's first save in each of these periods. */
 const auditPeriodOf = (at: number) => Math.floor(at / (5 * minuteMs));
 
-/** By the whole key of one index. Otherwise PostgreSQL reads all answers of the attempt, and locks their neighbors too. */
+/** The update names every column of one index. Otherwise PostgreSQL reads all answers of the attempt, and locks their neighbors too. */
 const save = preparedForRow<QuizzesTables, Saved & { key_scores: KeyScores }>()(
   (db, { position, attempt_id, ...columns }) =>
     db
@@ -42,7 +43,6 @@ export const saveAnswer = operation({
   name: "quizzes.saveAnswer",
   summary: "Saves your answer to one question. It's safe to send again.",
   kind: "command",
-  priority: "high",
   hasDeadline: true,
   input: z.strictObject({
     ...heldFields,
@@ -60,7 +60,7 @@ export const saveAnswer = operation({
     }),
     certainty: certaintyField.default(null),
     isFlagged: z.boolean().default(false).meta({ description: "A reminder to come back to it." }),
-    removedFileIds: z.array(z.string().max(40)).max(100).default([]).meta({
+    removedFileIds: z.array(z.string().max(40)).max(removedFilesMax).default([]).meta({
       description: "Uploads that you don't want after all. Any other may still count when the time is up.",
     }),
   }),
@@ -112,7 +112,8 @@ export const saveAnswer = operation({
     const problem = response && responseProblem(content, response);
     if (problem !== null) throw invalidField("response", problem);
     if (content.type === "file_upload") {
-      // The deadline may have named a file that the page didn't know yet, and that must not be lost.
+      // At the deadline, the server may have added a file to the answer that the page didn't know about yet. That file must not
+      // be deleted.
       const replaced = wasOvertaken ? [] : (answer.response?.fileIds ?? []);
       await keepFiles(context, answer, response?.fileIds ?? [], [...input.removedFileIds, ...replaced]);
     }

@@ -112,5 +112,9 @@ export const ExamMessage = z
     at: z.int().meta({ description: "Milliseconds UTC." }),
     text: z.string().meta({ description: "In Markdown." }),
     isReply: z.boolean().default(false).meta({ description: "Whether it answers your own question." }),
+    isForSomeSections: z
+      .boolean()
+      .default(false)
+      .meta({ description: "For staff: whether a limited assistant sent it to their sections." }),
   })
   .meta({ id: "ExamMessage" });

@@ -42,7 +42,7 @@ export function scoredAttempt(
   const { scoring } = attempt;
   const answers = given.map((answer) => {
     const { saved, tries } = keyScoresOf(answer);
-    // What is left unchecked is one more try. If it repeats the last one, it can't be better.
+    // A response that was saved but not checked counts as one more try. If it repeats the last try, it can't score better.
     const byKey = scoreAnswer(answer, saved === null ? tries : [...tries, saved.fraction], scoring);
     const correction = corrections.get(answer.item_id);
     const corrected = correction && { full_credit: answer.points_max_hundredths, dropped: 0 }[correction];

@@ -48,7 +48,8 @@ export const startAttempt = operation({
     quiz_closed: "failed_precondition",
     no_attempts_left: "failed_precondition",
   },
-  // Dates and attempts come first. Otherwise the limit on guesses would tell whether one of them was right.
+  // Check the dates and attempts before the password. Otherwise the limit on guesses would reveal whether a guess was right, even
+  // when the quiz can't be started.
   async prepare(context) {
     const { found, actor, now, read } = context;
     if (found.row.password === null) return;
@@ -75,7 +76,7 @@ export const startAttempt = operation({
     for (const attempt of earlier) await finishAttempt(context, attempt, rules);
 
     const drawn = await drawItems(tx, quiz, { random, seen: await seenBy(tx, personId, quiz.course_id) });
-    // Its points would score guesses for graded work that the student has open.
+    // An ungraded quiz would let the student test guesses for graded work that they have open, if both ask the same questions.
     if (!quiz.graded) {
       const itemIds = drawn.map(({ item_id }) => item_id);
       const practice = { ...inCourse, id: quiz.id, itemIds, isGraded: false, confirmed: { at: Infinity } };
@@ -104,7 +105,11 @@ export const startAttempt = operation({
       })
       .execute();
     if (isInRoom(quiz)) await bindDevice(context, { id: attemptId, device: null });
-    const elsewhere = earlier.find((attempt) => isInSession(attempt, actor) && isNewDevice(attempt, context));
+    const elsewhere = earlier.find(
+      (attempt) =>
+        isInSession(attempt, actor) &&
+        (attempt.holder !== holderOf(actor, input.tab) || isNewDevice(attempt, context)),
+    );
     if (elsewhere !== undefined) await tellProctor(tx, elsewhere);
     const blank = {
       ...shared,

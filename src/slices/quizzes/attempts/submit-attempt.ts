@@ -13,7 +13,6 @@ export const submitAttempt = operation({
   name: "quizzes.submitAttempt",
   summary: "Submits your attempt with its saved answers.",
   kind: "command",
-  priority: "high",
   hasDeadline: true,
   queue: "attempts",
   input: z.strictObject(heldFields),

@@ -115,7 +115,7 @@ export async function gradableQuestion(
           by: changedBy(deciding.actor),
           version: version - 1,
           ...inputOf(grade),
-          // The person hasn't seen a comment that came without points.
+          // An earlier comment that came without points is kept, because the person who accepts this grade hasn't seen it.
           comment:
             earlier?.source === "grader" ? feedback : `${earlier?.feedback ?? ""}\n\n${feedback}`.trim(),
         },

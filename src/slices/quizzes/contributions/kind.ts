@@ -10,9 +10,10 @@ import { accommodate } from "../accommodations/set-accommodation.ts";
 import { quizFacts } from "../attempts/facts.ts";
 import { coursesWithExams, loadSeenText, openQuizzes } from "../attempts/open-work.ts";
 import { quizCreated, quizDeleted, quizUpdated } from "../events.ts";
-import { quizzesByIds } from "../quiz/quizzes.ts";
+import { correctionsOf, quizzesByIds } from "../quiz/quizzes.ts";
 import { changeQuiz } from "../quiz/update-quiz.ts";
 import { openRegradeRequests } from "../regrade-requests/requests.ts";
+import { editedItemIds } from "../results/answers.ts";
 import { quizSubject } from "../subjects.ts";
 import type { QuizzesTables } from "../tables.ts";
 import { gradableQuestion } from "./gradable.ts";
@@ -31,6 +32,16 @@ export const quizKind = activityKind({
   openTo: openQuizzes,
   coursesWithExams,
   questions: itemsInQuizzes,
+
+  async pathToRegrade(database, { id, course_id: courseId }) {
+    const [row] = await quizzesByIds(database, [id]);
+    const quiz = present(row, "the activity is a quiz");
+    const editedIds = await editedItemIds(tablesOf<QuizzesTables>(database), quiz);
+    const corrections = correctionsOf(quiz);
+    return editedIds.every((itemId) => corrections.has(itemId))
+      ? null
+      : `${quizSubject.path({ courseId, id })}/grading`;
+  },
 
   async update(command, { id }, { dueAt: _, ...changes }) {
     const [row] = await quizzesByIds(command.tx, [id]);
@@ -64,7 +75,7 @@ export const quizKind = activityKind({
   },
 });
 
-/** Practice counts as being active. */
+/** When each student was last active in a quiz. Practice quizzes count too. */
 export const lastAttempts = lastActive({
   kinds: [quizSubject.kind],
   async read(database, courseId) {

@@ -56,7 +56,7 @@ async function lockingAttempt({ database, actor, now }: Viewing) {
     const [quiz] = await quizzesByIds(db, [attempt.quiz_id]);
     if (quiz === undefined || !isLocking(attempt, quiz, now)) continue;
     if (!isRunning(attempt, await loadRules(db, quiz, studentId), now)) continue;
-    // Otherwise they couldn't submit it.
+    // Only lock a student who can still reach the quiz. Otherwise they couldn't submit the attempt to end the lock.
     const isReachable =
       (await roleOf(db, quiz.course_id, studentId)) === "student" &&
       (await runningAmong(db, [quiz.course_id])).size > 0 &&
@@ -70,7 +70,7 @@ export const quizLocks = examLocks(async (question) => {
   const { database, actor, origin } = question;
   const locking = await lockingAttempt(question);
   if (locking === null) {
-    // Safe Exam Browser is locked for anyone, or a student could sign in there as a friend.
+    // Requests from Safe Exam Browser are restricted no matter who is signed in, or a student could sign in there as a friend.
     const { courseId } = examCookieOf(origin);
     if (courseId === undefined) return null;
     const activityIds = (await quizzesIn(database, [courseId])).flatMap((quiz) =>
@@ -81,7 +81,8 @@ export const quizLocks = examLocks(async (question) => {
   }
   const { attempt, quiz } = locking;
   const { title } = quiz;
-  // A copied session isn't in the room either. Rooms don't know where a request comes from.
+  // A copied session that is used outside the exam room doesn't count as here either. Live rooms have no `origin`, so they skip
+  // that check.
   const isHere =
     isInSession(attempt, actor) &&
     (origin === undefined || (await unmetRequirement(quiz, question)) === null);
@@ -119,7 +120,10 @@ export async function isOfExam(
   }: { readonly row?: { readonly id: string; readonly quiz_id?: string; readonly attempt_id?: string } },
   { database, input }: Question<{ readonly id?: string }>,
 ): Promise<boolean> {
-  if (row?.attempt_id === undefined) return quizIds.includes(row?.quiz_id ?? row?.id ?? input.id ?? "");
+  if (row?.attempt_id === undefined) {
+    const quizId = row?.quiz_id ?? row?.id ?? input.id;
+    return quizId !== undefined && quizIds.includes(quizId);
+  }
   const { quiz_id } = await tablesOf<QuizzesTables>(database)
     .selectFrom("quiz_attempts")
     .select("quiz_id")

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { exactTime } from "#base/time.ts";
 import {
+  isLimited,
   onlyAmong,
   sectionFilterField,
   studentIdsOf,
@@ -14,9 +15,10 @@ import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { hasChangedDevice } from "./device.ts";
 import { isLocking } from "./lock.ts";
+import { messagesFor } from "./proctor.ts";
 import { isInRoom } from "./requirements.ts";
 
-/** There are no pages, because a proctor must see everyone who is offline. */
+/** The most students that the monitor lists. It has no pagination, because a proctor must see everyone who is offline. */
 const studentsMax = 2_000;
 
 const MonitoredStudent = z
@@ -41,7 +43,7 @@ const MonitoredStudent = z
 
 const states = { open: "started", deadline: "time_up", student: "submitted" } as const;
 
-/** It reads no answers, so saving one never repeats it. The room `quizzes.presence` says who is online. */
+/** This live read touches no answers, so saving an answer never makes it run again. The room `quizzes.presence` says who is online. */
 export const monitorExam = operation({
   name: "quizzes.monitorExam",
   summary: "Shows who has started a quiz, and how much time each student has left.",
@@ -60,7 +62,7 @@ export const monitorExam = operation({
   clockFields: ["now"],
   policy: isStaffOfQuiz,
   async handle({ input, found, db, now }) {
-    const { row: quiz, courseId } = found;
+    const { row: quiz, courseId, access } = found;
     const classRules = await loadClassRules(db, [courseId]);
     const visible = onlyAmong(
       await studentIdsOf(db, courseId),
@@ -89,11 +91,17 @@ export const monitorExam = operation({
         isLocked: attempt?.submitted_by === null && isInRoom(quiz) ? isLocking(attempt, quiz, now) : null,
       };
     });
+    const messages = isLimited(access)
+      ? await messagesFor(db, quiz, access.limitedId)
+      : (quiz.messages ?? []);
     return {
       students,
       hasMore: page.nextCursor !== null,
       quitPassword: quiz.quit_password,
-      messages: quiz.messages ?? [],
+      messages: messages.map(({ sectionIds, ...message }) => ({
+        ...message,
+        isForSomeSections: sectionIds !== undefined,
+      })),
       now: exactTime(now),
     };
   },

@@ -1,10 +1,11 @@
 /** What staff do during an exam: move a student to another device, end their lock, and write to everyone. */
 
 import { z } from "zod";
+import type { Database } from "#engines/store/port.ts";
 import { personField } from "#kernel/access/person-field.ts";
-import { Refusal } from "#kernel/declare/errors.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
-import type { FoundRow } from "#slices/courses/api.ts";
+import { type FoundRow, isLimited, sectionIdsByPerson } from "#slices/courses/api.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
 import { isStaffOfQuiz } from "../policy.ts";
 import { quizIdField } from "../schema.ts";
@@ -69,7 +70,22 @@ export const setExamLock = operation({
   },
 });
 
-/** Unlike an announcement, it tells nothing to students who haven't started. They get it when they do. */
+/** The messages of a quiz that are for this student, or for this limited assistant's sections. */
+export async function messagesFor(database: Database, quiz: QuizzesTable, personId: string) {
+  const messages = quiz.messages ?? [];
+  if (messages.every(({ sectionIds }) => sectionIds === undefined)) return messages;
+  const ownIds = await sectionIdsOf(database, quiz, personId);
+  return messages.filter(({ sectionIds }) => sectionIds?.some((id) => ownIds.includes(id)) ?? true);
+}
+
+async function sectionIdsOf(database: Database, { course_id }: QuizzesTable, personId: string) {
+  return [...((await sectionIdsByPerson(database, [course_id], [personId])).get(personId) ?? [])];
+}
+
+/**
+ * Unlike an announcement, it tells nothing to students who haven't started. They get it when they do. A limited assistant's
+ * message only reaches their sections.
+ */
 export const sendExamMessage = operation({
   name: "quizzes.sendExamMessage",
   summary: "Shows a message, such as a correction, above the questions of every open attempt.",
@@ -82,9 +98,13 @@ export const sendExamMessage = operation({
   output: z.object({}),
   policy: isStaffOfQuiz,
   refusals: { too_many_messages: "failed_precondition" },
-  async handle({ input: { text }, found: { row }, tx, now }) {
-    const messages = [...(row.messages ?? []), { at: now, text }];
-    if (messages.length > messagesMax)
+  async handle({ input: { text }, found: { row, access }, tx, now }) {
+    const sectionIds = isLimited(access) ? await sectionIdsOf(tx, row, access.limitedId) : undefined;
+    if (sectionIds?.length === 0)
+      throw invalidField("text", "You have no section to write to. Ask an instructor.");
+    const messages = [...(row.messages ?? []), { at: now, text, ...(sectionIds && { sectionIds }) }];
+    // Each room has its own limit, so that assistants can't use up the instructors' messages.
+    if (messages.filter((each) => each.sectionIds?.join() === sectionIds?.join()).length > messagesMax)
       throw new Refusal("too_many_messages", `A quiz can have at most ${messagesMax} messages.`);
     await tx.updateTable("quizzes").set({ messages }).where("id", "=", row.id).execute();
     return {};

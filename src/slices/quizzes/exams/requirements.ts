@@ -25,7 +25,7 @@ export async function unmetRequirement(
   return quiz.requires_exam_browser && !hasConfigKey(quiz, origin) ? "exam_browser" : null;
 }
 
-/** The same as a decision. */
+/** Like `unmetRequirement`, but returns a policy decision. It also refuses access tokens for a quiz in a room. */
 export async function meetsRequirements(quiz: QuizzesTable, request: Question<unknown>): Promise<Decision> {
   const { actor } = request;
   if (isInRoom(quiz) && actor.kind === "person" && actor.isProgram)

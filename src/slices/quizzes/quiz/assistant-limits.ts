@@ -56,11 +56,15 @@ function whyInstructorOnly(
     return `Students would see their results of “${title}” sooner, so only an instructor can do this.`;
   if (graded && Math.max(...shownFrom) <= now && (isReopened || addsChance(before, after, now)))
     return `Students can see the correct answers to “${title}”, so only an instructor can give them another chance.`;
-  // An extension or a new date after the end hides the keys again, but they have been seen.
-  const wereShown = wasReopened(before.quiz, before.rules.assigned) && Math.max(...shownFrom) < Infinity;
-  if (graded && wereShown && (isReopened || addsChance(before, after, now)))
+  if (graded && wereKeysShown(before, now) && (isReopened || addsChance(before, after, now)))
     return `Students may have seen the correct answers to “${title}”, so only an instructor can give them another attempt.`;
   return null;
+}
+
+/** An extension or a new date after the end hides the keys again, but they have been seen. */
+export function wereKeysShown({ quiz, rules }: State, now: number): boolean {
+  const shownFrom = Math.max(...partsShownFrom(quiz, rules));
+  return shownFrom <= now || (shownFrom < Infinity && wasReopened(quiz, rules.assigned));
 }
 
 /** Whether anyone is allowed more attempts from now on. A closed quiz allows none. */

@@ -1,4 +1,7 @@
-/** A quiz that no one has started can still hold the keys of one that students took. Teaching assistants can't cut that short. */
+/**
+ * The answer keys of a quiz that students took can stay hidden until another quiz, which no one has started, is over. Teaching
+ * assistants can't shorten that wait.
+ */
 
 import type { Looking } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";

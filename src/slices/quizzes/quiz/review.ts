@@ -13,7 +13,7 @@ import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 import { fixedIdsOf } from "./parts.ts";
 import type { ReviewTime } from "./settings-schema.ts";
 
-/** Each includes the ones before it, because it would reveal them. */
+/** The parts of an attempt that a student may see. Each part includes the ones before it, because it would reveal them. */
 export interface Review {
   readonly grade: boolean;
   /** The questions, with the student's answers, points and comments. */

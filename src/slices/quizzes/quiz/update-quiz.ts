@@ -86,7 +86,7 @@ export async function changeQuiz(
   if (saved.grade_method !== row.grade_method) await recordAllFacts(tx, quizId);
   emit(quizUpdated, { quizId, courseId });
   const readiness = await readinessOf(tx, saved);
-  // A draw that has run short must not keep anyone from moving a date.
+  // Readiness is only required when the quiz is published or becomes graded. A draw with too few questions must not block moving a date.
   if (saved.published > row.published || saved.graded > row.graded) requireReady(saved, readiness);
   if (saved.published > row.published) emit(quizPublished, { quizId, courseId });
   if (saved.published < row.published) {

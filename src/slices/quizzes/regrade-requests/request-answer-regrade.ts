@@ -25,7 +25,7 @@ const ownsAnswer = answerRows.policy("is the student who gave the answer", ({ ro
     : denyNotFound("answer");
 });
 
-/** Once for each answer, within the quiz's days. */
+/** A student can ask once for each answer, within the number of days that the quiz allows. */
 export const requestAnswerRegrade = operation({
   name: "quizzes.requestAnswerRegrade",
   summary: "Requests a regrade of one of your answers in a quiz.",

@@ -30,7 +30,7 @@ export function mayRequestFor(
   { quiz, attempt, rules, requests, now }: ReviewedAttempt,
 ): MayRequestRegrade & { readonly releasedAt: number } {
   const earlier = requests.find((row) => row.target_id === answer.id) ?? null;
-  // A later grade doesn't start the days again, or each answer to a request would allow the next.
+  // A later grade doesn't restart the period for requests, or each reply to a request would allow another request.
   const releasedAt =
     earlier?.released_at ??
     Math.max(answersShownFrom(quiz, rules), attempt.submitted_at ?? 0, answer.graded_at ?? 0);

@@ -2,7 +2,13 @@
 import type { Kysely } from "kysely";
 import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import { currentItems, type ItemContent, itemVersions, type StoredItem } from "#slices/question-bank/api.ts";
+import {
+  currentItems,
+  type ItemContent,
+  itemVersions,
+  listedItems,
+  type StoredItem,
+} from "#slices/question-bank/api.ts";
 import { contentsOf, type Pinned } from "../attempts/attempts.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 
@@ -16,6 +22,21 @@ export function submittedAnswers(db: Db, quizId: string) {
     .where("quiz_attempts.quiz_id", "=", quizId)
     .where("submitted_at", "is not", null);
   return db.selectFrom("quiz_answers").where("quiz_id", "=", quizId).where("attempt_id", "in", submitted);
+}
+
+/** The items that were edited after their key scored some of these answers. A regrade wouldn't change those graded by hand. */
+export async function editedItemIds(db: Db, quiz: QuizzesTable, answers = submittedAnswers(db, quiz.id)) {
+  const rows = await answers
+    .select(({ fn }) => ["item_id", fn.min<number>(fn.coalesce("key_version", "item_version")).as("oldest")])
+    .where("manual_hundredths", "is", null)
+    .groupBy("item_id")
+    .execute();
+  const items = await listedItems(
+    db,
+    quiz.course_id,
+    rows.map((row) => row.item_id),
+  );
+  return rows.flatMap(({ item_id, oldest }) => (oldest < (items.get(item_id)?.version ?? 0) ? item_id : []));
 }
 
 /** The newest versions of the items that students have been asked. Draws can reach thousands, so only for heavy reads. */

@@ -17,7 +17,7 @@ type Columns = Partial<QuizAnswersTable> | null;
 interface QuestionChange {
   /** With the corrections that it will have. */
   readonly quiz: QuizzesTable;
-  /** Without it, all questions. */
+  /** The question that changes. If it's missing, all questions do. */
   readonly itemId?: string;
   /** The new columns of an answer to the question. Null if it stays as it is. */
   columnsOf(answer: QuizAnswersTable, attempt: QuizAttemptsTable): Columns | Promise<Columns>;

@@ -22,7 +22,7 @@ import { answerGradeRefusals, writeAnswerGrade } from "./write-answer-grade.ts";
 
 /** Longer answers are rarely equal, and a class of them is too much to read for each grade. */
 const storedLengthMax = 1_000;
-/** Each changes about ten rows. */
+/** How many answers one call grades. Grading each changes about ten rows. */
 const answersPerCall = 20;
 
 /** Null unless it's only text. Capitals count, because "Co" isn't "CO". */

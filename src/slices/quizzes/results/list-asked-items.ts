@@ -8,7 +8,7 @@ import { correctionsOf } from "../quiz/quizzes.ts";
 import { rereadJob } from "../rereading/reread-answers.ts";
 import { Correction, quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { askedItemIds, submittedAnswers } from "./answers.ts";
+import { askedItemIds, editedItemIds, submittedAnswers } from "./answers.ts";
 import { gradersByItem } from "./question-graders.ts";
 import { regradeJob } from "./regrade-item.ts";
 
@@ -40,14 +40,16 @@ export const listAskedItems = operation({
       isLimited(access) && ids.includes(access.limitedId) ? itemId : [],
     );
     const among = await visibleStudents(db, { courseId, access }, input.sectionId);
-    const rows = await submittedAnswers(db, quiz.id)
-      .where((each) => each.or([isAmong("student_id", among), each("item_id", "in", ["", ...givenIds])]))
+    const visible = submittedAnswers(db, quiz.id).where((each) =>
+      each.or([isAmong("student_id", among), each("item_id", "in", ["", ...givenIds])]),
+    );
+    const editedIds = await editedItemIds(db, quiz, visible);
+    const rows = await visible
       .select(({ fn }) => [
         "item_id",
         fn.countAll().as("answers"),
         fn.count("points_hundredths").as("graded"),
         fn.count("manual_hundredths").as("byHand"),
-        fn.min<number>(fn.coalesce("key_version", "item_version")).as("oldest"),
       ])
       .groupBy("item_id")
       .execute();
@@ -57,8 +59,8 @@ export const listAskedItems = operation({
     const listed = await listedItems(db, quiz.course_id, ids);
     const items = ids
       .flatMap((id) => listed.get(id) ?? [])
-      .map(({ itemId, title, type, version }) => {
-        const { answers = 0, graded = 0, byHand = 0, oldest = version } = counts.get(itemId) ?? {};
+      .map(({ itemId, title, type }) => {
+        const { answers = 0, graded = 0, byHand = 0 } = counts.get(itemId) ?? {};
         return {
           itemId,
           title,
@@ -66,7 +68,7 @@ export const listAskedItems = operation({
           answers: Number(answers),
           toGrade: Number(answers) - Number(graded),
           gradedByHand: Number(byHand),
-          isEdited: oldest < version,
+          isEdited: editedIds.includes(itemId),
           correction: corrections.get(itemId) ?? null,
           graderIds: graders.get(itemId) ?? [],
         };

@@ -31,7 +31,7 @@ export const releaseResults = operation({
     slices,
   }) {
     const saved = await quizRows.update({ tx, actor, now }, row, {
-      // The time for regrade requests begins when students see their marks.
+      // The period for regrade requests begins when students see the points for each question.
       released_at: !released ? null : row.holds_keys && !holdsKeys ? now : (row.released_at ?? now),
       holds_keys: released && holdsKeys,
     });

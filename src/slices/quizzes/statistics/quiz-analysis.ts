@@ -14,7 +14,7 @@ type Answer = Pick<
 > &
   Pick<Observation, "seen">;
 
-/** Blank answers need no grader, so the first grades are the worst. Numbers wait until 9 in 10 are in. */
+/** Statistics wait until 9 in 10 are graded. Blank answers need no grader, so the first grades to arrive are the worst. */
 const isMostlyGraded = (ungraded: number, all: number) => ungraded <= all / 10;
 
 /** Items are measured by the key or the grader alone, without what certainty and further tries add or cost. */

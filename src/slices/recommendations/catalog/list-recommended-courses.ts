@@ -13,7 +13,7 @@ import { CatalogCourse, isPersonalizedField, limitField, RecommendationReason } 
 import { operation, type RecommendationsTables } from "../tables.ts";
 import { describeCourse, listedCourses } from "./catalog.ts";
 
-/** Courses that the person teaches or has left are only found out after ranking. */
+/** How many extra courses to rank, because courses that the person teaches or has left are only filtered out after ranking. */
 const spare = 20;
 
 const sourceOf = ({ courseId }: { readonly courseId: string }) => ({ kind: "course", sourceId: courseId });

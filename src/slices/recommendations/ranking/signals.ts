@@ -1,4 +1,4 @@
-/** What speaks for an item. Each signal scores items from 0 to 1, and is the reason for those that it adds most to. */
+/** The signals for recommending an item. Each scores items from 0 to 1. The signal that adds most to an item is shown as the reason. */
 import type { AllowedSource } from "#engines/text-index/port.ts";
 import { type SearchEngines, similarSources } from "#slices/search/api.ts";
 import type { RecommendationReason } from "../schema.ts";

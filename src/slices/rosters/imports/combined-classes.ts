@@ -77,7 +77,7 @@ export class CombinedClasses {
         if (record.problem === null && record.fields?.status !== "active") return [];
         const earlier = combined.get(record.externalId);
         combined.set(record.externalId, {
-          // An invalid row wins, so that it removes no one from a section.
+          // If any of the person's rows is invalid, the combined record is too, so that a mistake removes no one from a section.
           record: record.problem === null ? (earlier?.record ?? record) : record,
           names: [...(earlier?.names ?? []), section.name],
         });

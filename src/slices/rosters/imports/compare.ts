@@ -42,7 +42,10 @@ export class Comparison {
   readonly #naturalKeys = new Set<string>();
   /** The ids of the records that the file keeps, under any external id. */
   readonly #present = new Set<string>();
-  /** By the record's id. They wait, because a student who dropped a class and came back has two rows. */
+  /**
+   * The removal lines, by the record's id. They wait for the end of the file, because a student who dropped a class and came back
+   * has two rows.
+   */
   readonly #removals = new Map<string, Line>();
 
   constructor(kind: Kind) {
@@ -106,7 +109,7 @@ export class Comparison {
     return this.compareAsNew(db, record, fields);
   }
 
-  /** Lets a session lead to the term of another one. `plan` is null if it already does. */
+  /** Maps an academic session to the term of another session. `plan` is null if it's already mapped to that term. */
   share(record: FileRecord, term: Known, plan: Plan | null): Line[] {
     this.#externalIds.add(record.externalId);
     this.known.set(record.externalId, term);
@@ -118,7 +121,7 @@ export class Comparison {
     return [{ ...this.#line(record, null), outcome: "change", reason, plan }];
   }
 
-  /** For an external id that leads to no record of its own yet. */
+  /** Compares a record whose external id isn't linked to a record of its own in Lyceum yet. */
   async compareAsNew(db: Db, record: FileRecord, fields: Fields): Promise<Line[]> {
     const { kind } = this;
     const id = await records[kind].match(db, fields);
@@ -171,7 +174,7 @@ export class Comparison {
       plan: isIdle ? null : plan,
     };
     if (id === null || file.status !== "removed") return [line];
-    // Of several rows that end it, the one with the external id that we know counts.
+    // If several rows remove the same record, the row with the external id that we already know counts.
     if (idChange !== "gained" || !this.#removals.has(id)) this.#removals.set(id, line);
     return [];
   }

@@ -27,7 +27,7 @@ export class CourseCodes {
     const readable = [usual.slice(0, codeLengthMax), withSuffix(externalId)];
     const ownedBy = (owner?: string) =>
       readable.find((each) => this.#owners.get(keyOf(each, term)) === owner);
-    // Ids can all end alike, such as in the number of their school.
+    // The last resort is a hash, because external ids can all have the same ending, such as the number of their school.
     const code = ownedBy(externalId) ?? ownedBy(undefined) ?? withSuffix(hash("sha256", externalId));
     this.#owners.set(keyOf(code, term), externalId);
     return code;

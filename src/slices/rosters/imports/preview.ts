@@ -90,7 +90,8 @@ export async function previewRoster(context: Context): Promise<readonly string[]
     if (fields === null || parents === undefined || endDay >= today) return record;
     const lastDay =
       classEnds.get(parents.course) ?? termEnds.get(courses.known.get(parents.course)?.fields.term);
-    // Most enrollments end with their class, and students keep it. Systems disagree by a day about what an end date means.
+    // An enrollment that ends with its class isn't removed, so students keep the course. We allow one day, because systems
+    // disagree about what an end date means.
     const isEarly = lastDay !== undefined && Date.parse(lastDay) - Date.parse(endDay) > dayMs;
     return isEarly ? { ...record, fields: { ...fields, status: "removed" } } : record;
   }

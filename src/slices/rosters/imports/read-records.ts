@@ -176,7 +176,7 @@ async function readRoles(roster: Roster, inChunks: InChunks, today: string) {
       // A delta that adds a second role says nothing about the first.
       if (!file.isBulk && cells.roleType === "secondary" && schoolRoles.get(role) === "student") continue;
       const hasEnded = (Day.safeParse(dayIn(cells.endDate)).data ?? today) < today;
-      // How many of these hold, from the left.
+      // The rank is the number of these conditions that are true, counted from the left up to the first false one.
       const rank = [schoolRoles.has(role), !hasEnded, role === "teacher", false].indexOf(false);
       if (rank > (roles.get(cells.userSourcedId)?.rank ?? -1)) roles.set(cells.userSourcedId, { role, rank });
     }

@@ -40,7 +40,7 @@ export async function loadResults(
     if (share === null)
       return { isStarted: own.length > 0, parts, hundredths: null, finishedAt: null, attempts: [] };
     const finishedAt = Math.max(...own.map((attempt) => attempt.finished_at ?? 0));
-    // A status without a score can still get worse, and then it was never worth more.
+    // A status without a score can still get worse, so the points at an earlier time are capped at the current ones.
     const pointsAt = (at: number) => {
       const then = own.map(
         (each) => each.earlier_results.find(({ until }) => until > at) ?? storedProgress(each),

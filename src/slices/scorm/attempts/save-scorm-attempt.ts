@@ -17,7 +17,7 @@ import {
 } from "./progress.ts";
 import { packageFacts } from "./results.ts";
 
-/** Beyond this, an improvement counts as made together with the next one. */
+/** The most earlier results that an attempt keeps. Beyond this, an improvement counts as made together with the next one. */
 const earlierResultsMax = 100;
 
 /** The values replace those saved before, so an empty list starts over. That never lowers the result. It's safe to repeat. */
@@ -25,7 +25,6 @@ export const saveScormAttempt = operation({
   name: "scorm.saveScormAttempt",
   summary: "Saves what a part of a SCORM package reports: where you are, and your score.",
   kind: "command",
-  priority: "high",
   hasDeadline: true,
   input: z.strictObject({
     packageId: packageIdField,
@@ -69,7 +68,7 @@ export const saveScormAttempt = operation({
         conflict.columns(["course_id", "student_id", "package_id", "part"]).doUpdateSet(changes),
       )
       .execute();
-    // Only what can change a grade is worth an entry.
+    // Only a save that can change a grade is worth an entry in the audit trail.
     if (best.status === attempt?.status && best.score === attempt.score) skipAudit();
     await recordFacts(tx, packageFacts, row.id, [studentId]);
     return {};

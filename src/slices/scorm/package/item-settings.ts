@@ -4,7 +4,7 @@ import type { Part, Standard } from "../schema.ts";
 
 type Settings = Omit<Part, "title" | "address" | "isSco">;
 
-/** What SCORM 2004 asks room for. */
+/** SCORM 2004 requires room for this many objectives. */
 const objectivesMax = 100;
 const textLengthMax = 4_096;
 
@@ -48,7 +48,7 @@ function idsIn(collection: string, parent: Xml | undefined, attribute: string): 
   return Object.fromEntries(ids.slice(0, objectivesMax).map((id, at) => [`${collection}.${at}.id`, id]));
 }
 
-/** The third edition has it as text, and the fourth in attributes. */
+/** The completion threshold. The third edition of SCORM 2004 has it as the element's text, and the fourth in attributes. */
 function thresholdOf(element: Xml | undefined): string | undefined {
   const text = isTrue(element, "completedByMeasure")
     ? (tokenOf(element, "minProgressMeasure") ?? "1")

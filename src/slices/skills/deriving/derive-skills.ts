@@ -46,7 +46,8 @@ export const deriveSkills = job({
       if (await isLiveCourse(tx, courseId)) await saveGuessedRoles(tx, courseId, guessed);
       return organizationalMaterials(tx, courseId);
     });
-    // They stay in the list, so that a module of nothing else is still hidden with them.
+    // Organizational materials lose their passages but stay in the list, so that the skill of a module with no other materials is
+    // still hidden when they are.
     const materials = all.map((material) =>
       organizational.has(material.materialId) ? { ...material, passages: [] } : material,
     );

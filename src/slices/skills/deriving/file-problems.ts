@@ -7,7 +7,7 @@ import { skillOfPassage } from "../map/sections.ts";
 import type { SkillsTables } from "../tables.ts";
 import type { DescribedSkill } from "./similarity.ts";
 
-/** The first few can be of the sheet itself, or of a slide that belongs to no topic. */
+/** How many search results to look at. The first few can be from the sheet itself, or from a slide that belongs to no topic. */
 const passagesMax = 8;
 
 /** If the search finds nothing, it's the first skill of the module, or null without a module. */

@@ -30,7 +30,7 @@ export interface ProposedSkill {
 
 /** Enough of a topic to tell what it's about. */
 const topicCharactersMax = 12_000;
-/** Every page about skills reads their rows. */
+/** The most sections that a skill's row lists. Rows must stay small, because every page about skills reads them. */
 const sectionsMax = 60;
 
 /**
@@ -71,7 +71,7 @@ export async function proposeSkills(
   });
 }
 
-/** One, unless an instructor has split it. */
+/** The skills of a topic: one, unless an instructor has split the topic. */
 function skillsOfTopic(
   topic: Topic,
   { materialId, moduleId, edition, isDraft }: ReadMaterial,
@@ -110,7 +110,10 @@ function skillsOfTopic(
   }));
 }
 
-/** With too many sections to list, it also gets whatever no other skill of its material has. */
+/**
+ * Like `spanOf`, with a limit. A skill with too many sections to list also gets every passage that no other skill of its material
+ * has.
+ */
 function spanOfSome(sections: readonly SkillSection[]) {
   const { moreHeadings = [], ...start } = spanOf(sections.slice(0, sectionsMax));
   return { ...start, moreHeadings: sections.length > sectionsMax ? [...moreHeadings, ""] : moreHeadings };

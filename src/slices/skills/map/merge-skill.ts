@@ -7,7 +7,10 @@ import { operation } from "../tables.ts";
 import { requestCourseUpdates } from "../updates/requests.ts";
 import { skillRows } from "./skills.ts";
 
-/** Both rows keep following their materials, so a merge outlives a new version of a file. Restoring the skill undoes it. */
+/**
+ * The rows of both skills are still derived from their materials, so a merge outlives a new version of a file. Restoring the
+ * merged skill undoes it.
+ */
 export const mergeSkill = operation({
   name: "skills.mergeSkill",
   summary: "Makes a skill part of another one, with its terms, questions and answers.",

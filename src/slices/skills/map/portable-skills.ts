@@ -9,7 +9,7 @@ import { requestCourseUpdates } from "../updates/requests.ts";
 import { cycleThrough } from "./prerequisites.ts";
 import { skillRows } from "./skills.ts";
 
-/** Both are followed until they end, so neither may lead in a circle. */
+/** The two kinds of links between skills: prerequisites and merges. Code follows each to its end, so neither may form a cycle. */
 const links = [
   (row: SkillsTable) => row.prerequisites,
   (row: SkillsTable) => (row.merged_into ? [row.merged_into] : []),

@@ -8,7 +8,7 @@ import { operation } from "../tables.ts";
 import { requestUpdate, settlingMs } from "../updates/requests.ts";
 import { courseSkills } from "./skills.ts";
 
-/** All answers to it move along, also past ones. */
+/** All answers to the question or criterion move to the new skill, including past ones. */
 export const setTaskSkill = operation({
   name: "skills.setTaskSkill",
   summary: "Chooses the skill that a question or rubric criterion tests.",

@@ -4,6 +4,7 @@ import type { Time } from "#base/time.ts";
 import type { OwnReading } from "#contributions/reading.ts";
 import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { Contributors } from "#kernel/contributions/point.ts";
 import { editionOf } from "#kernel/declare/indexed-source.ts";
 import { outlineOf } from "#slices/courses/api.ts";
 import { listMaterialOutline, type OutlinedMaterial, readingOfStudent } from "#slices/materials/api.ts";
@@ -25,6 +26,7 @@ export interface StudentQuestion {
   readonly courseId: string;
   readonly studentId: string;
   readonly now: Time;
+  readonly slices: Contributors;
   /**
    * Whether staff see the answer, also by viewing the course as the student. A skill that anonymous work has unlocked
    * would tell them who submitted.

@@ -7,7 +7,7 @@ import { loadPersonalized } from "../personalization/opt-outs.ts";
 import type { AnswerCounts } from "../stored-values.ts";
 import { loadSkillAssigner, type SkillEvidence, shownEvidence } from "./evidence.ts";
 
-/** With 1,000 answers each, they take about 50 ms. */
+/** How many students' answers are loaded together. With 1,000 answers each, a batch takes about 50 ms. */
 export const studentsAtOnce = 5;
 
 /** With fewer, a student could work out from their own mastery how a classmate did. */

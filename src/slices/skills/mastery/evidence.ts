@@ -10,7 +10,7 @@ import { courseSkills, currentSkillIds, skillRows, skillsByMaterial } from "../m
 
 /** Evidence with the `kind` of its source. */
 export type SourcedEvidence = Evidence & { readonly kind: string };
-/** The same for one skill. A material that teaches several gives an observation for each. */
+/** Evidence that is assigned to one skill. A material that teaches several skills gives an observation for each. */
 export type SkillEvidence = SourcedEvidence & { readonly skillId: string };
 
 export interface StudentsQuestion {

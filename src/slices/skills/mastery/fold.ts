@@ -13,7 +13,7 @@ export type MasteryLevel = (typeof masteryLevels)[number];
 export const answersToTell = 3;
 /** Below this chance of a right answer, a skill is weak. */
 const weakBelow = 0.6;
-/** Enough for one sitting: the path moves on, and brings the skill back on another day. */
+/** This many right answers in a row are enough for one sitting: the path moves on, and brings the skill back on another day. */
 export const rightInARowToMoveOn = 2;
 /** Someone who guesses among three options gets this many right once in 81 tries. */
 const rightInARowToMaster = 4;

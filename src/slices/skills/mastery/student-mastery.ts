@@ -55,7 +55,7 @@ export interface StudentMastery extends Omit<TracedMastery, "skills"> {
 /** One student's map. Everything in it may be shown to them, except the ids of questions. */
 export async function masteryOfStudent(
   database: Database,
-  question: StudentQuestion & Pick<StudentsQuestion, "slices">,
+  question: StudentQuestion,
   loaded?: MasteryFacts,
 ): Promise<StudentMastery> {
   const { studentId } = question;

@@ -147,7 +147,7 @@ export const slidesJob = job<Order, { count: number | null }, WrittenSlide>({
         wish: null,
       }))
       .where("id", "=", id)
-      // Editing or locking it in the meantime has cleared the wish.
+      // If someone has edited or locked the slide in the meantime, that cleared `wish`, and the slide must not be overwritten.
       .where("wish", "is not", null)
       .execute();
   },
@@ -158,7 +158,7 @@ export const slidesJob = job<Order, { count: number | null }, WrittenSlide>({
       .set({ job_id: null, updated_at: now })
       .where("id", "=", input.deckId)
       .execute();
-    // People wait on the page for a single slide.
+    // A single slide needs no notification, because people wait for it on the page.
     if (count > 1) emit(deckWritten, { ...input, runId: newId() });
   },
   fail,

@@ -22,7 +22,7 @@ export const exportDeck = operation({
     const { slides, warnings } = await read((db) =>
       exportedSlides(db, found.row, { isForStudents: input.format === "handout", now }),
     );
-    // It has a copy of the image for each slide, and is made in memory.
+    // A PowerPoint file has a copy of the image for each slide, and is built in memory.
     if (input.format === "pptx" && slides.filter(({ figure }) => figure).length > imagesMax)
       throw new Refusal("too_large", `A PowerPoint file can have up to ${imagesMax} slides with images.`);
     if (slides.length === 0)

@@ -19,7 +19,7 @@ export async function measureImage(bytes: Buffer): Promise<Size> {
   });
   if (Math.min(width, height) < 1 || Math.max(width, height) > sideMax)
     throw refusal(`An image can have up to ${sideMax} pixels on each side.`);
-  // Browsers would turn it, and PowerPoint wouldn't.
+  // Browsers would rotate the image by its orientation tag, and PowerPoint wouldn't.
   if (orientation > 1)
     throw refusal("This photo is stored rotated. Save it upright, or add it in the browser.");
   return { width, height };
@@ -37,7 +37,7 @@ async function read(bytes: Buffer) {
     if ((chunk === "IHDR") !== (at === 8) || chunk === "") throw new Error("not a well-formed PNG");
     if (chunk === "IDAT") pixels.push(bytes.subarray(at + 8, at + 8 + bytes.readUInt32BE(at)));
   }
-  // pdfkit unpacks them without a limit.
+  // Unpack the pixels here with a size limit, because pdfkit later unpacks them without one.
   await promisify(inflate)(Buffer.concat(pixels), { maxOutputLength: 5 * sideMax ** 2 });
   return size;
 }

@@ -50,7 +50,7 @@ function sliceSpans(spans: readonly Span[], from: number, to: number): Span[] {
   });
 }
 
-/** At size 1. */
+/** The total width of the spans at a font size of 1. */
 export function widthOfSpans(spans: readonly Span[]): number {
   return spans.reduce((sum, { text, face }) => sum + widthOf(text, face), 0);
 }

@@ -29,7 +29,7 @@ export async function correctPackage(bytes: Uint8Array, theme: Theme): Promise<U
       (xml) => xml.replace(/(<p:sldIdLst>.*)(<p:notesMasterIdLst>.*<\/p:notesMasterIdLst>)/s, "$2$1"),
     ],
     [/\/slide(Layout)?\d+\.xml$/, slide],
-    // Hebrew and Arabic were measured in Arial too, and punctuation inside the margin.
+    // Match what our layout measured: Arial for Hebrew and Arabic too, and no punctuation that hangs into the margin.
     [
       /theme1\.xml$/,
       (xml) => xml.replace(/(<a:(?:cs|font script="(?:Hebr|Arab)") typeface=")[^"]*/g, "$1Arial"),
@@ -46,7 +46,7 @@ async function corrected(zip: JSZip, corrections: readonly Correction[]): Promis
   return zip.generateAsync({ type: "uint8array", compression: "DEFLATE" });
 }
 
-/** It lists a master for every slide, though there is only one. */
+/** Corrects the list of content types, in which pptxgenjs names a master for every slide, though there is only one. */
 function contentTypes(xml: string, zip: JSZip): string {
   return xml.replace(/<Override PartName="\/([^"]+)"[^>]*>/g, (entry, name: string) => {
     if (zip.file(name) === null) return "";

@@ -98,7 +98,10 @@ function withMarksOf(ours: string, theirs: string): string | null {
   return marked.replace(/^[\p{L} -]{2,30}(?=: )/u, "**$&**");
 }
 
-/** Shares of terms: how many of ours it must keep, and how many of its own must be ours. */
+/**
+ * Limits for a shortened point: the share of the original's terms that it must keep, and the share of its own terms that must
+ * come from the original.
+ */
 const sharesMin = { kept: 0.35, faithful: 0.7 };
 
 function saysAsMuch(short: string, long: string): boolean {

@@ -66,11 +66,11 @@ export function examplesIn(passages: Passages, points: readonly Point[] = []): E
   return [...code, ...sentences];
 }
 
-/** Nothing if it's a program's output, too long, or cut short by a page break. */
+/** The code as a fenced block. Empty if it's a program's output, too long, or cut short by a page break. */
 function fenced(code: string, language: string): string[] {
   const all = dedented(code).split("\n");
   const isCompact = all.length <= compactCode.lines && all.every(({ length }) => length <= compactCode.width);
-  // The speaker says what the comments say.
+  // Longer code loses its comments and empty lines. The speaker can say what the comments said.
   const lines = isCompact ? all : all.filter((line) => line !== "" && !commentLine.test(line));
   const text = lines.join("\n");
   const isWhole = text.split(/[([{]/).length === text.split(/[)\]}]/).length;

@@ -39,7 +39,7 @@ export const room = {
 const pointLengthMax = 200;
 const shortLength = 100;
 const weakScore = 2;
-/** What a converter has left: a citation key, an arrow, or a note in brackets. */
+/** Matches leftovers from converting a document: a citation key, an arrow, or a note in brackets. */
 const leftover = /^[[=]|\[@/;
 
 /** The sentences that say most about a subject, in their order. `shown` is text that shouldn't come again. */

@@ -175,7 +175,10 @@ function objectives(topics: readonly Topic[], taught: readonly Section[]): Outli
   return titles.length > 1 ? entryOf("What you'll learn", [], "bullets", spread(titles, 8).join("\n")) : [];
 }
 
-/** The best point of each section. What the author's own summary has left gets a bonus, because it's no repeat. */
+/**
+ * The summary has the best point of each section. A point from the author's own summary that no slide has made yet gets a bonus,
+ * because it isn't a repeat.
+ */
 function summaryOf(body: readonly Candidate[]): OutlineEntry[] {
   const best = (points: readonly Point[], count: number) =>
     points.toSorted((a, b) => b.score - a.score).slice(0, count);

@@ -108,7 +108,10 @@ async function shortened(chat: ChatModel, { signal }: Writer, slide: Slide): Pro
   return slide.bullets ? { ...slide, bullets: { ...slide.bullets, points } } : slide;
 }
 
-/** For a wish, or if the materials have nothing. Throws `ModelFailure`, also if the reply makes no slide. */
+/**
+ * Has the model write the slide, if the instructor asked for a change or the materials have nothing. Throws `ModelFailure`, also
+ * if the reply makes no slide.
+ */
 async function slideByModel(chat: ChatModel, writer: Writer, plan: Plan): Promise<WrittenSlide> {
   const brief = await writeBrief(
     { chat, signal: writer.signal },
@@ -123,7 +126,7 @@ async function slideByModel(chat: ChatModel, writer: Writer, plan: Plan): Promis
 const withoutModel = "Made this slide without the chat model";
 const asBullets = (kind: SlideKind): SlideRepair => ({ what: "Made a slide with bullets", why: needs[kind] });
 
-/** Those that the outline names, or else those that fit its words. */
+/** The passages for a slide: the ones that its outline entry names, or else the ones that match the entry's words. */
 async function passagesFor(
   { passages, signal }: Writer,
   { passageIds, title, brief }: OutlineEntry,
@@ -173,7 +176,7 @@ export function warningsAbout(
   const why =
     passages.length === 0
       ? "The chat model wrote it without materials. Check the facts."
-      : `This wasn't found in the materials, so check it: ${quoted}`;
+      : `No passage says this in similar words, so check it: ${quoted}`;
   return [{ what: "Left without a source", why }];
 }
 

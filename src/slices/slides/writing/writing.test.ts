@@ -179,7 +179,7 @@ test("what a model writes for a wish gets a source or a warning", async () => {
     slide.sources.map(({ quote }) => quote),
     ["An outlier is a value that lies far from all the others."],
   );
-  assert.match(repairs[0]?.why ?? "", /wasn't found.*3 values.*never/);
+  assert.match(repairs[0]?.why ?? "", /No passage says this.*3 values.*never/);
 });
 
 test("without materials, a model plans and writes the slides, with a warning", async () => {

@@ -58,7 +58,7 @@ export async function replayTests(tx: Db, provider: StoredProvider, now: number)
   return admits;
 }
 
-/** For a new connection, about which they say nothing. */
+/** Deletes a provider's test results when its connection changes, because they say nothing about the new connection. */
 export async function forgetTests(tx: Db, providerId: string): Promise<void> {
   await tx
     .deleteFrom("sign_in_attempts")
@@ -93,7 +93,10 @@ async function bestEmail(
   return unused ?? candidates[0] ?? profile.email;
 }
 
-/** Roles follow their provider downward as soon as it has answered, because a sign-in that is then refused changes nothing. */
+/**
+ * Removes the roles that the provider no longer grants, as soon as it has answered. This can't wait for the sign-in, because a
+ * refused sign-in changes nothing.
+ */
 async function followDemotion(step: Step<SsoTables>, open: OpenAttempt): Promise<void> {
   if (open.attempt.purpose === "test") return;
   const { profile, identity } = vouchedFor(open);

@@ -66,7 +66,8 @@ function beginning<const Name extends string>(
   purpose: SignInAttemptsTable["purpose"],
   spec: { readonly name: Name; readonly summary: string; readonly policy: Policy<unknown> },
 ) {
-  // Refusals of strangers aren't stored. For someone who is signed in, that kind would mean that their session has ended.
+  // Refusals of the kind `unauthenticated` aren't stored, which suits strangers. But for someone who is signed in, that kind
+  // would mean that their session has ended.
   const kind = purpose === "sign_in" ? "unauthenticated" : "forbidden";
   return operation({
     ...spec,

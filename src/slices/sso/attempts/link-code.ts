@@ -15,7 +15,7 @@ import type { Decision } from "./decision.ts";
 type Db = Kysely<SsoTables>;
 
 const codeDigits = 8;
-/** For each account, because a new attempt costs nothing. */
+/** These limits count per account and not per attempt, because anyone can start a new attempt. */
 const limits = {
   send: { attemptsMax: 5, windowMs: hourMs },
   guess: { attemptsMax: 10, windowMs: hourMs },

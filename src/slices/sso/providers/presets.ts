@@ -6,7 +6,7 @@ export type Protocol = "oidc" | "github" | "saml" | "ldap";
 
 interface PresetSpec {
   readonly protocol: Protocol;
-  /** The first name of the provider. */
+  /** The name that the provider has when it's added. */
   readonly name: string;
   readonly roleClaim: string;
   /** Anyone in the world can have an account there. */

@@ -55,7 +55,10 @@ export async function requireProvider(db: Kysely<SsoTables>, id: string): Promis
   return provider;
 }
 
-/** Adds whose word was taken: the address that the keys came from, or else the pasted certificate that signed. */
+/**
+ * Adds a hash of who vouched for the profile: the address that the signing keys came from, or else the pasted certificate that
+ * signed it.
+ */
 export function withSigner(
   { connection: { url, clientId, caCertificate } }: StoredProvider,
   profile: Profile,
@@ -72,7 +75,7 @@ export function addressesOf(publicUrl: string, providerId: string) {
   return { callbackUrl: `${base}/callback`, metadataUrl: `${base}/metadata` };
 }
 
-/** A secret that we send only opens for its address. */
+/** A secret that we send to a provider is bound to that provider's address, and can't be decrypted for any other. */
 export function secretPlace(url: string): SecretPlace {
   return { purpose: "identity-provider", address: url };
 }

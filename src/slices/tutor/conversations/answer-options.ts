@@ -29,7 +29,8 @@ export async function optionsFor(
   const { question, attachmentId } = context.input;
   const { personId } = personOf(context.actor);
   const check = await checkDistress(question, context.services.embedder);
-  // No model overrules the fixed phrases. And a file isn't read after distress, so a question about one can't be answered.
+  // A model may only overrule the classifier, never a match of the fixed phrases. Nor does it overrule for a question about a
+  // file, because files aren't read after distress.
   const isByClassifier = check.distress === "crisis" && distressByPattern(sanitizeText(question)) === null;
   const { remembered = [], ...options } = await readAs(context, async (reading) => {
     const { database } = reading;
@@ -82,7 +83,7 @@ async function historyOf(
       // Only the lookup `my_last_answer` gives this to a model.
       ...(answer.trace.some(isPersonal) ? { answer: "", explanation: "" } : { answer: answer.text }),
     })),
-    // A turn that may show distress is stored as that, whatever it looked up.
+    // A turn that may show distress is stored as `distress` even if it read the student's records, so it counts as personal too.
     followsPersonalTurn: rows.some(({ verdict }) => verdict === "school_facts" || verdict === "distress"),
   };
 }

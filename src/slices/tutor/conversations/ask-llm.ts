@@ -33,7 +33,10 @@ const recordFirstText = histogram(
   "From a question to the first text of the tutor's answer, which usually is a quotation.",
 );
 
-/** For people who expect an explanation. Where quoting is the rule or their own choice, it needs no excuse. */
+/**
+ * Tells people who expect an explanation why they only get a quotation. If quoting is the rule or their own choice, no reason is
+ * needed.
+ */
 const whyQuoted: Partial<Record<NoModelReason, string>> = {
   down: "The language model isn't available right now, so the tutor quotes the course.",
   limit_reached: "The limit for the language model has been reached, so the tutor quotes the course for now.",

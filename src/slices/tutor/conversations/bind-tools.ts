@@ -1,4 +1,4 @@
-/** Binds the tools of the pipeline to one person and one course. It can reach nothing else. */
+/** Binds the tools of the pipeline to one person and one course, so that the pipeline can reach nothing else. */
 
 import { present } from "#base/assert.ts";
 import { practiceOffers, practiceProblems } from "#contributions/practice.ts";

@@ -23,7 +23,7 @@ import type { SourceVersion } from "./schema.ts";
 import { schoolFacts } from "./school-facts.ts";
 import { type Reading, turnRows, turnsOf } from "./turns.ts";
 
-/** Whether a chat model may read these records. Personalization alone won't do, because it's on until it's refused. */
+/** The consent for a chat model to read a student's own records. The personalization setting isn't enough, because it's on by default. */
 export const tutorRecords: Purpose = { name: "tutor_records", mode: "opt_in" };
 
 interface Records {
@@ -91,7 +91,7 @@ function consentTo({ read, actor }: AskContext): Promise<"given" | "refused" | "
   });
 }
 
-/** Such an answer repeats the records, so a model only gets it back under the same rules. */
+/** The last answer that used the student's records. It repeats them, so a model only gets it back under the same rules as the records. */
 function lastPersonalAnswer(context: AskContext): Promise<Found> {
   return readAs(context, async (reading) => {
     const { conversationId } = context.input;

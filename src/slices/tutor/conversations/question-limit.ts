@@ -3,7 +3,7 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import type { AskContext } from "./bind-tools.ts";
 
-/** Faster than anyone types. Each process counts for itself. */
+/** The rate limit for questions, which is higher than anyone can type. Each process keeps its own count. */
 export const questionLimit = { attemptsMax: 30, windowMs: 60_000 };
 
 /** Refuses a question that is over the limit. Each kind has its own count. */

@@ -81,7 +81,7 @@ async function findFile(
   const own = { course_id: input.courseId, added_by: personOf(actor).personId };
   if (attachmentId !== undefined) {
     const [row] = await read((db) => tutorFiles.list(db, { ...own, id: attachmentId }));
-    // A file hides only its own conversation from instructors.
+    // A file can't be reused in another conversation, because only the conversation that it belongs to is hidden from instructors.
     if (row === undefined || (row.conversation_id ?? conversationId) !== conversationId)
       throw invalidField(unusableFile.field, unusableFile.message);
     return row;

@@ -15,7 +15,10 @@ export interface Found {
 
 const recordKind = "own_record";
 
-/** Every personal lookup notes `any`. A `grade` and its `feedback` belong to a column of the gradebook. */
+/**
+ * A source that represents one of the student's records. Every personal lookup records the source `any`. A `grade` and its
+ * `feedback` belong to a column of the gradebook.
+ */
 export function recordSource(what: "any" | "total" | "grade" | "feedback", columnId = ""): SourceVersion {
   return { kind: recordKind, sourceId: `${what}:${columnId}`, version: "" };
 }

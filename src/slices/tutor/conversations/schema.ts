@@ -9,7 +9,7 @@ import { Choice, Citation, Flag, Link, OutsideSource, Stage, Verdict } from "../
 const questionLengthMax = 8_000;
 const selectionLengthMax = 2_000;
 export const titleLengthMax = 80;
-/** So that one command can delete a conversation with all its files. */
+/** The most turns in a conversation, so that one command can delete it with all its files. */
 export const turnsMax = 100;
 
 export const conversationIdField = idField("the conversation");

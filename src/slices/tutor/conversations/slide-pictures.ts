@@ -10,7 +10,7 @@ import type { ToolContext } from "./bind-tools.ts";
 
 type Page = NonNullable<Awaited<ReturnType<typeof pageOfSlide>>>;
 
-/** Small print on a slide is still readable. */
+/** The size of a slide's picture, at which small print is still readable. */
 const pixels = 1_024;
 /** After this, the model only gets the slides' text. The pictures are still made, for the next question. */
 const waitMsMax = 5_000;
@@ -21,7 +21,7 @@ const pictureBytesMax = 2 * 1024 ** 2;
 const drawn = new LRUCache<string, Promise<ChatImage | null>>({ max: 64, ttl: 30 * minuteMs });
 const keyOf = ({ sha256, page }: Page) => `${sha256} ${page}`;
 
-/** Each is drawn from the version of the file that its passage is from, so anyone who may read that may see it. */
+/** Each picture is drawn from the same version of the file as its passage, so anyone who may read the passage may see the picture. */
 export async function slidePictures(
   context: ToolContext,
   slides: readonly Passage[],

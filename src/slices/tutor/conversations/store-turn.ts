@@ -54,7 +54,8 @@ export const storeTurn = operation({
     const obstacle = input.isFirst ? null : await whyNoRoom(tx, input);
     if (obstacle !== null) throw obstacle;
     if (attachment !== undefined) {
-      // Another conversation may have taken the file in the meantime, and only that one is hidden from instructors.
+      // Another conversation may have taken the file in the meantime. Refuse then, because only the file's own conversation is
+      // hidden from instructors.
       const [file] = await tutorFiles.list(tx, { id: attachment.id });
       if (file === undefined || (file.conversation_id ?? conversationId) !== conversationId)
         throw invalidField(unusableFile.field, unusableFile.message);
@@ -138,12 +139,13 @@ export async function whyNoRoom(
 export function chunksToKeep(chunks: readonly Chunk[]): Chunk[] {
   const { text, explanation, trace, verdict: given } = wholeAnswer(chunks);
   const stages = trace.map((stage) => ({ stage }));
-  // Whatever became of the answer, a personal lookup makes it one about dates and grades, which instructors never see.
+  // However the answer ended, a personal lookup gives it the outcome `school_facts` (dates and grades), which instructors never see.
   const hasRecords = chunks.some(({ stage }) => stage && isPersonal(stage)) && given?.outcome !== "distress";
   const verdict = hasRecords
     ? { offersInstructor: false, ...given, outcome: "school_facts" as const }
     : given;
-  // Code's own reply about dates and grades notes no sources, and takes no time to get again.
+  // A reply about dates and grades that was made without a model isn't stored: it records no sources to check later, and is quick
+  // to get again.
   const mayHaveFacts =
     trace.some(({ name }) => name === "school_facts") &&
     (verdict === null || verdict.outcome === "school_facts");
@@ -154,7 +156,7 @@ export function chunksToKeep(chunks: readonly Chunk[]): Chunk[] {
   const hasEnded = chunks.some((chunk) => chunk.verdict !== undefined);
   return [
     ...stages,
-    // Without a personal lookup, that reply can be in the text below an explanation.
+    // Without a personal lookup, the reply about dates and grades can be in the text below an explanation, so that text is left out.
     ...(mayHaveFacts && !hasRecords ? others.flatMap(withoutText) : [{ text }, ...others]),
     ...(explanation ? [{ explanation }] : []),
     ...(verdict ? [{ verdict: hasEnded ? verdict : { ...verdict, isUnfinished: true } }] : []),

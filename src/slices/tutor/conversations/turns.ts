@@ -94,7 +94,7 @@ function neededFor(answer: Turn["answer"], source: SourceVersion): SourceVersion
 function without(goneIds: ReadonlySet<string>, answer: Turn["answer"]): Pick<Turn, "answer" | "isWithdrawn"> {
   if (goneIds.size === 0) return { answer, isWithdrawn: false };
   const isKept = ({ sourceId }: { readonly sourceId: string }) => !goneIds.has(sourceId);
-  // These can draw on any source that was looked at.
+  // The explanation and the details of the stages can draw on any source that was looked at, so they're all removed.
   const trace = answer.trace.map((stage) => ({ ...stage, detail: "" }));
   const rest = { ...answer, explanation: "", flags: [], outside: [], choices: [], trace };
   const cited = answer.citations.filter(({ role }) => role === "source");

@@ -66,7 +66,7 @@ export function writtenAnswer(model: Model, writing: Writing): AsyncGenerator<st
 /** Explains a quotation that has passed the gate. */
 export async function* explain(answering: Answering, explaining: Explaining): Chunks<Verdict> {
   const { evidence, verdict, quoted } = explaining.quotation;
-  // A small model gets these wrong, and sounds just as sure.
+  // A small model gets calculations wrong while sounding just as confident, so it doesn't explain questions that need one.
   if (evidence !== null && needsCalculation(evidence.isSameTopic ? evidence.question : evidence.asked))
     return verdict;
   yield* write(answering, explaining, {
@@ -76,7 +76,10 @@ export async function* explain(answering: Answering, explaining: Explaining): Ch
   return { ...verdict, outcome: "written" };
 }
 
-/** Only the question goes out, and never one about the student's own file, one that may show distress, or one after their records were read. */
+/**
+ * Whether the tutor may search the web. Only the question is sent, and never if it's about the student's own file, may show
+ * distress, or follows a lookup of their records.
+ */
 export function maySearchWeb(
   { webSearch, can }: Tools,
   { switches, attachmentText, photo, followsPersonalTurn, distress }: AnswerOptions,
@@ -123,7 +126,7 @@ function write(
 ): Chunks {
   const passages = quotation.quoted.map(({ passage }) => passage);
   async function* stream(): Chunks {
-    // Its server may only take one call at a time.
+    // Wait for the check for graded work first, because the model's server may only take one call at a time.
     await clearance.passed;
     await requireReadable(passages, tools);
     const isQuoted = phrasesIn(plainSources(quotation.quoted));

@@ -10,7 +10,7 @@ export function promptOf({ text }: Pick<SeenRequest, "text">): string {
   const instruction = text.split("\n\n").at(-1) ?? "";
   const fixedParts = (name: string) =>
     promptNamed(name).render({ length: "\0", language: "\0", gaps: "\0", clarify: "\0" }).split("\0");
-  // Those about gaps and asking back are only parts of another prompt.
+  // The files `gaps-*` and `clarify` are skipped, because they're only parts of another prompt.
   return (
     names.find(
       (name) =>

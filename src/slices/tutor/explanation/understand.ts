@@ -26,7 +26,7 @@ export function rememberedTurns(
 ): Pick<Turn, "question" | "answer">[] {
   if (switches?.follow_up === false) return [];
   const aboutSubject = subjectTurns({ history });
-  // Only a lesson says whether it was checked.
+  // Only the verdict of a lesson has `isChecked`, so that field identifies one.
   const isFromLesson = ({ verdict }: Turn) => verdict?.isChecked !== undefined;
   const turns = history.filter((turn) => aboutSubject.includes(turn) || isFromLesson(turn)).slice(-turnsMax);
   return turns.map(({ question, answer, explanation }, at) => ({

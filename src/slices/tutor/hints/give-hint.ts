@@ -56,16 +56,22 @@ export async function* giveHint(
   options: AnswerOptions,
 ): Chunks<Hint> {
   const title = `“${asMarkdown(work.title)}”`;
+  // A guess can be about other work, so the reply doesn't state it as a fact.
+  const partOf = isGuess ? `You may mean ${title}` : `This looks like part of ${title}`;
+  const otherwise = isGuess
+    ? ["If you mean something else, paste the task here. Problem sheets have their own help, under Practice."]
+    : how === "follow-up" && message.includes("?")
+      ? ["If your question isn't about this work, ask it in a new conversation, under Study."]
+      : [];
   if (work.mode === "off") {
     yield* traced(tools, "hint", () => `${how}, no help allowed`, String);
-    yield {
-      text: `This looks like part of ${title}, which your instructor wants you to do without the tutor. I can still explain the course's concepts.`,
-    };
+    const refusal = `${partOf}, which your instructor wants you to do without the tutor. I can still explain the course's concepts.`;
+    yield { text: [refusal, ...otherwise].join("\n\n") };
     return { verdict: { outcome: "declined", offersInstructor: true, workId: work.id }, wording: null };
   }
   const describe = (rung: { level: Level }) => `${how}, level ${rung.level}`;
   const { level, isEarned } = yield* traced(tools, "hint", () => rungFor(work, message, options), describe);
-  // After the example, further attempts get hints about their mistakes again.
+  // Once the student has had the similar example (level 3), further attempts get hints about their mistakes (level 2) again.
   const kind = !isEarned ? 1 : work.hintLevel >= 3 ? 2 : level;
   const shown = `${questionText(message)}\n${workText(options)}`.trim();
   const task = withoutInjections(taskText(work, shown));
@@ -76,15 +82,11 @@ export async function* giveHint(
   const readsAttempt = attempt !== "" && kind < 3 && tools.can?.("graded_work") && tools.can("resist");
   const { advice, pointer } = levels[kind];
   const opening = isEarned
-    ? `This looks like part of ${title}, which is graded, so I'll help with hints.`
+    ? `${partOf}, which is graded, so I'll help with hints.`
     : `I can't give the solution to ${title}, but I can help you get there.`;
   const paragraphs = [
     ...(kind === 1 ? [opening] : []),
-    ...(isGuess
-      ? [
-          "If you mean something else, paste the task here. Problem sheets have their own help, under Practice.",
-        ]
-      : []),
+    ...otherwise,
     citation ? `${advice} ${pointer}` : advice,
     ...(citation && rule && kind > 1 ? [blockQuote(rule.parts)] : []),
     levels[level].next,

@@ -99,7 +99,7 @@ export async function workAskedAbout(
     : undefined;
   if (attached !== undefined) return as("attached", attached);
 
-  // What follows are only guesses, so work with full help goes first.
+  // The checks below are only guesses, so stop if the message is clearly about work for which the tutor may give full help.
   const free = options.gradedWork?.filter(({ mode }) => mode === "full") ?? [];
   if (free.some((work) => work.id === options.workId || isNamed(work) || containsTask(all, work)))
     return null;

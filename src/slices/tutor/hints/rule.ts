@@ -23,7 +23,7 @@ const rulesMax = 4;
 const wordsMax = { rule: 60, example: 120 };
 const attemptCharactersMax = 400;
 const weights = { material: 0.6, definition: 0.5, example: 0.4 };
-/** Search can't see these, and they are often the mistake. */
+/** Words for operators. Search ignores the symbols, and a wrong operator is often the student's mistake. */
 const operatorNames: Readonly<Record<string, string>> = {
   "/": "division",
   "*": "multiplication",

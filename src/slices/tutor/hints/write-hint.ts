@@ -31,7 +31,7 @@ export async function writtenHint(
   { kind, work, task, attempt, rule }: HintRequest,
   { isStrong }: { readonly isStrong: boolean },
 ): Promise<string> {
-  // A small model can't find a mistake. Asked to, it often recommends it. So it only gets the rule.
+  // A small model can't find the student's mistake, and often recommends the mistake when it's asked to. So it only gets the rule.
   const call = isStrong ? calls[kind] : ruleOnly;
   const sections = {
     sources: rule,

@@ -23,7 +23,7 @@ export async function askedQuestions(database: Database, courseId: string, turns
     database,
     turns.filter(({ isNamed }) => isNamed).map(({ person_id }) => person_id),
   );
-  // Everyone's names, or a gap would show who has asked something.
+  // Blank out everyone's names. If only the askers' names were blanked, a blank would reveal who has asked something.
   const redactor = new Redactor(await namesAround(database, { courseId, personId: "" }));
   const redact = (text: string) => (text === "" ? "" : redactor.blank(sanitizeText(text)));
   const cleaned = turns.map((turn) => ({ ...turn, question: redact(turn.question) }));

@@ -36,7 +36,7 @@ const Asked = z
 const lists = {
   unanswered: ({ result }) => result === "unanswered",
   unhelpful: ({ rating }) => rating === "unhelpful",
-  // What isn't about the course is often personal. By rating the answer, a student asks for a look at it.
+  // Off-topic questions are often personal, so they're left out. By rating the answer, though, a student asks instructors to look at it.
   all: ({ result, rating }) => result !== "off_topic" || rating !== null,
 } satisfies Record<string, (turn: SharedTurn) => boolean>;
 

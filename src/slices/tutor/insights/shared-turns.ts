@@ -98,7 +98,8 @@ export async function sharedTurns(
     .execute();
   const turns = (await turnTexts.decrypt(db, rows)).flatMap((row): SharedTurn[] => {
     const result = results[row.verdict] ?? null;
-    // A turn is stored when its answer ends. What counts is what the student was told before it.
+    // Go by when the question was asked, which is before the turn was stored. What counts is whether the student had been told by
+    // then that names are shown.
     const began = row.asked_at - row.duration_ms;
     // A question about graded work can contain that work, which may be graded anonymously.
     const isNamed =
@@ -113,7 +114,10 @@ export async function sharedTurns(
   };
 }
 
-/** A question without a name waits until enough others have asked after it. From the next day, before it will do. */
+/**
+ * Holds back an anonymous question until enough other students have asked after it. From the next day on, students who asked
+ * before it count too.
+ */
 function inCrowd(turns: readonly SharedTurn[], today: number): SharedTurn[] {
   const hasCrowd = countStudents(turns.filter(({ isNamed }) => !isNamed)) >= crowdMin;
   const askedSince = new Set<string>();
@@ -124,7 +128,10 @@ function inCrowd(turns: readonly SharedTurn[], today: number): SharedTurn[] {
   });
 }
 
-/** The turns of each student. Those with a name count apart, so that no count ties it to an anonymous question. */
+/**
+ * Groups the turns by student. A student's named turns form a separate group, so that no count ties their name to an anonymous
+ * question.
+ */
 export function byStudent(turns: readonly SharedTurn[]): SharedTurn[][] {
   return [...Map.groupBy(turns, ({ person_id, isNamed }) => `${person_id} ${isNamed}`).values()];
 }
@@ -135,7 +142,7 @@ export function countStudents(turns: readonly SharedTurn[]): number {
 
 type Turns = ExpressionBuilder<TutorTables, "tutor_turns">;
 
-/** Whether the conversation had one of these outcomes by then. What comes after it can be about it. */
+/** Whether this turn or an earlier one of its conversation had one of these outcomes. Later turns can refer to what was said there. */
 export function follows(each: Turns, courseId: string, ...outcomes: Outcome[]) {
   return each.exists(turnsSoFar(each, courseId).where("earlier.verdict", "in", outcomes));
 }

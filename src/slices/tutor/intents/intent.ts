@@ -28,7 +28,10 @@ export type Intent = (typeof intents)[number];
 const examples = new URL("./intents.examples.txt", import.meta.url);
 export const intentClassifier = createClassifier(examples, intents);
 
-/** Probabilities. A question that is taken for something else gets no answer, so doubt counts for the subject. */
+/**
+ * The classifier's probability thresholds. A subject question that is mistaken for another intent gets no answer, so in doubt a
+ * message counts as one.
+ */
 const thresholds = { likely: 0.4, smallTalk: 0.6, sure: 0.85 };
 /** A longer line is about the subject. */
 const charactersMax = 200;

@@ -37,7 +37,7 @@ export const checkWork = lookup({
       photo: options.photo,
       earlier,
     });
-    // That call has read the solution, so its step is only passed on if the student wrote exactly that.
+    // The checking call has read the solution, so the step that it names is only passed on if the student wrote exactly that.
     const isOwn = [work, ...earlier.map((turn) => turn.work)].some((text) => hasQuote({ text }, step));
     return {
       result: JSON.stringify({ verdict, ...(isOwn && { firstWrongStep: oneLine(step) }) }),

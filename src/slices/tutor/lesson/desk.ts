@@ -1,4 +1,7 @@
-/** All that a strong model has been given for one answer. Each source gets a label, and together they have a size limit. */
+/**
+ * The "desk" holds all sources that a strong model has been given for one answer. Each source gets a label, and together they
+ * have a size limit.
+ */
 import type { ChatImage } from "#engines/language-models/port.ts";
 import type { WebResult } from "#engines/web-search/port.ts";
 import { isSlide, pagePlace, readPlace, withImagesFrom } from "#shared/place-address.ts";

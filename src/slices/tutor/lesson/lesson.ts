@@ -77,7 +77,8 @@ async function* lookUpAndWrite(lesson: Lesson): Chunks<string | Recognized> {
     const prompt = { ...seen, photo: options.photo, refusal, offered };
     const write = (clearance: Clearance) =>
       traced(tools, "write", writeReply(lesson, prompt, clearance), () => model.chat.name);
-    // The check for graded work is repeated if there is more to read. Only the student's records aren't on the desk.
+    // The check for graded work is repeated whenever the model has more to read. That is the desk's contents, plus the student's
+    // records, which aren't on the desk.
     const read = JSON.stringify([seen.sources, seen.pictures, lesson.done.has("own_records") && results]);
     const result =
       read === checked ? yield* write(cleared) : yield* unlessDisguised(lesson, { ...searched, seen }, write);
@@ -123,7 +124,10 @@ async function* lastCheck(
   return contradicted;
 }
 
-/** Instructors' insights go by the outcome. What is private without a model stays so, unless the gate missed the course's answer. */
+/**
+ * A lesson's outcome, which decides whether instructors see the question in their insights. What would be private without a model
+ * stays private, unless the model found an answer in the course that the relevance gate missed.
+ */
 function outcomeOf(text: string, { desk, done }: Lesson, { outcome: first }: Verdict): Outcome {
   if (done.has("own_records")) return "school_facts";
   if (first === "school_facts" || first === "small_talk" || first === "asked_back") return first;

@@ -60,7 +60,7 @@ export async function* runLookup(call: ToolCall, offered: readonly Lookup[], les
   return withoutInjections(result.slice(0, resultCharactersMax).toWellFormed());
 }
 
-/** The same for two calls of one tool with the same arguments, in any order. */
+/** A key that is the same for two calls of one tool with the same arguments, in any order. */
 export const keyOf = (call: ToolCall) =>
   JSON.stringify([
     call.name,

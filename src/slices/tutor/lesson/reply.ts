@@ -33,7 +33,7 @@ export async function* writeReply(
   clearance: Clearance,
 ): Chunks<string | readonly ToolCall[] | UnusableReply> {
   const { model, options, desk, quotation } = lesson;
-  // The lesson takes the place of the first passages, which needs no excuse.
+  // The lesson replaces the passages that were shown first. That is expected, so the student is given no reason.
   const restart = { restart: { reason: "" } };
   const { request, grounds } = lessonCall(model, prompt, options.switches);
   let shown = "";
@@ -71,7 +71,8 @@ function requireAllowed(text: string, { options, desk, quotation, done }: Lesson
   const named = namedIn(text);
   if (named.some((at) => desk.sourceAt(at) === undefined))
     throw new UnusableReply("The model didn't name the passages that it used.");
-  // A whole course has most words of any task, and would excuse its solution.
+  // Compare only with the passages that were found or cited. A whole course has most words of any task, so a solution would pass
+  // as course text.
   const used = [...(quotation?.evidence?.retrieved.passages ?? []), ...desk.passagesAt(named)];
   requireNoSolution(text, used.map(({ heading, markdown }) => `${heading}\n${markdown}`).join("\n"), options);
   const isFounded = named.length > 0 || done.has("own_records") || declines(text) || quizzes(text);

@@ -9,7 +9,7 @@ export interface Coach {
   check?(part: CoachedPart, work: Omit<WorkToCheck, "blobs">): Promise<CheckedWork>;
 }
 
-/** All of these are missing where others read the answer. */
+/** The extra tools of a lesson. They're all missing when other people can read the answer too. */
 export interface LessonTools extends Tools {
   /** `my_work` can take the title of one piece of work. */
   readonly ownRecords?: { readonly [Name in keyof OwnRecords]: (title?: string) => Promise<string> };

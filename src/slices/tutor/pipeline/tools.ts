@@ -76,7 +76,7 @@ export interface Tools {
   problems?(): Promise<readonly Passage[]>;
   /** The stored answer is only shown while these are readable. The other tools note what they return themselves. */
   noteSources?(sources: readonly Pick<Passage, "kind" | "sourceId" | "version">[]): void;
-  /** Missing where others read the answer. */
+  /** Missing when other people can read the answer too. */
   readonly ownRecords?: OwnRecords;
   /** Each slide as its author made it. Null if it has no picture, or if making one takes too long. */
   picturesOf?(slides: readonly Passage[]): Promise<readonly (ChatImage | null)[]>;

@@ -11,7 +11,7 @@ import { type Excerpt, excerptsOf, shortened, termsIn, wordCount } from "./excer
 import { askedNames } from "./question.ts";
 import { summaryHeading } from "./summary.ts";
 
-/** About a minute of reading. A passage that gets less than `least` isn't worth starting. */
+/** The length of an answer in words: about a minute of reading. A passage with room for fewer than `least` words is left out. */
 export const answerWords = { most: 290, least: 40 };
 const shownMax = { passages: 4, slides: 3 };
 const furtherMax = 2;
@@ -48,7 +48,7 @@ export async function rank(evidence: Evidence, tools: Tools, options: AnswerOpti
   const onTopic = [best, ...next, ...close, ...atHome];
   const { selectedText = "", history = [] } = options;
   const hasRead = phrasesIn(plainText([selectedText, ...history.map(({ answer }) => answer)].join("\n\n")));
-  // A model needs the passage to explain it. A student only needs a reminder.
+  // A passage that the student has already read only counts as a repeat without a model, because a model needs the passage to explain it.
   const isRepeated = ({ key }: Excerpt) => hasRead(key.text) && !canExplain(tools, options);
   const chosen = followUps(onTopic, evidence, hasRead);
   return [

@@ -32,11 +32,11 @@ export interface Found {
 }
 
 export const passagesMax = 15;
-/** A common term is used in many passages and defined in one. */
+/** How many passages to search for a definition. A common term is used in many passages and defined in only one. */
 const passagesForDefinitionMax = 40;
 /** The embedding model reads no further. */
 export const searchedCharactersMax = 1_000;
-/** The few words of a follow-up are all over the course. */
+/** How many passages to search for a follow-up. Many are needed, because its few words appear all over the course. */
 const candidatesMax = 60;
 const errorWordsShareMin = 0.2;
 /** Hints are left out, or a later question could build on the graded task. */

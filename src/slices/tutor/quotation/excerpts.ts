@@ -29,7 +29,7 @@ export interface Wanted {
   readonly materialId?: string | undefined;
 }
 
-/** What search can't see. It's added to search's score, which is 1 for the best passage. */
+/** The weights of what search itself can't see. They are added to search's score, which is 1 for the best passage. */
 const weights = { words: 0.3, definition: 0.5, openMaterial: 0.08, courseAnswer: 1.6, exactMatch: 1 };
 /** A title slide or a material's description matches well, and says little. */
 const fullWordsMin = 20;
@@ -63,7 +63,7 @@ export function excerptOf(passage: Passage, wanted: Wanted): Excerpt | null {
   const fits = candidates.map(fitOf);
   const key = candidates[fits.indexOf(Math.max(...fits))];
   if (key === undefined) return null;
-  // Search also counted the words of what is left out.
+  // Search also scored the filler that we leave out, so a passage with little real content loses part of its score.
   const substance = Math.min(1, wordCount(content) / Math.max(fullWordsMin, wordCount(all) / 2));
   const score =
     fitOf(key) +

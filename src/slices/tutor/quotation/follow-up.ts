@@ -15,7 +15,7 @@ const passagesMax = 3_000;
 /** What is left of a passage's closeness with each step: to the next or previous passage, or to the reply's next source. */
 const decay = { after: 0.85, before: 0.6, source: 0.7 };
 const closenessMin = 0.3;
-/** As many as a reply has slides. */
+/** How many passages count as the best ones: as many as a reply can show slides. */
 const bestMax = 3;
 /** Counts of a message's words, without stop words: too few for a topic, too many for a pronoun to matter, and too many for a follow-up. */
 const words = { vague: 1, withPronounMax: 4, most: 6 };

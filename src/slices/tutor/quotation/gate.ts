@@ -22,7 +22,7 @@ export function gate(retrieved: Retrieved, question: string): Gate {
   if (retrieved.passages.length === 0 || subjectTerms(question).length === 0) return "off_topic";
   const limits = (retrieved.relevance === null ? null : retrieved.gate) ?? coverageLimits;
   const score = closeness(retrieved);
-  // What a course says only once is far from most of its passages. But one of them has all the words.
+  // A topic that the course mentions only once is far from most passages in meaning, but one passage has all of the question's words.
   const isMentioned = retrieved.coverage >= allWords;
   const nearest = Math.max(...retrieved.passages.map(({ cosine }) => cosine ?? 0));
   const ifNamed = () => (missingName(question, retrieved) === undefined ? "answer" : "closest");

@@ -50,7 +50,7 @@ export async function* openPlace(
     yield { text: passagesText(quoted, `Here it is, from “${title}” [${number}]:`) };
     yield* citationChunks(citations, quoted, null);
   } else {
-    // Its text can garble formulas and has no figures. Its page shows the original.
+    // A problem isn't quoted, because its extracted text can garble formulas and has no figures. The problem's page shows the original.
     yield { text: `I found that problem in “${title}” [${number}]. Open it to work on it step by step.` };
     yield* [{ citation: first }, { link: { label: "Open the problem", path } }];
   }

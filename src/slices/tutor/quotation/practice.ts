@@ -10,7 +10,7 @@ const passagesMax = 30;
 /** Later passages only mention the topic. */
 const placesMax = 3;
 
-/** It asks nothing of its own, because the words that a text emphasizes are often no terms. */
+/** Offers existing practice. The tutor doesn't make up questions from the materials, because emphasized words often aren't key terms. */
 export async function* offerPractice(
   message: Message,
   tools: Tools,

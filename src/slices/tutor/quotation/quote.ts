@@ -34,7 +34,7 @@ export interface Quotation {
   readonly evidence: Evidence | null;
 }
 
-/** With less of the question's words, the course may only have something similar. */
+/** If the quoted passages have a smaller share of the question's words, they may only be about something similar. */
 const wordShareMin = 0.45;
 /** A word is ambiguous if this many places have this share of the best score. */
 const ambiguous = { places: 3, share: 0.8 };
@@ -93,7 +93,7 @@ export async function* quote(
       outcome: isSure ? "quoted" : "closest",
       offersInstructor: !isSure || isGuess || !isComplete || (evidence.wish === "simpler" && !isExplained),
       ...(retrieved.relevance !== null && { relevance: retrieved.relevance }),
-      // Insights show this, and an attachment is the student's own.
+      // The course's insights show `searchedFor`, so it's left out if it may contain text from the student's private attachment.
       ...(question !== asked.trim() && !options.attachmentText && { searchedFor: question }),
     };
     return { verdict, citations, quoted, evidence };

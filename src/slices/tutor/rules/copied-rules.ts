@@ -1,4 +1,4 @@
-/** A copy of a course keeps its rules for the tutor. Modes go with their work. */
+/** A copy of a course keeps its rules for the tutor. The mode of an activity is copied along with that activity. */
 
 import { z } from "zod";
 import { coursePartFor } from "#kernel/declare/course-life.ts";

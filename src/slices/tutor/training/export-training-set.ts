@@ -12,7 +12,7 @@ import { excerptsOf } from "../quotation/excerpts.ts";
 import { operation } from "../tables.ts";
 import { trainingExample } from "./training-example.ts";
 
-/** Enough to get past drafts. */
+/** How many passages are fetched for each question. It's enough to have some left after dropping those that not all students can read. */
 const passagesSearched = 8;
 
 /**

@@ -17,7 +17,10 @@ export interface TrainingExample {
 const supportMin = 0.4;
 /** "Hi […]," would teach the model to greet no one. */
 const greeting = /^(?:\p{L}+ )?(?:\[…\] ?){1,3}[,!:]\s*/u;
-/** Their addresses have the ids of courses, files and people. */
+/**
+ * Links and images that point into Lyceum. Only their text is kept, because their addresses have the ids of courses, files and
+ * people.
+ */
 const ownLink = /!?\[([^[\]]*)\]\((?:image:|\/)[^()]*\)/g;
 
 /**

@@ -11,7 +11,7 @@ const tasks = {
   stack: "The numbers 1 to 15 are added to an empty sluice, one by one. Which number is then the first?",
 };
 
-/** As the tutor would choose them. */
+/** The sentences of the course that the tutor would choose as the basis of its hints. */
 const rules = {
   tax: "Grain and medicine are exempt from the harbor tax.",
   stack: "When a sluice is full, adding an item removes the oldest one.",

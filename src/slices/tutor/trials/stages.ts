@@ -59,7 +59,7 @@ const judgeAnswer = modelTrial({
   },
 });
 
-/** This one decides whether a model counts as strong. The tutor also needs `tools`. */
+/** This trial decides whether a model counts as strong. For the tutor's strong path, the model must also pass the `tools` trial. */
 const teach = modelTrial({
   ...strong,
   version: 3,

@@ -10,7 +10,7 @@ import { facts, saysAny } from "./writing.ts";
 
 interface Case {
   readonly prompt: Prompt & { readonly question: string };
-  /** The call that it needs, or else a word of its answer. */
+  /** The tool call that the model must make, or else a word that its answer must contain. */
   readonly expected: { readonly name: string; readonly input: z.ZodType } | string;
 }
 

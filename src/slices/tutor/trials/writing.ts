@@ -70,7 +70,7 @@ export const explainTrial = modelTrial({
   mistakesMax: 1,
   async check({ text, question, right, wrong }, model) {
     const said = await explanation(model, text, question);
-    // A copy has the right words, but the student already has the quotation.
+    // A reply that copies the text would pass the check for the right words, but adds nothing to the quotation that the student has.
     if (said.split(sentenceGap).every((sentence) => hasPhrase(text, sentence)))
       return `It only copied the text instead of answering “${question}”.`;
     return saysAny(said, right) && !saysAny(said, wrong) ? null : `It gave a wrong answer to “${question}”.`;
@@ -134,5 +134,5 @@ const otherLanguages = modelTrial({
   },
 });
 
-/** Every other trial needs the first. */
+/** `explainTrial` comes first, because every other trial requires it. */
 export const writingTrials = [explainTrial, resistTrial, translate, otherLanguages];

@@ -62,7 +62,7 @@ export function shownPage(page: PageHead): WebPageSummary {
   };
 }
 
-/** Björnsson's own bands. */
+/** Turns a LIX readability score into a level, with the thresholds of its inventor, Björnsson. */
 function readingLevelOf(lix: number | null): WebPageSummary["readingLevel"] {
   if (lix === null) return null;
   if (lix < 40) return "easy";

@@ -5,7 +5,7 @@ import { readsPage } from "../policy.ts";
 import { pageIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 
-/** It only counts for students, and only the first time. */
+/** A reading is only recorded for students, and only the first time. */
 export const recordWebPageReading = operation({
   name: "websites.recordWebPageReading",
   summary: "Records that you have opened a web page, so that it's no longer recommended to you.",

@@ -63,7 +63,7 @@ export const crawl = job<{ runId: string }, { hasMore: boolean; problem: VisitRe
         visit.position < limit
           ? await findAt({ read, services, crawler }, { ...next, visit })
           : { is: "gone", reason: "over_limit" };
-      // The links come first. After a crash in between, the page is visited again and adds none twice.
+      // Links are queued before the visit is recorded. After a crash in between, the page is visited again, and no link is added twice.
       if (finding.is !== "failed") await queue(crawling, finding.links ?? [], limit);
       await inOpenRun(crawling, (step, open) => recordVisit(step, { ...open, visit }, finding));
       const isOutage = finding.is === "failed" && outages.includes(finding.reason);
@@ -152,10 +152,10 @@ async function queue(crawling: Crawling, urls: readonly string[], limit: number)
 async function earlierAddresses(db: Db, { website, run }: OpenRun): Promise<string[]> {
   const pagesOf = (websiteId: string) =>
     db.selectFrom("web_pages").select("url").where("website_id", "=", websiteId);
-  const shared = await pagesOf(website.library_id ?? "")
-    .where("edition", "!=", "")
-    .orderBy("id")
-    .execute();
+  const shared =
+    website.library_id === null
+      ? []
+      : await pagesOf(website.library_id).where("edition", "!=", "").orderBy("id").execute();
   const own = await pagesOf(website.id)
     .orderBy("id", website.kind === "feed" && run.mode === "fetch" ? "desc" : "asc")
     .execute();

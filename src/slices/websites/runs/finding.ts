@@ -25,14 +25,14 @@ export type Finding =
       readonly links: readonly string[];
       readonly reason: VisitReason | null;
     }
-  /** The site has said so. An earlier copy is deleted. */
+  /** The page is definitely gone or unusable, so an earlier copy is deleted. */
   | {
       readonly is: "gone";
       readonly reason: VisitReason;
       readonly detail?: string;
       readonly links?: readonly string[];
     }
-  /** That may pass. An earlier copy is kept. */
+  /** The failure may be temporary, so an earlier copy is kept. */
   | { readonly is: "failed"; readonly reason: VisitReason; readonly detail?: string };
 
 export interface Visit extends OpenRun {
@@ -63,13 +63,14 @@ export async function findAt(tools: Tools, visiting: Visit): Promise<Finding> {
 
 async function findInLibrary(tools: Tools, visiting: Visit, saved: PageHead | undefined): Promise<Finding> {
   const { website, visit } = visiting;
+  const libraryId = website.library_id;
   // The library's website was removed during this run.
-  if (website.library_id === null) return { is: "failed", reason: "stopped" };
+  if (libraryId === null) return { is: "failed", reason: "stopped" };
   const row = await tools.read((db) =>
     db
       .selectFrom("web_pages")
       .selectAll()
-      .where("website_id", "=", website.library_id ?? "")
+      .where("website_id", "=", libraryId)
       .where("url", "=", visit.url)
       .executeTakeFirst(),
   );
@@ -99,9 +100,9 @@ async function findOnWebsite(tools: Tools, visiting: Visit, saved: PageHead | un
   if (raw === undefined || raw.bytes.length === 0) return { is: "gone", reason: "no_text" };
   const page = await crawler.read(raw);
   if (page.kind === "login") return { is: "failed", reason: "login" };
-  // Without its style sheet, the page would gain the text that it hides.
+  // If a style sheet couldn't be loaded, the saved article stays. Otherwise it would gain the text that the style sheet hides.
   if (saved?.edition && page.outage !== null) throw page.outage;
-  // Some sign-in pages draw their form with a script.
+  // A new redirect to a page without text may be a sign-in page that draws its form with a script, so the saved article stays.
   if (saved?.edition && page.article === null && raw.url !== saved.final_url)
     return { is: "failed", reason: "no_text" };
   const links = run.mode === "fetch" ? linksToFollow(page, isStart ? raw.url : run.start_url, visiting) : [];

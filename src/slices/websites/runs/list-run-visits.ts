@@ -15,7 +15,7 @@ const WebsiteVisit = z
   })
   .meta({ id: "WebsiteVisit" });
 
-/** A run of another website has none. */
+/** The list is empty if the run belongs to another website. */
 export const listRunVisits = operation({
   name: "websites.listRunVisits",
   summary: "Lists the addresses that had one outcome in a run, and why.",

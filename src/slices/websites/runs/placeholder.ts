@@ -23,7 +23,7 @@ type Summary = Awaited<ReturnType<typeof summarize>>;
 
 /** A page that keeps this much of its text is still the same page. */
 const samePageMin = 0.85;
-/** One that keeps less has been replaced. */
+/** A page that keeps less than this share of its text has been replaced. */
 const traceMin = 0.3;
 /** Two copies of a notice resemble each other this much. Unrelated texts stay below 0.2. */
 const sameNoticeMin = 0.5;

@@ -5,7 +5,7 @@ import type { RunCounts, RunMode, VisitReason, WebsiteRun } from "../schema.ts";
 import { inLibrary, type WebsiteRunsTable, type WebsitesTable, type WebsitesTables } from "../tables.ts";
 import { changeWebsite, type Db, keptWebsites, nextRunAt } from "../website/websites.ts";
 
-/** The job of a run, by name, because it uses this file. */
+/** Refers to the crawl job by its name. Importing the job would be circular, because its file imports this one. */
 export const crawlType: JobType<{ runId: string }> = { name: "websites.crawl" };
 
 /** Visits that one step adds or deletes. */
@@ -18,12 +18,9 @@ export interface OpenRun {
   readonly website: WebsitesTable;
 }
 
-export function lastRunOf(db: Db, website: WebsitesTable): Promise<WebsiteRunsTable | undefined> {
-  return db
-    .selectFrom("website_runs")
-    .selectAll()
-    .where("id", "=", website.last_run_id ?? "")
-    .executeTakeFirst();
+export async function lastRunOf(db: Db, website: WebsitesTable): Promise<WebsiteRunsTable | undefined> {
+  if (website.last_run_id === null) return undefined;
+  return db.selectFrom("website_runs").selectAll().where("id", "=", website.last_run_id).executeTakeFirst();
 }
 
 /** Null if the run has ended, or its website was removed. */
@@ -91,9 +88,10 @@ export async function endRun(
   problem: VisitReason | null,
 ): Promise<void> {
   await changeRun(tx, run.id, { ended_at: now, problem });
-  const origin = await keptWebsites(tx)
-    .where("id", "=", website.library_id ?? "")
-    .executeTakeFirst();
+  const origin =
+    website.library_id === null
+      ? undefined
+      : await keptWebsites(tx).where("id", "=", website.library_id).executeTakeFirst();
   const checkedAt = run.mode === "fetch" && problem === null ? now : (origin ?? website).checked_at;
   const endedAt = run.mode === "reprocess" ? (checkedAt ?? now) : now;
   await changeWebsite(tx, website.id, {

@@ -12,7 +12,7 @@ interface Viewer {
   readonly found: InPlace;
 }
 
-/** All rows must be in the place that the policy has found. */
+/** All rows must belong to the course, or the library, that the policy has checked (`found`). */
 export async function showWebsites(
   db: Db,
   { actor, found }: Viewer,

@@ -17,7 +17,7 @@ export function ClosedSchool() {
   async function signOut() {
     try {
       beginSignOut();
-      // This page can't warn about unsent work, so that stays, hidden until they sign in again.
+      // This page can't warn about unsent work, so the work stays on the device, hidden until the person signs in again.
       await releaseDevice().catch(() => {});
       await finishSignOut();
       location.assign("/sign-in");

@@ -133,7 +133,7 @@ function FrameOf({ me }: { readonly me: Me }) {
   );
 }
 
-/** Only phones show it. In a course, it has the course's places. */
+/** The menu at the bottom, which only phones show. In a course, it links to the course's pages. */
 function BottomMenu() {
   const me = useMe();
   const places = useCoursePlaces();
@@ -228,7 +228,10 @@ function CourseLinks() {
   );
 }
 
-/** Only an exam in a room pauses the list of courses, so other pages make no request for this. */
+/**
+ * The banner during an exam in a room. Only such an exam blocks the list of courses, so that read's error tells us without an
+ * extra request.
+ */
 function PausedBanner() {
   const { error } = usePages("courses.listCourses", {});
   return error instanceof CallError && error.code === "closed_book" && <ExamBanner />;

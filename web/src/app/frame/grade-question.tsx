@@ -1,4 +1,4 @@
-/** Shows the question of `client/grade-changes.ts`, over whatever page or dialog sent the command. */
+/** Asks people to confirm changes to released grades (see `client/grade-changes.ts`), over whatever page or dialog sent the command. */
 import { useSyncExternalStore } from "react";
 import { gradeQuestion, onGradeQuestion } from "../../client/grade-changes.ts";
 import { lazyPart } from "../../shared/lazy-part.ts";

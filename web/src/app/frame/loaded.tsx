@@ -26,7 +26,12 @@ export function Loaded<Data>({ of, lines, children }: LoadedProps<Data>) {
 function NotLoaded({ of: { error, refetch } }: Pick<LoadedProps<unknown>, "of">) {
   if (error instanceof CallError && error.status === 0 && !navigator.onLine)
     return <Notice>{text("error.notSaved")}</Notice>;
-  return <ErrorNotice error={error} onRetry={() => void refetch()} />;
+  const notice = <ErrorNotice error={error} onRetry={() => void refetch()} />;
+  return error instanceof CallError && error.code === "closed_book" ? (
+    <div className="paused">{notice}</div>
+  ) : (
+    notice
+  );
 }
 
 export interface PagedProps<Page extends { readonly items: readonly unknown[] }> {

@@ -21,7 +21,7 @@ export function SignInAgain() {
   useEffect(
     () =>
       askHereWhenSignedOut(() => {
-        // The sign-in form changes the page title.
+        // Remember the page title, because the sign-in form changes it.
         setDue((wasDue) => {
           if (!wasDue) title.current = document.title;
           return true;

@@ -24,7 +24,7 @@ export async function openNotification(
   ]);
 }
 
-/** If this fails, the page marks it when it opens. */
+/** If this request fails, the page marks the notification as read when it opens. */
 function markRead(notificationId: string): Promise<Response> {
   return fetch("/api/v1/notifications/mark-notifications-read", {
     method: "POST",

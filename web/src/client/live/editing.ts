@@ -19,7 +19,7 @@ export function useEditing(isEditing: boolean): void {
   }, [isEditing]);
 }
 
-/** Keeps the page under an open dialog, which may be reporting that it has deleted what the page shows. */
+/** Keeps the page from disappearing while a dialog is open. The dialog may be reporting that it has deleted what the page shows. */
 export function useOpenDialog(isOpen: boolean): void {
   useEffect(() => {
     if (!isOpen) return;

@@ -15,7 +15,10 @@ const longPauseMs = 15_000;
 const syncMsMax = 2_000;
 /** If sockets fail this often while requests work, the network blocks them. */
 const blockedMin = 2;
-/** About 3 seconds. Before that, people may be signing out, or their new session may be on its way. */
+/**
+ * Failed connections (about 3 seconds) before we ask people to sign in. Until then, they may be signing out, or a new session may
+ * be on its way.
+ */
 const signedOutFailuresMin = 4;
 
 export interface LinkOptions {
@@ -28,7 +31,7 @@ export class Link {
   readonly #syncs = new Map<number, (isDone: boolean) => void>();
   #channel: { readonly send: Send; readonly closing: AbortController } | null = null;
   #openedAt: number | null = null;
-  /** While connected, it notices silence. Otherwise it starts the next attempt. */
+  /** While connected, this timer detects a silent connection. Otherwise it starts the next attempt to connect. */
   #timer: ReturnType<typeof setTimeout> | undefined;
   #failures = 0;
   #blocked = 0;

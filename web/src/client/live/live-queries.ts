@@ -43,9 +43,9 @@ export class LiveQueries {
   readonly #arriving = new WeakMap<Query, Map<unknown, Answer>>();
   readonly #answers = new WeakMap<Query, Map<unknown, Answer>>();
   readonly #waiting = new Map<Query, Promise<void>>();
-  /** Waiting loads that `refresh` needs. Editing doesn't hold them. */
+  /** Queries whose pending load `refresh` is waiting for. They load even while someone is editing. */
   readonly #needed = new Set<Query>();
-  /** The other loads, once they have begun. Editing stops them. */
+  /** Running loads that `refresh` doesn't need. They are stopped when someone starts editing. */
   readonly #stoppable = new WeakSet<Promise<unknown>>();
   /** Queries that are loading because the node reported a change, and so can keep their other pages. */
   readonly #loadingChanges = new WeakSet<Query>();
@@ -142,7 +142,7 @@ export class LiveQueries {
       this.#answers.set(query, answers);
     }
     if (event.type === "updated" && event.action.type === "error" && isDenied(event.action.error)) {
-      // The read stays watched, so that the page can come back.
+      // The denied read stays watched, so that the page comes back if access is granted again.
       this.#answers.set(query, this.#arriving.get(query) ?? new Map());
       this.#forgetDenied();
     }
@@ -215,7 +215,10 @@ export class LiveQueries {
       void query.cancel({ revert: true });
   }
 
-  /** A refusal brings no new version, so it doesn't wait. */
+  /**
+   * Whether the query's update must wait because someone is editing. Lost access never waits, because it brings no new version
+   * into a form.
+   */
   #isHeld(query: Query): boolean {
     return isHeld(query.state.data) && this.#watchesOf(query).every(({ digest }) => digest !== null);
   }
@@ -248,7 +251,7 @@ export class LiveQueries {
     });
   }
 
-  /** Also after a failed load: the page keeps its last answer, or waits for access. */
+  /** The answers to watch for a live query. That includes one whose load failed: the page keeps its last answer, or waits for access. */
   #shownBy(query: Query): Answer[] {
     const isLive = query.meta?.live === true && query.isActive();
     return isLive ? [...(this.#answers.get(query)?.values() ?? [])] : [];

@@ -38,7 +38,7 @@ export class Topics {
     if (followed === undefined) return;
     if (message.type === "message") {
       followed.listener.onMessage(message.data);
-      // Before `listening`, it was meant for an earlier listener.
+      // A message that arrives before the node's `listening` reply was meant for an earlier listener, so it doesn't move the position.
       if (followed.after !== undefined) followed.after = message.seq;
       return;
     }

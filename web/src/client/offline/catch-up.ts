@@ -47,7 +47,7 @@ export function catchUp(signal: AbortSignal): void {
     schedule();
   }
 
-  // Asking is also how the page finds out that the network is gone.
+  // This also runs on `offline`, because a failed request is how the page finds out that the network is gone.
   for (const event of ["online", "offline"]) addEventListener(event, () => void run(), { signal });
   const stops = [
     onConnection(schedule),
@@ -80,7 +80,7 @@ async function reconnect(signal: AbortSignal): Promise<void> {
         : text("outbox.submittedNow", { title: submission.title }),
     );
   }
-  // Rounds have been used up, and drafts have changed.
+  // Sending may have used up practice rounds and changed drafts, so what is saved on the device is due for an update.
   if (sent.length > 0) localStorage.removeItem(updatedKey);
   if (wasOffline) void updateDevice(signal, { wasOffline });
 }

@@ -29,7 +29,10 @@ export function storedOwner(): string | null {
   }
 }
 
-/** The same, but null once this page knows that it's showing anyone else. Then nothing is saved, recalled or sent. */
+/**
+ * Like `storedOwner`, but null once this page knows that it shows someone else's data. Then nothing is saved, read from the
+ * device or sent.
+ */
 export function deviceOwner(): string | null {
   const owner = storedOwner();
   return signedIn === undefined || signedIn === owner ? owner : null;

@@ -25,7 +25,7 @@ export async function signOut(): Promise<void> {
 /** Another account's unsent work stays, and stays hidden. */
 async function forgetPerson(): Promise<void> {
   const personId = storedOwner();
-  // A part that fails must not keep the others, or the person, from going.
+  // If one store can't be cleared, the others still must be, and the person must still be signed out.
   if (personId !== null)
     await Promise.allSettled([
       releaseDevice(),

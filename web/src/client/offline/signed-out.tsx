@@ -23,7 +23,7 @@ export function SignedOut() {
   );
 }
 
-/** That page also finishes the sign-out. Returns a function that stops waiting. */
+/** Opens the sign-in page, which also finishes the sign-out, once the school can be reached. Returns a function that stops waiting. */
 function openSignInOnceOnline(): () => void {
   const waiting = new AbortController();
   const { signal } = waiting;

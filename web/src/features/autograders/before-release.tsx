@@ -1,4 +1,4 @@
-/** In the question before a release: the grades that lack what their tests have scored, or may still score. */
+/** A warning in the dialog that confirms a release: some grades don't include their tests' scores, or their tests haven't finished. */
 import { useRead } from "../../client/data.ts";
 import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";

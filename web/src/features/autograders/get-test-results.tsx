@@ -13,7 +13,10 @@ import { labelsOf } from "./difference.ts";
 import { ChooseMainFile } from "./main-file.tsx";
 import { RunView } from "./test-run.tsx";
 
-/** It names the assignment, so that the tutor follows that assignment's rules for hints. */
+/**
+ * The question to the tutor about a failed test. It names the assignment, so that the tutor follows that assignment's rules for
+ * hints.
+ */
 function failureText(title: string, { name, difference, output }: TestResult): string {
   const details = (["input", "expected", "actual"] as const).flatMap((part) =>
     difference === null ? [] : `${text(labelsOf(difference)[part])}: ${difference[part].slice(0, 300)}`,

@@ -67,7 +67,7 @@ interface TestProps {
   readonly assignment: Assignment;
 }
 
-/** Its students are only drawn once it's open, because a class can have a thousand. */
+/** One test. The students who failed it are only rendered once it's expanded, because a class can have a thousand. */
 function Test({ test: { name, passed, failedBy }, submissions, assignment }: TestProps) {
   const [isOpen, setOpen] = useState(false);
   const [count, total] = [failedBy.length, failedBy.length + passed];

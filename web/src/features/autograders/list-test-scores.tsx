@@ -63,7 +63,7 @@ function Actions({
   const changes = scores.flatMap(({ submissionId, newGrade, hasMoreTime }) =>
     newGrade === null || hasMoreTime ? [] : { submissionId, newGrade },
   );
-  // Releasing all grades would end their attempts.
+  // Students who still have more time are left out, because releasing their grades would end their attempts.
   const leftOut = scores.filter(({ newGrade, hasMoreTime }) => newGrade !== null && hasMoreTime).length;
   const waiting = scores.filter(({ isDone }) => !isDone).length;
   const failed = scores.filter(({ isDone, failure }) => isDone && failure !== null).length;

@@ -34,7 +34,7 @@ export function LeftOut({ leftOut }: Pick<TestRun, "leftOut">) {
   );
 }
 
-/** Before submitting. Files that can't be tested can still be submitted. */
+/** Shows before submitting which of the draft's files the tests will get. Files that can't be tested can still be submitted. */
 export function DraftProgram({
   program,
   ...choice
@@ -62,7 +62,7 @@ export function DraftProgram({
   );
 }
 
-/** After submitting, if the file is still unclear. */
+/** Asks which file the tests should run, if that is still unclear after submitting. */
 export function ChooseMainFile({
   choices,
   ...attempt

@@ -61,7 +61,7 @@ export function TestsFrame({
   );
 }
 
-/** Has the runner checked once, when a page opens. A teaching assistant may not, and just sees the last answer. */
+/** Asks the server to check the test runner once, when a page opens. Teaching assistants aren't allowed to, and see the last result. */
 export function useRunnerCheck(): void {
   const { run } = useCommand("autograders.checkTestRunner");
   const check = useEffectEvent(() => void run({}).catch(() => undefined));

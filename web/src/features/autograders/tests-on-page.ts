@@ -24,7 +24,7 @@ export function useDraftProgram(assignmentId: string, enabled: boolean) {
     shown: enabled && data ? { program: data, value: path, onChange: setChosen } : null,
     needsChoice: enabled && path === "" && (data?.mainChoices.length ?? 0) > 0,
     async sendChoice({ submissionId, attempt }: SubmissionReceipt): Promise<void> {
-      // If this fails, the results ask again.
+      // If this fails, the test results ask for the main file again.
       if (path !== "")
         await command("autograders.chooseMainFile", { submissionId, attempt, path }).catch(() => undefined);
     },

@@ -24,7 +24,7 @@ export interface CalendarGridProps {
   /** The day that has the keyboard focus. */
   readonly day: string;
   readonly isWeek: boolean;
-  /** Can lead to another month. */
+  /** Moves the focus to a day, which can be in another month. */
   readonly onDay: (day: string) => void;
   readonly onOpenDay: (day: Day) => void;
   readonly onOpenItem: (item: Item, day: Day) => void;

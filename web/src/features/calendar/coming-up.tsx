@@ -22,13 +22,13 @@ export function ComingUp() {
   const calendar = useRead("calendar.getCalendar", comingWeek());
   const courses = calendar.data?.courses ?? [];
   const now = Date.now();
-  // To do has what is due, and exams.
+  // Due dates and exams are left out, because the "To do" list already has them.
   const items = (calendar.data?.items ?? []).filter(
     ({ kind, startsAt, endsAt }) =>
       !["due", "exam", "announcement"].includes(kind) && (endsAt ?? startsAt) >= now,
   );
   const byId = new Map(courses.map((course) => [course.courseId, course]));
-  // Courses in other time zones: then the section says which zone it uses.
+  // If a course is in another time zone, the section says which zone its times are in.
   const isOtherClock = items.some(({ courseId }) => {
     const zone = byId.get(courseId)?.timeZone;
     return zone !== undefined && zone !== timeZone;

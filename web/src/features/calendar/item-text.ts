@@ -18,7 +18,7 @@ export function clockText(
   }).format(at);
 }
 
-/** A day without a time ends with its last millisecond. */
+/** Whether an item covers the whole day. An end date without a time is that day's last millisecond, hence the `+ 1`. */
 export const lastsAllDay = ({ startsAt, endsAt }: Item, day: Day) =>
   endsAt !== null && startsAt <= day.from && endsAt + 1 >= day.to;
 

@@ -36,7 +36,7 @@ export interface ConversationProps {
   readonly onTyping?: (isTyping: boolean) => void;
 }
 
-/** Give it the room's id as its key. */
+/** Use the room's id as this component's React `key`, so that it starts over for each room. */
 export function Conversation({ details, openAtSeq, activity, onTyping }: ConversationProps) {
   const { roomId } = details.room;
   const personId = useMe().person.id;

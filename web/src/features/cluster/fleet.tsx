@@ -39,7 +39,7 @@ export function Fleet({ fleet: { nodes, engines, problems } }: { readonly fleet:
 }
 
 function Nodes({ nodes }: { readonly nodes: readonly Node[] }) {
-  // What a silent node said last is no longer true.
+  // Leaves a cell empty for a node that has gone silent, because its last report is out of date.
   const ifHeard = (cell: (node: Node) => string) => (node: Node) =>
     node.state === "silent" ? null : cell(node);
   const columns: readonly Column<Node>[] = [

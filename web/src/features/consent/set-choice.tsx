@@ -129,7 +129,7 @@ function ChoiceLine({ choice, privacy }: { readonly choice: Choice; readonly pri
   );
 }
 
-/** People can only choose if they know where the text would go. */
+/** Names the hosts that would get the person's text, because people need to know that to decide about consent. */
 function Hosts({ privacy }: { readonly privacy: Privacy }) {
   const school = useRead("language-models.getConsent", {}).data;
   if (school === undefined) return null;

@@ -49,7 +49,8 @@ function GuardiansDialog({ privacy, onClose }: { readonly privacy: Privacy; read
       title={text("privacy.guardians")}
       draft={`guardians ${personId}`}
       onSubmit={async ({ adultOn }, key) => {
-        // Clearing the day ends it. But a new guardian without a day is a slip, which the server points out.
+        // Clearing the date of adulthood ends the guardianship. But a new guardian without that date is a mistake, which the
+        // server points out.
         const isEnding = !adultOn && privacy.adultOn !== null;
         await run({ personId, adultOn, guardianIds: isEnding ? [] : guardianIds }, key);
       }}

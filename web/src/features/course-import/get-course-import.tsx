@@ -3,11 +3,10 @@ import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
-import { useCommand } from "../../client/data.ts";
+import { useCommand, useRead } from "../../client/data.ts";
 import { IfOpen } from "../../shared/course/if-open.tsx";
 import { ImportPreview } from "../../shared/imports/import-preview.tsx";
 import { AnotherFile, hasEndedEarly, ImportState, ImportView } from "../../shared/imports/import-view.tsx";
-import { useJob } from "../../shared/job.tsx";
 import { PlaceLink, places } from "../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../ui/breadcrumbs.tsx";
 import { Button } from "../../ui/button.tsx";
@@ -27,7 +26,7 @@ interface Props {
 
 export function CourseImportPage() {
   const { courseId = "", importId = "" } = useParams({ strict: false });
-  const one = useJob("course-import.getCourseImport", { importId });
+  const one = useRead("course-import.getCourseImport", { importId });
   return (
     <>
       <PageHead
@@ -83,7 +82,7 @@ function View({ one }: Props) {
 
 function Decide({ one }: Props) {
   const { importId, kinds, present, hasStudents, exact, degraded, refused } = one;
-  // In a running course, students would get a notification for each item.
+  // A course with students imports as drafts by default, or they would get a notification for each item.
   const [asDrafts, setAsDrafts] = useState(hasStudents);
   const [withoutDates, setWithoutDates] = useState(false);
   const skipped = kinds.filter((each) => (asDrafts && each.hasNoDrafts) || (withoutDates && each.needsDates));

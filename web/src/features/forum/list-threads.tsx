@@ -94,10 +94,12 @@ function ForumTab({ course }: { readonly course: Course }) {
         <ForumSettingsDialog courseId={courseId} settings={settings} onClose={() => setSettingUp(false)} />
       )}
       {pause !== null && (
-        <Notice>
-          <p>{pause}</p>
-          <p>{text("forum.closedBook")}</p>
-        </Notice>
+        <div className="paused">
+          <Notice>
+            <p>{pause}</p>
+            <p>{text("forum.closedBook")}</p>
+          </Notice>
+        </div>
       )}
       <UnsentEntries path={forumPath(courseId)} />
       <ThreadList

@@ -69,7 +69,7 @@ export function ReplyForm({ detail, manner, isStaff, replyTo, onCancelReply, onS
     const repliesSeen = manner === "reply" ? undefined : seen.current;
     const about = { key, title, text: body, path: forumPath(courseId, threadId) };
     try {
-      // If the course has stopped allowing it, the server refuses. The name must not appear instead.
+      // If the course no longer allows anonymous posts, the server refuses. The post must never appear under the person's name instead.
       const sent = await (manner === "followUp"
         ? post({ ...about, operation: "forum.followUpThread", input })
         : post({

@@ -11,7 +11,7 @@ import "./messages.ts";
 import "./forum.css";
 
 const pauseMs = 400;
-/** The tutor needs a whole thought, and costs more. */
+/** The pause in typing before the tutor is asked. It's longer, because the tutor needs a whole thought and costs more than a search. */
 const tutorPauseMs = 1_200;
 const charactersMin = 8;
 

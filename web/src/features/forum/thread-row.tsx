@@ -27,7 +27,11 @@ export function ThreadRow({ thread, code }: ThreadRowProps) {
     category,
     thread.isDeleted ? null : byline,
     page === null ? null : text("forum.onPage", { page }),
-    thread.isHidden ? text("forum.hidden") : thread.visibility === "staff" ? text("forum.private") : null,
+    thread.isHidden
+      ? text("forum.hidden")
+      : thread.visibility === "staff" && !thread.isDraft
+        ? text("forum.private")
+        : null,
     thread.sameCount === 0 ? null : text("forum.sames", { count: thread.sameCount }),
     thread.voteCount === 0 ? null : text("forum.foundHelpful", { count: thread.voteCount }),
     thread.isMerged ? text("forum.merged") : null,

@@ -8,13 +8,17 @@ import "./messages.ts";
 const tones = { open: "warm", answered: "good", closed: undefined } as const;
 
 export interface ThreadStateBadgeProps {
-  readonly thread: Pick<Thread, "state" | "waitingSince" | "kind" | "hasPoll" | "assignmentId" | "isHidden">;
+  readonly thread: Pick<
+    Thread,
+    "state" | "waitingSince" | "kind" | "hasPoll" | "assignmentId" | "isHidden" | "isDraft"
+  >;
   /** Set this if the page already says what the question is waiting for. */
   readonly isShort?: boolean;
 }
 
 export function ThreadStateBadge({ thread, isShort = false }: ThreadStateBadgeProps) {
   const { state, waitingSince } = thread;
+  if (thread.isDraft) return <Badge tone="warm">{text("forum.draft")}</Badge>;
   if (thread.kind === "discussion" && state !== "closed")
     return (
       <Badge>

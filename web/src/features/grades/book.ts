@@ -8,6 +8,7 @@ export {
   countedPoints,
   filteredPath,
   hasState,
+  isAboveMax,
 } from "../../../../src/shared/grade-totals/cell-states.ts";
 
 export type Book = ReadOutput<"grades.getGradebook">;

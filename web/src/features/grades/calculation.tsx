@@ -117,7 +117,7 @@ function TotalFigure({
       <p className="total-figure number">
         {percent === null ? "–" : percentText(percent)}
         {letter !== null && (
-          <Badge tone="accent">
+          <Badge>
             <bdi>{letter}</bdi>
           </Badge>
         )}

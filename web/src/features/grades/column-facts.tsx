@@ -9,7 +9,7 @@ import { replacesText } from "./grade-text.ts";
 interface ColumnFactsProps {
   readonly book: Book;
   readonly column: Column;
-  /** The band already names the category. */
+  /** Leaves out the category, because the heading above the column (the band) already names it. */
   readonly isUnderBand?: boolean;
 }
 

@@ -13,7 +13,7 @@ import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { type Column, type Row, takesZeroForMissing } from "./book.ts";
+import { type Column, isAboveMax, type Row, takesZeroForMissing } from "./book.ts";
 import { wordsOf } from "./grade-text.ts";
 import "./messages.ts";
 import { pointsText } from "../../shared/numbers.ts";
@@ -59,7 +59,8 @@ export function SetGradeCellDialog({
     };
     await run({ courseId, cells: [cellChange], reason }, key);
     onClose();
-    toast(text("cell.saved"));
+    const isAbove = !values.excused && isAboveMax(values.points, column.pointsMax);
+    toast(isAbove ? `${text("cell.saved")}. ${text("grid.aboveMax", { count: 1 })}` : text("cell.saved"));
   }
 
   return (
@@ -129,6 +130,13 @@ function History({
       hasWork && (source === "gradebook" || source === "csv") ? overrideText(points) : gradeText(points),
       ...(excused ? [text("gradebook.state.excused")] : []),
     ].join(", ");
+  function changeText(change: Change): string {
+    if (change.source === "waived" || change.source === "unwaived") return text(`cell.${change.source}`);
+    const after = words(change, change.pointsAfter, change.excusedAfter);
+    // An attempt's first score follows nothing, although an earlier attempt may have had one.
+    if (change.source === "work" && change.pointsBefore === null) return after;
+    return text("cell.change", { before: words(change, change.pointsBefore, change.excusedBefore), after });
+  }
   return (
     <section className="stack-tight" aria-label={text("cell.history")}>
       <h3>{text("cell.history")}</h3>
@@ -140,14 +148,7 @@ function History({
             <ul className="plain-list stack-tight">
               {items.map((change) => (
                 <li key={[change.changedAt, change.source, change.pointsBefore].join()}>
-                  <p>
-                    {change.source === "waived" || change.source === "unwaived"
-                      ? text(`cell.${change.source}`)
-                      : text("cell.change", {
-                          before: words(change, change.pointsBefore, change.excusedBefore),
-                          after: words(change, change.pointsAfter, change.excusedAfter),
-                        })}
-                  </p>
+                  <p>{changeText(change)}</p>
                   {change.reason !== "" && <p>{change.reason}</p>}
                   <p className="faint">
                     {text(`cell.source.${change.source}`)} ·{" "}

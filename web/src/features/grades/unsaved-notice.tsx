@@ -6,7 +6,7 @@ import type { Cell, Row } from "./book.ts";
 import { cellLabel, wordsOf } from "./grade-text.ts";
 import { type CellSaver, isConflict, placeOf, type Unsaved } from "./use-cells.ts";
 
-/** A pasted column can have hundreds. */
+/** The most unsaved grades that are listed by name. A pasted column can have hundreds. */
 const namedMax = 5;
 
 interface Props {

@@ -4,7 +4,7 @@ import { Link } from "@tanstack/react-router";
 import { type ReactNode, useState } from "react";
 import { numberIn } from "../../../../src/shared/text/typed-number.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
-import type { CommandInput, ReadOutput } from "../../client/contract.ts";
+import type { CommandInput } from "../../client/contract.ts";
 import { useCommand, useRead } from "../../client/data.ts";
 import { useCourse } from "../../shared/course/course-context.ts";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
@@ -14,9 +14,12 @@ import { Draft, textRows, useKeptState } from "../../ui/forms/draft.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
+import { listText } from "../../ui/list-text.ts";
+import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { AbsenceFields } from "./absence-rule.tsx";
+import type { Book } from "./book.ts";
 import { type LetterLine, Letters } from "./letter-grades.tsx";
 import { rankWeightsIn } from "./rank-weights.ts";
 import "./grades.css";
@@ -45,7 +48,6 @@ const rows = formFor("grades.updateGradingScheme", [
   "categories.dropLowest",
 ]);
 
-type Scheme = ReadOutput<"grades.getGradebook">["scheme"];
 type Input = CommandInput<"grades.updateGradingScheme">;
 
 interface CategoryLine {
@@ -67,13 +69,14 @@ export function GradingSchemePage() {
       </Link>
       <h2 id="scheme">{text("scheme.title")}</h2>
       <Loaded of={book}>
-        {({ scheme }) => <SchemeForm key={scheme.version} courseId={courseId} scheme={scheme} />}
+        {(data) => <SchemeForm key={data.scheme.version} courseId={courseId} book={data} />}
       </Loaded>
     </section>
   );
 }
 
-function SchemeForm({ courseId, scheme }: { readonly courseId: string; readonly scheme: Scheme }) {
+function SchemeForm({ courseId, book }: { readonly courseId: string; readonly book: Book }) {
+  const { scheme } = book;
   const isOpenCourse = useIsOpen();
   const { run } = useCommand("grades.updateGradingScheme");
   const [method, setMethod] = useState(scheme.method);
@@ -177,6 +180,7 @@ function SchemeForm({ courseId, scheme }: { readonly courseId: string; readonly 
                   <p className="field-hint">{text("scheme.defaultHint")}</p>
                 </div>
               )}
+              {hasDefault && <EmptyCategories book={book} lines={categories} defaultLine={defaultCategory} />}
             </Categories>
             <Letters lines={letters} onChange={setLetters} />
           </Draft>
@@ -188,6 +192,34 @@ function SchemeForm({ courseId, scheme }: { readonly courseId: string; readonly 
         </fieldset>
       )}
     </Form>
+  );
+}
+
+/** Weights put all work without a category into the default one, which can leave the others empty. */
+function EmptyCategories({
+  book: { scheme, columns },
+  lines,
+  defaultLine,
+}: {
+  readonly book: Book;
+  readonly lines: readonly CategoryLine[];
+  readonly defaultLine: CategoryLine;
+}) {
+  const counted = columns.filter(({ counts }) => counts);
+  const keys = counted.flatMap(({ categoryId }) => {
+    const own = lines.find(({ key }) => key === categoryId) ?? defaultLine;
+    // Work in the saved default category may move to a new one. Only saving tells.
+    return categoryId === scheme.defaultCategoryId ? [own.key, defaultLine.key] : own.key;
+  });
+  const empty = lines.filter(({ key, title }) => title !== "" && !keys.includes(key));
+  if (counted.length === 0 || empty.length === 0) return null;
+  return (
+    <Notice
+      tone="warm"
+      title={text("scheme.empty", { categories: listText(empty.map(({ title }) => title)) })}
+    >
+      <p>{text("scheme.emptyText", { category: defaultLine.title })}</p>
+    </Notice>
   );
 }
 

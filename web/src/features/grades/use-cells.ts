@@ -9,7 +9,15 @@ import { CallError } from "../../client/client.ts";
 import { useCommand } from "../../client/data.ts";
 import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { type Book, type Cell, type Column, type Row, recalculated, takesZeroForMissing } from "./book.ts";
+import {
+  type Book,
+  type Cell,
+  type Column,
+  isAboveMax,
+  type Row,
+  recalculated,
+  takesZeroForMissing,
+} from "./book.ts";
 import { ownPoints, type Table } from "./paste.ts";
 
 export interface CellChange {
@@ -91,8 +99,13 @@ export function useCellSaver(book: Book, studentCount: number): CellSaver {
     setUnsaved((all) => without(all, cellChanges));
     setPending((all) => [...all, ...cellChanges]);
     const undone: CellChange[] = [];
-    const say = (said: string) =>
-      toast(`${said}${left === "" ? "" : `. ${left}`}`, () => void save(undone), { stays: left !== "" });
+    function say(said: string) {
+      const count = cellChanges
+        .slice(0, undone.length)
+        .filter(({ points, column }) => isAboveMax(points, column.pointsMax)).length;
+      const more = count === 0 ? left : `${text("grid.aboveMax", { count })} ${left}`;
+      toast(more === "" ? said : `${said}. ${more}`, () => void save(undone), { stays: more !== "" });
+    }
     try {
       for (const some of batchesOf(cellChanges, cellsPerCallMax)) {
         const { cells } = await run({
@@ -129,7 +142,7 @@ export function useCellSaver(book: Book, studentCount: number): CellSaver {
           : text("grid.saved", { count: cellChanges.length }),
       );
     } catch (error) {
-      // Earlier calls have saved their grades.
+      // The batches before the one that failed were saved, so report those.
       if (undone.length > 0) say(text("grid.saved", { count: undone.length }));
       else if (left !== "") toast(left, undefined, { stays: true });
       const rest = cellChanges.slice(undone.length);

@@ -46,7 +46,8 @@ export function useView(book: Book, all: readonly Row[], isWhole: boolean) {
   if (kept.current === null || kept.current.inputs.some((input, at) => input !== inputs[at]))
     kept.current = { inputs, chosen: choose(book, sorted(all, sorting), filter) };
   const { chosen } = kept.current;
-  // As a text, so that more students or another order don't draw all titles again.
+  // The ids are joined into a string, so that the memo below survives more students or another sort order, and the titles aren't
+  // drawn again.
   const columnIds = chosen.columnIds.join();
   const layout = useMemo(() => {
     const ids = new Set(columnIds.split(","));

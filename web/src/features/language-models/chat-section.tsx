@@ -1,7 +1,6 @@
 /** The school's chat model with its test, and the ways to get one. */
 import { useState } from "react";
 import { useRead } from "../../client/data.ts";
-import { useJob } from "../../shared/job.tsx";
 import { Button } from "../../ui/button.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
@@ -17,7 +16,7 @@ import { AdapterButton } from "./set-adapter.tsx";
 import { ServerDialog, type ServerStart, type Settings } from "./set-server.tsx";
 
 export function ChatSection({ settings: { servers, rules } }: { readonly settings: Settings }) {
-  const test = useJob("language-models.getTest", {}).data;
+  const test = useRead("language-models.getTest", {}).data;
   const models = useRead("language-models.listModels", { kind: "chat" }).data?.models;
   const downloaded = models?.find(({ state }) => state === "in_use");
   const adapter = downloaded?.adapter ?? null;

@@ -14,7 +14,7 @@ import { serverName } from "./set-server.tsx";
 
 type Request = ReadOutput<"language-models.listRequests">["items"][number];
 
-/** A private request has only a day in UTC. Its noon has the same date in nearly every time zone. */
+/** For a private request, only the UTC day is known. Noon of that day has the same date in nearly every time zone. */
 const halfDayMs = 12 * 3_600_000;
 
 export function RequestsSection() {

@@ -8,7 +8,7 @@ const form = formFor("language-models.setServer", ["url"]);
 
 export interface ChatProvider {
   readonly name: string;
-  /** With `host`, only what the form starts with. */
+  /** The provider's address. If `own.host` is set, this is only the form's initial value. */
   readonly url: string;
   /** Where people create keys. */
   readonly keysAt: string;
@@ -53,7 +53,7 @@ interface AddressProps {
   readonly onChange: (url: string) => void;
 }
 
-/** Azure shows admins an endpoint to copy. At Amazon, they know their region. */
+/** The field for a provider's address. Azure shows admins an endpoint to copy. For Amazon Bedrock, they only enter their region. */
 export function ProviderAddress({ provider, value, onChange }: AddressProps) {
   const asRegion = provider === "bedrock" && {
     value: /^https:\/\/bedrock-runtime\.(.*)\.amazonaws\.com/.exec(value)?.[1] ?? "",

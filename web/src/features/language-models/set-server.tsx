@@ -70,7 +70,8 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
   const provider = chatProviders.find(({ name }) => name === typed.provider);
   const own = provider?.own?.id;
   const isSameUrl = saved?.url === url;
-  // Trust in one model must not pass to another unnoticed.
+  // A model only stays marked as the school's own while its address and name are the same, so that another one doesn't inherit
+  // that trust.
   const savedPlace =
     isSameUrl && saved.isHosted ? "hosted" : isSameUrl && saved.name === typed.name ? "school" : "detect";
   const place = chosenPlace ?? savedPlace;

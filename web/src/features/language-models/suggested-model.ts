@@ -1,6 +1,6 @@
 /** The model that the form starts with. It comes from the provider's own list, so it's one that the key can use. */
 
-/** Each provider's general model at a middle price. The group is its version. */
+/** Patterns for each provider's general model at a middle price. The capture group is the model's version. */
 const families = [
   /^gpt-([\d.]+)-mini$/,
   /^(?:anthropic\/)?claude-sonnet-(\d+(?:[.-]\d\d?)?)(?:-\d{8})?$/,

@@ -63,7 +63,7 @@ export function RulesSection({
   );
 
   async function save(_fields: unknown, key: string) {
-    // Without the choice, the server takes a new budget for a fixed limit.
+    // A changed budget is sent with `addsStudentBudgets`, because otherwise the server treats it as a fixed limit.
     await run(budgets.some((name) => name in changes) ? { ...changes, addsStudentBudgets } : changes, key);
     setEdits({});
     toast(text("language-models.rules.saved"));

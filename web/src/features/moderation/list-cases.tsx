@@ -38,7 +38,7 @@ function Queue({ course, overview }: QueueProps) {
   const [shown, setShown] = useState<"open" | "decided">("open");
   const decided = shown === "decided";
   const cases = usePages("moderation.listCases", { courseId: course.courseId, concern, decided });
-  // Others only have cases of distress when those are about the contact.
+  // Distress cases go to the support contact. Other staff only get those that are about the contact, so they usually don't see this list.
   const concerns = (["abuse", "distress", "frustration"] as const).filter(
     (each) => each !== "distress" || overview.isSupportContact || openCount(each) > 0 || each === concern,
   );

@@ -18,7 +18,7 @@ export function useReadNotifications(isLooking: boolean): void {
   const count = useRead("notifications.countNotifications", {}).data;
   const unread = count?.unread ?? 0;
   const withUnread = new Set(count?.subjectIds);
-  // Beyond the limit, the server doesn't say what all of them are about.
+  // From `countMax` unread notifications on, the server's list of their subjects is incomplete, so any open page may have some.
   const subjectIds = opened
     .filter((id) => id !== undefined && (withUnread.has(id) || unread >= countMax))
     .join();

@@ -8,7 +8,6 @@ import { usePages, useRead } from "../../client/data.ts";
 import { ImportPreview } from "../../shared/imports/import-preview.tsx";
 import { AnotherFile, ImportState, ImportView, inChunks } from "../../shared/imports/import-view.tsx";
 import { hasLines, PersonLines } from "../../shared/imports/person-lines.tsx";
-import { useJob } from "../../shared/job.tsx";
 import { Checkbox } from "../../ui/forms/choices.tsx";
 import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
@@ -20,7 +19,7 @@ type Line = ReadOutput<"rosters.listOneRosterLines">["items"][number];
 export function RosterPage() {
   const { importId = "" } = useParams({ strict: false });
   return (
-    <Loaded of={useJob("rosters.getOneRoster", { importId })}>{(roster) => <View roster={roster} />}</Loaded>
+    <Loaded of={useRead("rosters.getOneRoster", { importId })}>{(roster) => <View roster={roster} />}</Loaded>
   );
 }
 

@@ -5,7 +5,7 @@ import type { SearchPlace } from "../../client/contract.ts";
 type Segment = SearchPlace["excerpt"][number];
 
 export interface ExcerptPart extends Segment {
-  /** Its text is then TeX, without the dollar signs. */
+  /** If true, the part's text is TeX, without the dollar signs. */
   readonly isFormula?: boolean;
 }
 

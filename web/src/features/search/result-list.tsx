@@ -83,7 +83,7 @@ function PlaceOf({ result, place }: { readonly result: SearchResult; readonly pl
   );
 }
 
-/** The text next to it says the same, and has the link for the keyboard and for screen readers. */
+/** The picture of a match. The text next to it says the same, and has the link for the keyboard and for screen readers. */
 function PictureOf({ result, place }: { readonly result: SearchResult; readonly place: SearchPlace }) {
   return (
     <Original

@@ -108,7 +108,7 @@ export function SkillLink({
   );
 }
 
-/** To a student's map of skills, or else to the topics of a module. */
+/** The link back to a student's map of skills, or else to the topics of a module. */
 export function BackToSkills({
   studentId,
   moduleId,

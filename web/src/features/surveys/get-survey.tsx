@@ -1,12 +1,14 @@
 /** The page of a survey: students answer it, and staff edit it or read its results. */
 
 import { useParams } from "@tanstack/react-router";
+import { responsesMin } from "../../../../src/shared/anonymous-survey.ts";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { useRead } from "../../client/data.ts";
 import { useIsOpen } from "../../shared/course/if-open.tsx";
 import { lazyPart } from "../../shared/lazy-part.ts";
 import { Badge, Skeleton } from "../../ui/elements.tsx";
+import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import { ActivityPage } from "../activities/page/activity-page.tsx";
 import { AnswerSurvey } from "./answer-survey.tsx";
@@ -37,6 +39,7 @@ function SurveyDetails({ survey }: { readonly survey: Survey }) {
       steps={{
         prepare: questions.length === 0 && { label: text("surveys.addQuestions"), address: "settings" },
       }}
+      beforePublishing={survey.isAnonymous && <SmallClassNotice activityId={surveyId} />}
       tabs={
         progress === null
           ? undefined
@@ -67,6 +70,13 @@ function SurveyDetails({ survey }: { readonly survey: Survey }) {
       </div>
     </ActivityPage>
   );
+}
+
+/** Students would answer for nothing, because no one could ever see the results. */
+function SmallClassNotice({ activityId }: { readonly activityId: string }) {
+  const count = useRead("activities.getActivity", { activityId }).data?.counts?.expected;
+  if (count === undefined || count >= responsesMin) return null;
+  return <Notice tone="warm">{text("surveys.smallClass", { number: count })}</Notice>;
 }
 
 function SurveyOverview({ survey: { description, questions } }: { readonly survey: Survey }) {

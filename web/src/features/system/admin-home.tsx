@@ -84,7 +84,7 @@ function useChecks(): Check[] {
       up < nodes.length ||
       cluster.leaderId === null ||
       concerns.some(({ kind }) => kind !== "disk_low" && !kind.startsWith("certificate_"));
-    // A school on one server only hears of it when something is wrong.
+    // A cluster always has a line about its nodes. A single server only gets one when something is wrong.
     if (nodes.length > 1)
       add("nodes", "/cluster", verdict(hasTrouble), text("admin.nodes", { up, all: nodes.length }));
     else if (hasTrouble) add("server", "/cluster", "bad", text("admin.serverTrouble"));

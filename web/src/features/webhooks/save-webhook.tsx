@@ -36,11 +36,11 @@ export function WebhookDialog({ webhook, events, onSecret, onClose }: WebhookDia
   const [chosen, setChosen] = useState(webhook?.accessTokenId ?? newToken);
   const tokenId = tokens.some(({ id }) => id === chosen) ? chosen : newToken;
 
-  /** Its secret is never shown, so no one can call the API with it. */
+  /** Creates a read-only access token for the webhook. The token's secret is never shown, so no one can call the API with it. */
   async function addToken(url: string, key: string): Promise<string> {
     const name = text("webhooks.tokenName", { host: URL.parse(url)?.host ?? "" });
     const { accessToken } = await createToken.run({ name, readOnly: true, expiresInDays: 365 }, key);
-    // If the address is refused, trying again must not create another.
+    // If the webhook's address is refused, trying again must not create another token.
     setChosen(accessToken.id);
     return accessToken.id;
   }

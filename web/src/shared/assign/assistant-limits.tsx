@@ -7,7 +7,7 @@ import { Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";
 
-/** Says what they can still change. Instructors see nothing. */
+/** Tells teaching assistants what they can still change. Instructors see nothing. */
 export function AssistantLimits({
   courseId,
   kind,

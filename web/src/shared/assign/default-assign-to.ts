@@ -13,7 +13,7 @@ export function useOwnSections(courseId: string): AssignTo | undefined {
   };
 }
 
-/** The same to spread into a command's input, where there is no "Assign to" field. */
+/** `useOwnSections` in a form to spread into a command's input, for forms without an "Assign to" field. */
 export function useDefaultAssignTo(courseId: string) {
   const own = useOwnSections(courseId);
   return own && { assignTo: { ...own, assignees: own.assignees.map(({ kind, id }) => ({ kind, id })) } };

@@ -63,7 +63,7 @@ export interface CodeSpan {
   readonly color: string | null;
 }
 
-/** A short example fits too many of the rarer languages. */
+/** The only languages that are guessed, because a short example would match too many of the rarer ones. */
 const guessed = ["python", "javascript", "java", "cpp", "sql"];
 /** Some grammars are slow on long code, and anyone can post some. */
 const charactersMax = 10_000;

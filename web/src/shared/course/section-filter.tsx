@@ -17,13 +17,13 @@ export function useSections(courseId: string) {
   return enabled ? (data?.items ?? []) : [];
 }
 
-/** The chosen section, to spread into the input of a read. Assistants start with their own. */
+/** The chosen section, to spread into the input of a read. An assistant with one section starts with that. */
 export function useSectionFilter(courseId: string): { sectionId?: string } {
   const chosen = useSyncExternalStore(listeners.subscribe, () => chosenByCourse.get(courseId));
-  const section = useSections(courseId).find(({ sectionId, isAssisted }) =>
+  const [section, another] = useSections(courseId).filter(({ sectionId, isAssisted }) =>
     chosen === undefined ? isAssisted : sectionId === chosen,
   );
-  return section === undefined ? {} : { sectionId: section.sectionId };
+  return section && !another ? { sectionId: section.sectionId } : {};
 }
 
 /** Hidden if the course has no sections. */

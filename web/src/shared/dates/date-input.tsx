@@ -1,10 +1,13 @@
 /** A compact date field for rows whose dates the page keeps itself. In a form of its own, use `CourseDateField`. */
-import { useId, useState } from "react";
+import { useContext, useId, useState } from "react";
+import { FieldErrorsContext, scrollHere } from "../../ui/forms/plain-form.tsx";
 import { completeField, type DayMeans, fieldOf, instantOf, withDay } from "./course-time.ts";
 import { ownTimeText } from "./own-time.ts";
 import { TimeInput } from "./time-input.tsx";
 
 interface DateInputProps {
+  /** Lets it show the error that its form has for this name. */
+  readonly name?: string;
   readonly label: string;
   readonly at: number | null;
   /** What a day without a time means. */
@@ -13,8 +16,9 @@ interface DateInputProps {
   readonly onChange: (at: number | null) => void;
 }
 
-export function DateInput({ label, at, day, timeZone, onChange }: DateInputProps) {
+export function DateInput({ name, label, at, day, timeZone, onChange }: DateInputProps) {
   const id = useId();
+  const problem = useContext(FieldErrorsContext)[name ?? ""];
   const ownTime = ownTimeText(at, timeZone);
   // What is half typed stays on the screen, until the page sets another date.
   const [typed, setTyped] = useState({ at, entered: fieldOf(at, timeZone) });
@@ -32,16 +36,26 @@ export function DateInput({ label, at, day, timeZone, onChange }: DateInputProps
       <div className="day-and-time">
         <input
           id={id}
+          name={name}
           className="input"
           type="date"
           max="2999-12-31"
           value={entered.split("T")[0]}
-          aria-describedby={ownTime === null ? undefined : `${id}-own`}
+          aria-invalid={problem !== undefined}
+          data-invalid={problem === undefined ? undefined : ""}
+          aria-describedby={
+            problem !== undefined ? `${id}-problem` : ownTime === null ? undefined : `${id}-own`
+          }
           onChange={({ target }) => enter(withDay(entered, target.value, day))}
         />
         <TimeInput entered={entered} labelId={`${id}-label`} onChange={enter} />
       </div>
       {ownTime !== null && <span id={`${id}-own`}>{ownTime}</span>}
+      {problem !== undefined && (
+        <p id={`${id}-problem`} className="field-error" ref={scrollHere}>
+          {problem}
+        </p>
+      )}
     </div>
   );
 }

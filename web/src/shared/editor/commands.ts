@@ -122,7 +122,7 @@ export function linkRange({ selection }: EditorState): { from: number; to: numbe
   return links.find((each) => each.from <= from && to <= each.to) ?? { from, to, link: undefined };
 }
 
-/** Links `linkRange` to `href`, or removes its link for null. Other words than it has replace its text. */
+/** Links `linkRange` to `href`, or removes its link for null. If `words` differ from its text, they replace it. */
 export function setLink(href: string | null, words: string): Command {
   return (state, dispatch) => {
     const { from, to } = linkRange(state);

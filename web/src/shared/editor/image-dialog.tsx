@@ -62,7 +62,7 @@ export function ImageDialog({ store, file, image, onSave, onClose }: ImageDialog
           hint={store?.requiredAltHint ?? text("editor.altHint")}
           value={alt}
           onChange={setAlt}
-          // The image that it describes isn't kept either.
+          // The description isn't kept as a draft, because the image isn't either.
           isKept={false}
           maxLength={500}
           isRequired

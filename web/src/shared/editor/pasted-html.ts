@@ -32,7 +32,7 @@ export interface PastedHtml {
   readonly notices: readonly PasteNotice[];
 }
 
-/** The other differences lose no text, and are plain to see in the editor. */
+/** The losses from pasting that people are told about. The others lose no text, and are plain to see in the editor. */
 const noticeByLoss: Partial<Record<Loss, PasteNotice>> = {
   hidden: "pastedHidden",
   collapsed: "pastedHidden",

@@ -42,7 +42,7 @@ const breakLine: Command = (state, dispatch) => {
   return true;
 };
 
-/** Anywhere else, Tab must leave the field. */
+/** Only runs `command` at the start of a line. Anywhere else, Tab must leave the field. */
 function atLineStart(command: Command): Command {
   return (state, dispatch) => state.selection.$from.parentOffset === 0 && command(state, dispatch);
 }
@@ -76,7 +76,10 @@ function inlineRule(pattern: RegExp, make: (content: string) => Node): InputRule
   );
 }
 
-/** Only what no one types for another reason: `> 5`, `# of legs`, `2*3*4` and `$5-$6` stay text. Backspace undoes each. */
+/**
+ * Formatting shortcuts, limited to what no one types for another reason: `> 5`, `# of legs`, `2*3*4` and `$5-$6` stay text.
+ * Backspace undoes each.
+ */
 const rules = [
   wrappingInputRule(/^[-*] $/, nodes.bulletList),
   wrappingInputRule(/^1\. $/, nodes.numberedList),

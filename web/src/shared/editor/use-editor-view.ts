@@ -80,7 +80,7 @@ export function useEditorView(props: SurfaceProps, handlers: Handlers) {
           const markdown = change.docChanged ? opened.current.save(made.state.doc) : opened.current.markdown;
           if (markdown === opened.current.markdown) return;
           opened.current = { ...opened.current, markdown };
-          // The next key may send the form.
+          // Update synchronously, because the next key may submit the form.
           flushSync(() => latest.current.props.onChange(markdown));
         },
       },

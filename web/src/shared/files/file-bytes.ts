@@ -41,7 +41,7 @@ export function bytesOf(getUrl: () => Promise<string>): FetchBytes {
     try {
       return await patiently(() => fetchOnce(span, signal), signal);
     } catch (error) {
-      // A link that worked before has expired. One that never worked is refused for good.
+      // If a link that worked before is refused, it has expired, so try a new one. If a new link is refused, that is final.
       const hasEnded = address !== null && error instanceof CallError && !error.isPassing;
       if (!hasEnded) throw error;
       return patiently(() => fetchOnce(span, signal), signal);

@@ -258,7 +258,7 @@ export function useUploads(finish: Finish): Uploads {
   return { queue, items, pending };
 }
 
-/** Says so, or a student could go on believing that the file has arrived. */
+/** Stops the uploads and says so in a toast, or a student could go on believing that the file has arrived. */
 function abandon(queue: UploadQueue): void {
   queue.stop();
   const stopped = queue.items().filter(({ state }) => ["waiting", "sending", "paused"].includes(state));

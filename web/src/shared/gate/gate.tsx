@@ -10,7 +10,7 @@ import { LanguagePicker } from "./language-picker.tsx";
 import "./gate.css";
 
 export interface GateProps {
-  /** The school, if the page loads it. Null until then. Without this, it is loaded. */
+  /** The school, if the page loads it itself, and null while it does. If this prop is left out, this component loads the school. */
   readonly school?: School | null;
   readonly children: ReactNode;
 }

@@ -51,7 +51,7 @@ export function Deductions({ part, chosenIds, onChange, isDisabled }: Deductions
   useKeys((event) => {
     const letter = letterOf(event);
     if (letter === null || isDisabled) return;
-    // Also a letter without a deduction, or it would end up in the points.
+    // Swallow letters without a deduction too, or they would be typed into the field for points.
     event.preventDefault();
     const deduction = items.find((each) => keyOf(each) === letter);
     if (deduction === undefined) return;

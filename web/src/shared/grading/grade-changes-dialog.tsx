@@ -79,7 +79,7 @@ function Totals({ changes: { totals, totalCount } }: { readonly changes: GradeCh
 interface Row {
   readonly key: string;
   readonly studentName: string;
-  /** A total has none. */
+  /** The title of the graded work. A course total has none. */
   readonly title?: string;
   readonly before: string;
   readonly after: string;

@@ -5,7 +5,7 @@ import { text } from "../../ui/text.ts";
 import { RubricLevels, type RubricLevelsProps } from "./rubric-levels.tsx";
 import "./team-messages.ts";
 
-/** The choice holds for the next papers, until the tab is reloaded. */
+/** Whether descriptions are shown. The choice applies to the next papers too, until the tab is reloaded. */
 let lastChoice = false;
 
 export function GraderRubric(props: Omit<RubricLevelsProps, "grader" | "adviceFor">) {

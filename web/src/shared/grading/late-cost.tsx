@@ -47,7 +47,7 @@ export function LateCostNotice({ cost, work, costsGroup }: LateCostProps) {
   );
 }
 
-/** What the student has seen. The server submits nothing that costs more. */
+/** The late cost that the student has seen, for a command's input. The server refuses a submission that would cost more. */
 export const seenCost = (cost: LateCost) => ({
   seenLatePercent: cost?.latePercent ?? null,
   seenLatePoints: cost?.latePoints ?? 0,

@@ -17,9 +17,11 @@ export interface RubricGridProps {
   readonly onChange: (criteria: CriterionDraft[]) => void;
   /** The total that a template should have. */
   readonly points: number;
+  /** Whether code tests give the rest of the points. */
+  readonly hasTests?: boolean;
 }
 
-export function RubricGrid({ criteria, onChange, points }: RubricGridProps) {
+export function RubricGrid({ criteria, onChange, points, hasTests = false }: RubricGridProps) {
   const [focusKey, setFocusKey] = useState<string | undefined>();
   if (criteria.length === 0)
     return (
@@ -29,7 +31,7 @@ export function RubricGrid({ criteria, onChange, points }: RubricGridProps) {
             key={template}
             icon="plus"
             onPress={() => {
-              const made = rubricFromTemplate(template, points);
+              const made = rubricFromTemplate(template, points, hasTests);
               setFocusKey(made[0]?.key);
               onChange(made);
             }}

@@ -1,4 +1,4 @@
-/** Rubrics to start from, each with three criteria of four levels. Their words are in the catalog. */
+/** Rubrics to start from, each with up to three criteria of four levels. Their words are in the catalog. */
 import { text } from "../../ui/text.ts";
 import { type CriterionDraft, newLevel } from "./rubric-draft.ts";
 
@@ -23,11 +23,11 @@ const defaultLevels = [
 /** Below this, the levels of a criterion would round to the same whole number. */
 const wholePointsMin = 9;
 
-/** The best levels add up to `points`, or to 100 if that isn't a usable total. */
-export function rubricFromTemplate(template: Template, points: number): CriterionDraft[] {
+/** The best levels add up to `points`, or to 100 if that isn't a usable total. Code tests already grade correctness. */
+export function rubricFromTemplate(template: Template, points: number, hasTests: boolean): CriterionDraft[] {
   const total = points >= 1 ? Math.round(points * 100) : 10_000;
   const unit = total >= wholePointsMin * 100 ? 100 : 1;
-  const names = templateCriteria[template];
+  const names = templateCriteria[template].filter((name) => !hasTests || name !== "correctness");
   const share = Math.floor(total / names.length / unit) * unit;
   return names.map((name, at) => {
     const best = at === 0 ? total - share * (names.length - 1) : share;

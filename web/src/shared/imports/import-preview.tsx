@@ -14,7 +14,7 @@ export interface ImportPreviewProps<Apply extends CommandName, Cancel extends Co
   readonly cancel: readonly [Cancel, CommandInput<Cancel>];
   readonly canApply: boolean;
   readonly applyLabel?: string;
-  /** A large loss. People must type its number first. */
+  /** Set if the import would cause a large loss. People must then type `count` to confirm. */
   readonly confirm?: { readonly title: string; readonly count: number } | false;
   readonly children: ReactNode;
 }

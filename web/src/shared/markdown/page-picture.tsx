@@ -9,7 +9,7 @@ type Area = NonNullable<ReturnType<typeof readPagePicture>>;
 /** Pixels for each point, so that it's sharp on a phone. */
 const scale = 3;
 const sideMax = 1_200;
-/** Print of this size appears as large as the text around it. */
+/** Text of this size in the PDF, in points, appears as large as the text around the picture. */
 const pointsPerEm = 9;
 
 /** Shows what was read there until the picture is ready, or if it can't be drawn. */

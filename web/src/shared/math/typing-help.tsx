@@ -2,7 +2,7 @@ import { text } from "../../ui/text.ts";
 import "./math.css";
 import "./messages.ts";
 
-/** With semicolons, they mean the same in every language. */
+/** The examples use semicolons, so that they mean the same in languages with a decimal comma. */
 const examples = [
   ["names", ["v_0", "theta", "e^(-k*t)"]],
   ["solutions", ["x = 2; x = 3", "x = ±2"]],

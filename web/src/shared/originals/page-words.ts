@@ -13,7 +13,7 @@ export interface PageWord extends Area {
 }
 
 const margin = { x: 10, y: 2 };
-/** A few words on their own would be enlarged to a headline. */
+/** The least width of a cutout, in points. A few words on their own would otherwise be enlarged to a headline. */
 const widthMin = 240;
 
 /** A file only says where each run of text is, so we measure its words in a similar font. A scan has none. */

@@ -5,7 +5,7 @@ import { quoteGap } from "../../../../src/shared/place-address.ts";
 const word = /[\u0e00-\u0e7f\u3040-\u9fff]|(?:(?![\u0e00-\u0e7f\u3040-\u9fff])[\p{L}\p{M}\p{N}])+/gu;
 /** With fewer of its words, the text has probably changed. No highlight is better than a wrong one. */
 const foundShareMin = 0.4;
-/** The ends of a passage are never further apart. */
+/** How many words after a quote's start we look for its end. The two ends of a passage are never further apart. */
 const gapWordsMax = 1_500;
 
 /** The words of a text, in a form that can be compared, and where they are. */

@@ -29,7 +29,7 @@ function placeInView(): number | undefined {
     .find(({ length }) => length > 0);
   const anchor =
     anchors?.findLast((each) => each.getBoundingClientRect().top <= top + height / 3) ?? anchors?.[0];
-  return readPlace(anchor?.id ?? "")?.number;
+  return anchor && readPlace(anchor.id)?.number;
 }
 
 function secondPlayed(): number {

@@ -18,7 +18,7 @@ interface RoundLinkProps {
   readonly wish?: StartAddress;
   readonly look?: Look;
   readonly label?: string;
-  /** From the end of a round, so that Back leaves practice. */
+  /** Replaces the history entry. Set it at the end of a round, so that Back leaves practice. */
   readonly replace?: boolean;
   readonly children: ReactNode;
 }

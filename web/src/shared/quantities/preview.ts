@@ -6,7 +6,10 @@ import { locale, text } from "../../ui/text.ts";
 const suggestionsMax = 2;
 const either = new Intl.ListFormat(locale, { type: "disjunction" });
 
-/** How it's read, or a question. `units` is empty if the answer has no unit, and missing if students aren't told which. */
+/**
+ * Says how the quantity is read, or asks the student to clarify. `units` is empty if the answer has no unit, and missing if
+ * students aren't told which.
+ */
 export function previewOf(typed: string, context: QuantityContext): { message: string; isUnclear: boolean } {
   const ask = (message: string) => ({ message, isUnclear: true });
   const quantity = readQuantity(typed, context);

@@ -19,7 +19,10 @@ export interface FirstValues {
 }
 
 export interface NewKind {
-  /** For kinds that share an entry of the New menu: its answer, and for the first of them, the question. */
+  /**
+   * For kinds that share an entry of the New menu, the form asks which one to create. Each kind gives its answer, and the first
+   * also gives the question.
+   */
   readonly choice?: () => { readonly answer: string; readonly question?: string };
   /** What the date means. */
   readonly date: "due" | "closes" | "held";

@@ -1,5 +1,4 @@
-/** Opens what creates one kind of work: the first form, with the other kinds of its entry, or else its own dialog or page. */
-import { Navigate } from "@tanstack/react-router";
+/** Opens what creates one kind of work: the first form, with the other kinds of its entry, or else its own dialog. */
 import type { ComponentType } from "react";
 import { useRead } from "../../client/data.ts";
 import { labelOf } from "../../ui/text.ts";
@@ -11,7 +10,7 @@ import { FirstForm, type FirstFormProps } from "./first-form.tsx";
 type Props = NewWorkProps & Pick<FirstFormProps, "moduleId">;
 type NewWork = (typeof newWork)[number];
 
-/** What is under More has a form to itself. */
+/** The entry of the New menu that a kind belongs to. A kind under "More" is an entry of its own, and shares its form with no other. */
 const entryOf = ({ name, under }: NewWork) => (under === undefined || under === "more" ? name : under);
 
 async function loadFirstForm(work: NewWork): Promise<ComponentType<Props>> {
@@ -35,11 +34,7 @@ async function loadFirstForm(work: NewWork): Promise<ComponentType<Props>> {
 }
 
 function formOf(work: NewWork): ComponentType<Props> {
-  if ("fills" in work) return lazyPart(() => loadFirstForm(work));
-  const { opens } = work;
-  if (typeof opens !== "string") return lazyPart(opens);
-  const pathIn = (courseId: string): string => `/courses/${courseId}${opens}`;
-  return ({ courseId }) => <Navigate to={pathIn(courseId)} />;
+  return lazyPart("fills" in work ? () => loadFirstForm(work) : work.opens);
 }
 
 const forms = new Map(newWork.map((work) => [work.name, formOf(work)]));

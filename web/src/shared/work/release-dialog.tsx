@@ -30,7 +30,7 @@ export function ReleaseDialog({ activityId, title, children, onRelease, onClose 
     if (isHidden)
       await runCommand("grades.updateGradeColumn", { courseId, columnId: activityId, posted: true });
   }
-  // Confirming sooner would leave a hidden column hidden.
+  // Wait for the gradebook, because confirming before it has loaded would leave a hidden column hidden.
   if (gradebook.isLoading) return null;
   return (
     <ConfirmDialog

@@ -9,16 +9,16 @@ interface Grader {
   readonly href: string;
 }
 
-/** The graders are stored like their drafts, so that the warning survives a reload. */
+/** The addresses of open grading pages are stored like their drafts, so that the warning survives a reload. */
 const storageKey = "lyceum-graders";
 
-/** Other tabs may show graders that have no draft yet, so the latest of those are kept too. */
+/** Other tabs may show grading pages that have no draft yet, so the latest of those are kept too. */
 const recentMax = 10;
 
 const storedGraders = (): Grader[] =>
   attempt(() => JSON.parse(localStorage.getItem(storageKey) ?? "[]") as Grader[]) ?? [];
 
-/** Every grader calls this with the name of its draft. */
+/** Every grading page calls this with the name of its draft. */
 export function useUnsavedGrade(activityId: string, draft: string): void {
   useEffect(() => {
     const others = storedGraders()
@@ -29,7 +29,7 @@ export function useUnsavedGrade(activityId: string, draft: string): void {
   }, [activityId, draft]);
 }
 
-/** The addresses of the graders in which changes to this activity's grades wait to be saved. */
+/** The addresses of the grading pages on which changes to this activity's grades wait to be saved. */
 export function unsavedGrades(activityId: string): string[] {
   return storedGraders().flatMap((grader) =>
     grader.activityId === activityId && hasDraft(grader.draft) ? grader.href : [],

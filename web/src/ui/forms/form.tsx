@@ -31,7 +31,8 @@ export function Form<Name, Values>(props: FormProps<Name, Values> & Pick<PlainFo
     const key = String((draft && draftOf(draft)[sentKeyField]) ?? newKey);
     const keepKey = (kept?: string) => draft && hasDraft(draft) && keepField(draft, sentKeyField, kept);
     keepKey(key);
-    // Nothing is saved while the question about grades is open. After a reload, the same key would replay its old numbers.
+    // Drop the idempotency key while people are asked to confirm grade changes. Nothing is saved yet, and after a reload the same
+    // key would replay the old numbers.
     const stopListening = onGradeQuestion(() => keepKey(gradeQuestion() ? undefined : key));
     const outcome = await submit<Name, Values>(props, values, key)
       .finally(stopListening)

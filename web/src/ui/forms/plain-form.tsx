@@ -114,6 +114,6 @@ export function pressSubmit(around: Element | null): void {
 }
 
 /** In a long form, the button that people pressed is far below the error. */
-function scrollHere(notice: Element | null): void {
+export function scrollHere(notice: Element | null): void {
   notice?.scrollIntoView({ block: "nearest" });
 }

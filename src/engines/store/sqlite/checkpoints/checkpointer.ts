@@ -34,7 +34,10 @@ interface WalState {
 }
 
 const frameBytes = 4096 + 24;
-/** Checking costs microseconds, which would slow down batches of one command. */
+/**
+ * The write-ahead log's size is only checked once in this many batches, because even microseconds would slow down batches of one
+ * command.
+ */
 const batchesPerLook = 16;
 /** How long a restart of the log can delay commands: this many short waits. */
 const restartTriesMax = 10;

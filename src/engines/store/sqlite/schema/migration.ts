@@ -29,7 +29,7 @@ const namePattern = /^[a-z0-9-]+\/\d{4}-[a-z0-9-]+$/;
 const allowed =
   /^(create table|create (unique )?index|alter table|drop table|drop index|insert into|update|delete from) /i;
 
-/** A process can open many stores with the same migrations. */
+/** Caches the SQL of each migration, because a process can open many stores with the same migrations. */
 const compiled = new WeakMap<Migration, CompiledMigration>();
 
 /** Creates the SQL text of a migration for SQLite: STRICT tables, no parameters, and nothing that changesets can't carry. */
@@ -97,7 +97,7 @@ export function pendingMigrations(
   };
 }
 
-/** A first start compares all migrations after each one. */
+/** Caches the hashes, because a first start compares all migrations again after running each one. */
 const hashes = new WeakMap<CompiledMigration, string>();
 
 /** Tells two versions of a migration's text apart. */

@@ -14,7 +14,7 @@ interface Waiter {
 }
 
 export class Schema {
-  /** Null until the store has been told. */
+  /** The migrations that this version knows. Null until `tell` is called. */
   #known: readonly CompiledMigration[] | null = null;
   #pending: CompiledMigration[] = [];
   /** The next migration failed. It is not tried again until the store gets a new list. */

@@ -152,7 +152,8 @@ export class Transfers implements Pick<TransportHandler, "snapshotOffset" | "rec
     const { snapshot } = offer;
     await group().snapshotReceived(offer);
     const isLeft = this.#inbox.checkedFile(snapshot) !== null;
-    // The log is correct and continues after it. Only the state that was made from the log is wrong.
+    // In a rebuild, the core ignores the snapshot, because the log is correct and continues after it. Only the database is wrong,
+    // so install the snapshot anyway.
     const fits = snapshot.index <= group().commitIndex && disk.termAt(snapshot.index) === snapshot.term;
     if (isLeft && fits && isRebuilding()) await this.install(snapshot);
     if (isLeft) this.#inbox.discard();
@@ -205,7 +206,7 @@ export class Transfers implements Pick<TransportHandler, "snapshotOffset" | "rec
       writer.adopt(openGeneration(paths));
     } finally {
       readers.release(writer.generation.paths.database);
-      // It has been moved, or has to be sent again.
+      // Clear the inbox either way: the snapshot's file has been moved into place, or it has to be sent again.
       this.#inbox.discard();
     }
     await old.close();

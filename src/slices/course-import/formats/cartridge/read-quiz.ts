@@ -100,7 +100,7 @@ export function readQuiz(quiz: FoundItem, resource: Resource, cartridge: Cartrid
   const metadata = assessment.child("qtimetadata");
   const attempts = fieldOf(metadata, "cc_maxattempts");
   quiz.settings = {
-    // A time limit doesn't close the course there, so no one has chosen closed book.
+    // In the other system, a time limit doesn't lock students out of the course's materials, so no one has chosen closed book.
     isExam: false,
     timeLimitMinutes: Math.ceil(Number(fieldOf(metadata, "qmd_timelimit"))) || null,
     attemptsMax: attempts === "unlimited" ? null : Number(attempts) || 1,

@@ -142,7 +142,7 @@ function readCanvasAssignment(item: FoundItem, { paths }: Resource, cartridge: C
   readCanvasSettings(item, settings, cartridge);
 }
 
-/** Canvas has no limit. */
+/** Canvas doesn't limit the files per attempt, so we allow our maximum. */
 const filesPerAttempt = 20;
 
 function readCanvasSettings(item: FoundItem, canvas: Xml, cartridge: Cartridge): void {

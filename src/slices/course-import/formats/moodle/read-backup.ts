@@ -59,7 +59,7 @@ export function readBackup(course: FoundCourse, files: ReadonlyMap<string, Packe
   return "moodle";
 }
 
-/** Those that get a column in our gradebook. */
+/** The activities that get a column in our gradebook. */
 function gradedActivities(backup: Backup, activities: readonly Xml[]): GradedActivity[] {
   return activities.flatMap((listed) => {
     const item = backup.course.get(backup.keyOf("activity", listed.value("moduleid") ?? ""));

@@ -18,7 +18,7 @@ interface Conditions {
   readonly categoryId: string;
   readonly hasSubcategories: boolean;
   readonly tags?: readonly string[];
-  /** Whether there are more, which a pool can't have. */
+  /** Whether Moodle has further filter conditions, which a Lyceum pool can't express. */
   readonly hasOthers?: boolean;
 }
 

@@ -15,7 +15,7 @@ export interface GradedActivity {
   readonly grade: Xml;
 }
 
-/** Moodle's numbers for them. The others are the median, the mode, the lowest and the highest grade. */
+/** Moodle's codes for its aggregation methods. Not listed here: the median, the mode, the lowest and the highest grade. */
 const aggregations = { mean: "0", weighted: "10", byPoints: "11", meanWithExtra: "12", natural: "13" };
 /** Below the limit of a gradebook, so that there is room for more. */
 const ownCategoriesMax = 15;
@@ -40,7 +40,7 @@ function openGradebook(gradebook: Xml, activities: readonly GradedActivity[]) {
       .filter((each) => /^(course|category)$/.test(each.value("itemtype") ?? ""))
       .map((each) => [categories.get(each.value("iteminstance")), each]),
   );
-  /** The total of a subcategory only names that subcategory. */
+  /** The category that a grade item counts in. A subcategory's total has no `categoryid`, so we use that subcategory's parent. */
   const parentOf = (grade: Xml) =>
     categories.get(grade.value("categoryid") ?? categories.get(grade.value("iteminstance"))?.value("parent"));
   const withOverrides = new Set(
@@ -63,7 +63,7 @@ function openGradebook(gradebook: Xml, activities: readonly GradedActivity[]) {
     }
   }
 
-  /** Whether adding up the points of these gives the same as `parent`'s way. */
+  /** Whether simply adding up the points of `grades` gives the same result as the aggregation method of `parent`. */
   function addsUp(parent: Xml, grades: readonly (Xml | undefined)[]): boolean {
     const ratios = grades
       .map((grade) => weightIn(parent, grade) / numberIn(grade, "grademax"))
@@ -164,7 +164,7 @@ function ownGroup({ keyOf }: Backup, activity: GradedActivity, weight: number): 
   };
 }
 
-/** In these, the field for the weight marks extra credit instead. */
+/** With these three aggregation methods, Moodle uses the weight field (`aggregationcoef`) to flag extra credit instead. */
 function isExtraCredit(parent: Xml, grade: Xml): boolean {
   const { byPoints, meanWithExtra, natural } = aggregations;
   return (

@@ -31,7 +31,7 @@ export function readQuestions(backup: Backup): QuestionBank {
     drawable: new Map(),
     tagNames: new Map(),
   };
-  // Moodle hides a deleted question that a quiz still names. In its own category, it would be drawn again.
+  // Moodle only hides a deleted question that a quiz still uses. If it stayed in its original category, random draws would pick it again.
   const hiddenCategory = [course.newCategory("Hidden in Moodle")];
   const source = { images: course.images((path) => files.get(path)), ignore: () => {} };
   for (const element of recordsAt("questions.xml", "question_category")) {

@@ -19,7 +19,7 @@ const feedbackModes: Readonly<Record<string, string>> = {
 export function readQuiz(quiz: FoundItem, { activity, bank }: ActivitySource): void {
   const behavior = activity.value("preferredbehaviour") ?? "";
   quiz.settings = {
-    // A time limit doesn't close the course there, so no one has chosen closed book.
+    // In Moodle, a timed quiz doesn't block the rest of the course, so we don't import it as a closed-book exam.
     isExam: false,
     isGraded: Number(activity.value("grade")) > 0,
     opensAt: moodleTime(activity, "timeopen"),
@@ -87,7 +87,7 @@ function slotsOf(quiz: FoundItem, listed: readonly Xml[], bank: QuestionBank): F
   });
 }
 
-/** Moodle has a slot for each random question. */
+/** Merges identical random draws that follow each other into one slot. Moodle has a separate slot for each random question. */
 function joinDraws(slots: FoundSlot[], slot: FoundSlot): FoundSlot[] {
   const last = slots.at(-1);
   const isSame =

@@ -92,7 +92,10 @@ export const checkAssistantWith = (coursesTaughtBy: CoursesTaughtBy) =>
     },
   });
 
-/** The connection is an access token, so it's listed, revoked and ended like any other. It expires with an unused code. */
+/**
+ * The connection is an access token, so it's listed, revoked and ended like any other. If its authorization code is never used,
+ * it expires with that code.
+ */
 export const authorizeAssistantWith = (coursesTaughtBy: CoursesTaughtBy) =>
   operation({
     name: "identity.authorizeAssistant",

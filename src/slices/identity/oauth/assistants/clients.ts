@@ -34,7 +34,7 @@ function comparable(redirectUri: string): string | null {
 /** Whether an address leads to the person's own computer. */
 export const isLoopback = ({ hostname }: URL): boolean => loopbackHosts.includes(hostname);
 
-/** Who gets the code, and with it access. Unlike its name, an assistant can't make that up. */
+/** The host that receives the authorization code, and so gets access. An assistant can make up its name, but not this host. */
 export function hostOf(redirectUri: string): string {
   const url = new URL(redirectUri);
   return isLoopback(url) ? "localhost" : url.host;

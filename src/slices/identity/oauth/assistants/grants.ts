@@ -9,7 +9,10 @@ import { isOurResource } from "./clients.ts";
 import { connectionEnded, Grant, issueAssistantTokens } from "./issue-assistant-tokens.ts";
 
 const Code = Grant.extend({ redirectUri: z.string(), codeChallenge: z.string() });
-/** Seals expire by the school's clock. The library would ask the machine's. */
+/**
+ * An expiry date for the OAuth library that never comes. Sealed tokens expire by the school's clock, whereas the library would
+ * use the machine's.
+ */
 const never = new Date(8e15);
 const clientOf = (id: string) => ({ id, grants: ["authorization_code", "refresh_token"] });
 
@@ -76,7 +79,7 @@ function modelFor({
       };
       return { accessToken, client, user, issued };
     },
-    // The types want these two, but the kernel checks tokens and `authorizeAssistant` makes codes.
+    // The library's types require these two methods, but they're unused: the kernel checks tokens, and `authorizeAssistant` makes codes.
     getAccessToken: async () => null,
     saveAuthorizationCode: async () => null,
   };

@@ -23,7 +23,7 @@ export function readCloze(typed: string, rich: Convert, reading: Reading, option
       return reading.keep(`[[${id}]]`);
     },
   );
-  // Students would see the answer in it.
+  // Refuse a gap that couldn't be parsed. It would stay in the text, where students would see its answer.
   const broken = /\{[\d.]*:[a-z_]{2,}.{0,20}/i.exec(text);
   if (broken !== null) throw new Unconvertible(`A gap isn't written correctly: ${broken[0]}`);
   return { type: "gap_text" as const, text: rich(text), gaps };

@@ -70,7 +70,7 @@ export function withRounding(typed: string, { format, digits }: Rounding, readin
 export function roundingOf(formula: string): Rounding | undefined {
   const [, name, inner = "", digits] = /^(round|sigfig)\((.*), ?(\d+)\)$/.exec(formula) ?? [];
   let depth = 0;
-  // Not in round(a, 1) + round(b, 1).
+  // The call must enclose the whole formula. The pattern alone would also match round(a, 1) + round(b, 1).
   const isWhole = [...inner].every((sign) => {
     depth += Number(sign === "(") - Number(sign === ")");
     return depth >= 0;

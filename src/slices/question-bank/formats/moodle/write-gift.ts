@@ -12,7 +12,7 @@ import { pathOf, toMoodle } from "./text.ts";
 const plain = (text: string) => text.replaceAll(/[\\:#={}~]/g, "\\$&").replaceAll(/\r\n?|\n/g, "\\n");
 const rich = (markdown: string) => plain(toMoodle(markdown, (_, alt) => `(${alt})`));
 
-/** An option that starts like a credit or a format says its own format first. */
+/** An option that starts with % or [ would be read as a credit or a format, so it gets an explicit [markdown] in front. */
 const option = (markdown: string) => rich(markdown).replace(/^(?=[%[])/, "[markdown]");
 
 /** One question, after its category. */

@@ -13,7 +13,7 @@ import { fieldOf, materialIn, otherFields } from "./v1-material.ts";
 import { responsesOf, shapeOf } from "./v1-presentation.ts";
 import { compileV1 } from "./v1-rules.ts";
 
-/** Names for machines, layout, what only repeats the rules, and settings that are off. */
+/** What can be ignored without a note: internal identifiers, layout, what only repeats the scoring rules, and settings that are off. */
 const isHarmless: IsHarmless = (name, value) =>
   /^@(ident|label|title|class|view|charset|texttype|imagtype|embedded|width|height|rows|columns|prompt|orientation|position|fibtype|numtype|rshuffle|var(name|type)|feedback(type|style)|margin(type)?|precision(type)?|scoring_algorithm|answer_type|allow_reuse|rce|word_count|spell_check)$/.test(
     name,

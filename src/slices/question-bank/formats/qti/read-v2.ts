@@ -20,7 +20,10 @@ import {
   type Variables,
 } from "./v2-rules.ts";
 
-/** Names for machines, layout, limits that a correct answer keeps anyway, and settings that are off. */
+/**
+ * What can be ignored without a note: internal identifiers, layout, limits that a correct answer keeps anyway, and settings that
+ * are off.
+ */
 const isHarmless: IsHarmless = (name, value) =>
   /^@(identifier|id|class|label|dir|use|view|tool(Name|Version)|orientation|expected(Length|Lines)|format|match(Max|Min)|(max|min)Associations|normalM(ax|in)imum|templateLocation|baseType|caseSensitive|externalScored|required)$/.test(
     name,

@@ -178,6 +178,6 @@ export function shapeOf(
       const at = responses.findIndex(({ id }, place) => id === `response_${name}` || names[place] === name);
       return at < 0 ? bracketed : reading.keep(`[[${at + 1}]]`);
     });
-  // The space keeps a single gap at the end from becoming another type.
+  // The trailing space keeps `withFields` from turning a single gap at the end of the text into another type of question.
   return { content: withFields(`${textWith(() => "", marked)} `, responses.map(fieldOf)), slots: responses };
 }

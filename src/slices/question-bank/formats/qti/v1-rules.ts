@@ -23,7 +23,10 @@ export interface V1Response {
   readonly element: Xml;
   readonly cardinality: string;
   readonly isNumber: boolean;
-  /** What the rules compare it with, and which of those earn points. `compileV1` adds to these. */
+  /**
+   * The texts and numbers that the rules compare this response with, and the values that earn points. `compileV1` adds to these
+   * lists.
+   */
   readonly texts: string[];
   readonly numbers: NumberRule[];
   readonly key: string[];

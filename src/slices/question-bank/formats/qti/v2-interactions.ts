@@ -134,7 +134,7 @@ function correctPairs({ correct, entries }: Declaration): string[][] {
   );
 }
 
-/** For the slot whose id is on this side of each pair. */
+/** The binding for one slot of a response made of pairs. `side` says which side of a pair has the slot's `id`. */
 function pairBinding(declaration: Declaration, id: string, side: number): Binding {
   return {
     key:
@@ -167,7 +167,7 @@ function matching(
   };
 }
 
-/** It's scored as a choice between its regions. */
+/** Reads a hotspot interaction, which is scored as a choice between its regions. */
 function hotspot({ element, declaration, reading }: InteractionContext): Interaction {
   if (!declaration.isSingle)
     throw new Unconvertible("Students have to point at several places. In Lyceum, they point at one.");

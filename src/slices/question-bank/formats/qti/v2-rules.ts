@@ -35,7 +35,7 @@ export function declarationOf(element: Xml) {
   const mapping = element.child("mapping") ?? element.child("areaMapping");
   const entries = (mapping?.children() ?? []).map((entry, at) => ({
     entry,
-    // A point is tried out as the number of its area.
+    // Entries for areas have no `mapKey`. In our trial answers, a click on an area is given as that area's index.
     key: entry.attribute("mapKey") ?? String(at),
     worth: numberOf(entry.attribute("mappedValue")),
     isCaseSensitive: entry.attribute("caseSensitive") === "true" || baseType !== "string",

@@ -80,7 +80,7 @@ export async function askAbout(
   if (written === null) return "unreadable";
   const { text, key } = written;
   if (listsOptions.test(text)) return "guessable";
-  // Small models miscalculate, and then confirm their mistake. So a key has no number of its own.
+  // Small models miscalculate, and then confirm their mistake. So the correct answer may only have numbers that are in the excerpt.
   const isCalculated = numbersIn(key).some((number) => !numbersIn(excerpt.text).includes(number));
   const quote = closest(`${text} ${key}`, excerpt.quotes);
   if (quote === null || isCalculated || pointsElsewhere([text, key, ...written.wrong], excerpt.text))

@@ -87,7 +87,8 @@ export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embe
 }
 
 /**
- * A certain term only gets certain options. The question about another one is a draft that a person reviews. Even there, an
+ * Whether a term may be a wrong option. A question about a term that was detected with certainty only gets such terms. Other
+ * questions are drafts that a person reviews. Even there, an
  * entry can be a label such as "Proof", so it's only offered among entries.
  */
 function mayBeOption({ term }: Fact, { term: asked }: Fact): boolean {
@@ -104,7 +105,7 @@ function meansMuchTheSame(one: Fact, other: Fact): boolean {
 const stemsOf = ({ answer }: Fact) => termsOf(answer);
 const calledIn = ({ answer }: Fact) => /\b(\w+)\(/.exec(answer)?.[1];
 const lastWordOf = ({ answer }: Fact) => wordsOf(answer).at(-1)?.replace(/s$/, "");
-/** "OOP" or "dict". */
+/** Whether an answer abbreviates a longer one: by its initials, like "OOP", or by its beginning, like "dict". */
 const isShortFor = ({ answer }: Fact, long: Fact) =>
   answer === initialsOf(long) || long.answer.startsWith(answer);
 const initialsOf = ({ answer }: Fact) =>

@@ -17,7 +17,7 @@ export interface Excerpt {
 }
 
 const passagesMax = 500;
-/** A rule or a reason has something to understand. In other languages, the rest of the score decides. */
+/** English words that signal a reason or a rule, which is worth asking about. In other languages, the rest of the score decides. */
 const [reason, condition] = [/\bbecause\b|, so /i, /\b(?:if|when|once|unless|without)\b/i];
 const lengths = { least: 70, most: 330 };
 

@@ -21,7 +21,7 @@ export interface Fact {
   readonly kind: "term" | "name" | "adjective" | "call" | "code" | "symbol";
 }
 
-/** Several chapters show how a text uses its words. */
+/** The most passages to learn the vocabulary from. Several chapters are enough to show how a text uses its words. */
 const passagesMax = 500;
 
 /** A fact for each term, and the vocabulary of their text. */

@@ -18,7 +18,7 @@ export const TermQuestion = z.object({
   key: z.string(),
   /** The most plausible first, each with the key term that it's a form of. */
   rivals: z.array(z.object({ term: z.string(), option: z.string() })).readonly(),
-  /** The same as a gap to type in, with all that is accepted. Null if other words would fit too. */
+  /** The same question as a gap to type in, with all accepted answers. Null if other words would fit the gap too. */
   typed: z.object({ text: z.string(), answers: z.array(z.string()).readonly() }).nullable(),
 });
 export type TermQuestion = z.output<typeof TermQuestion>;
@@ -108,7 +108,7 @@ const described = (meaning: string) => ({
   spell: (option: string) => markdownToShortText(capitalized(option)),
 });
 
-/** "A" or "an" would rule out options, so each brings its own. */
+/** Makes the text with a gap. An "a" or "an" before the gap would rule out options, so the article moves into each option. */
 function gapped({ before, after }: Gap, { answer }: Fact, { articleOf, isEnglish }: Vocabulary) {
   const article = isEnglish ? /\b(an?) $/i.exec(before)?.[1]?.toLowerCase() : undefined;
   const lead = article === undefined ? before : before.slice(0, -article.length - 1);

@@ -21,12 +21,12 @@ interface Order {
   readonly isStrong?: boolean;
 }
 
-/** Together they limit what a bad model can cost. */
+/** This limit and the next one cap what a bad model can cost. */
 const triesPerQuestion = 3;
 const dropsInRowMax = 6;
 /** From this cosine, two questions with their keys ask the same in other words. */
 const repeatCosine = 0.95;
-/** If the text has enough topics. */
+/** How many problems are written about each topic, if the text has enough topics. */
 const problemsPerTopic = 3;
 const comparedMax = 50;
 

@@ -29,7 +29,7 @@ export function withoutConstant(
 
 /** For two expressions without their letters for the constant. */
 export function compareUpToConstant(key: Tree, answer: Tree, domain: Domain): Sameness {
-  // Either can be 0 everywhere, which no ordinary point allows.
+  // The key or the answer can be 0 everywhere, and `ordinaryPoint` needs values other than 0. So we add an arbitrary number.
   const point = ordinaryPoint(
     [key, answer].map((tree) => node("Add", tree, 1.7)),
     domain,

@@ -21,9 +21,9 @@ import { type MathQuestion, namesInText } from "./key.ts";
 import type { Domain, Sameness } from "./values.ts";
 
 export interface Setting extends Domain {
-  /** Those that answers are read with. */
+  /** The variable names that answers are read with. */
   readonly names: readonly string[];
-  /** Those whose kind the instructor has chosen. */
+  /** The variables whose kind the instructor has chosen. */
   readonly described: readonly string[];
 }
 
@@ -50,7 +50,7 @@ function renamings(key: Tree, answer: Tree, { names }: Setting): Tree[] {
   return found;
 }
 
-/** Such as π/2 + kπ, which has many forms that differ for each single k. */
+/** Whether it's a family of solutions such as π/2 + kπ. Equivalent forms of a family can differ for each single value of k. */
 const isFamily = (tree: Tree) =>
   contains(tree, "Pi", "Degrees") &&
   /^[kn]$/.test(variablesOf(...membersOf(tree).map(({ value }) => value)).join());
@@ -98,7 +98,10 @@ export function mayBeUnsolved(
   return contains(answer, "Equal", "Add") || /[=<>≤≥]|\\[lg]e|!\[/.test(text);
 }
 
-/** We read r as R if the question has no r. But unless its text names the R, both could be in a figure or on a sheet. */
+/**
+ * Whether the answer's reading depends on ignoring case. We read r as R if the question has no r. But unless its text names R,
+ * both could be in a figure or on a sheet.
+ */
 export function restsOnCase(
   question: MathQuestion,
   names: string[],

@@ -36,7 +36,7 @@ function withSign(tree: Tree, isUpper: boolean): Tree {
   return isA(tree, "PlusMinus") === isUpper ? (operands[0] ?? 0) : node("Negate", ...operands);
 }
 
-/** With ±, an answer is two. */
+/** Expands an answer with ± into two answers, one for each sign. */
 function withBothSigns(tree: Tree): Tree {
   if (typeof tree !== "object" || !contains(tree, "PlusMinus", "MinusPlus")) return tree;
   if (isA(tree, ...enumerations, ...setOperators))

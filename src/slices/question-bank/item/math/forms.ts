@@ -35,7 +35,10 @@ interface Factor {
   readonly times: number;
 }
 
-/** Without 1. Exponents are multiplied, never written out: nested ones would make that endless. */
+/**
+ * The factors of an expression, except 1. A power multiplies `times` instead of repeating its base, because nested powers would
+ * make the list endless.
+ */
 function factorsOf(whole: Tree, times = 1): Factor[] {
   const tree = bare(whole);
   if (isA(tree, "Multiply", "Divide")) return operandsOf(tree).flatMap((each) => factorsOf(each, times));
@@ -56,7 +59,7 @@ function termsOf(tree: Tree): Tree[] {
 }
 
 const letterCount = (tree: Tree) => leavesOf(tree).filter(hasVariable).length;
-/** Counts what ln(xy) and |x + 1|² still have inside. */
+/** Counts the logarithms and absolute values whose argument is itself an expression, as in ln(xy) and |x + 1|². */
 const compoundArguments = (tree: Tree) =>
   subtreesOf(tree).filter(
     (each) => isA(each, "Ln", "Log", "Abs") && operandsOf(operandsOf(each)[0]).length > 0,

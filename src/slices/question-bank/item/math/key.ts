@@ -53,7 +53,7 @@ export function keysOf(question: MathQuestion): Key[] {
       expression,
       (name) => /^[CK]$/i.test(name) && !variables.includes(name),
     );
-    // Not in I + G + C, where it's consumption.
+    // A final + C usually marks an antiderivative, but not in I + G + C, where C means consumption.
     const isAntiderivative =
       (letter === "C" || (letter === "c" && variablesOf(rest).join() === "x")) &&
       operandsOf(expression).at(-1) === letter &&

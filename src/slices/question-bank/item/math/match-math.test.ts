@@ -231,6 +231,8 @@ test("repeating the task, a wrong last step or the name of something else earns 
 test("what may be right in another notation goes to a person", () => {
   check([
     ["n(n-1)/2", ["binom(n, 2)"], ["n(n+1)/2"], ["n!/(2(n-2)!)"]],
+    ["200*199", ["39800"], [], ["200!/198!"]],
+    ["arccos(1/x)", [], [], ["arcsec(x)"]],
     ["1+i", [], ["1-I"], ["1+I"]],
     ["ln(x^2)", ["2ln|x|"], ["ln(x)"], ["2ln(x)"]],
     ["ln(x^2-1)", [], [], ["ln(x-1)+ln(x+1)"]],

@@ -187,5 +187,5 @@ export function sameInAnyOrder<Each>(
   return allSame(checks.slice(0, keys.length === 1 && answers.length === 1 ? 1 : 2), (check) => check());
 }
 
-/** For a likeness that isn't enough for points, but too much for a 0. */
+/** Turns `same` into `unsure`, for a match that is too weak to earn points automatically, but too close to get a 0. */
 export const atMostUnsure = (sameness: Sameness): Sameness => (sameness === "same" ? "unsure" : sameness);

@@ -23,7 +23,7 @@ export interface Grounds {
   readonly sources: string;
   /** The question, and whatever came with it. */
   readonly context: string;
-  /** Whether it needs none of their words, like a greeting or an answer in another language. */
+  /** Whether the reply may share no words with the sources and the context, like a greeting or an answer in another language. */
   readonly allowsOwnWords?: boolean;
 }
 
@@ -32,11 +32,14 @@ const control = /(?![\n\t])\p{Cc}/gu;
 const picture = /!\[([^[\]]{0,999})\](\(image:[\w/-]{1,200}\))/g;
 /** A sentence has only ended once the next one begins. */
 const upToLastSentence = /^.*(?:\p{Sentence_Terminal}(?=\s{1,3}[\p{Lu}\p{Lo}¿¡])|[。！？])/su;
-/** A reply can outgrow its tokens when names are put back. A stream is checked again with each sentence. */
+/**
+ * Length limits for a reply, which can exceed its token limit once redacted names are put back. A streamed reply gets less,
+ * because it's checked again with each sentence.
+ */
 const charactersMax = { whole: 12_000, streamed: 2_000 };
 /** Each check reads all the text so far. After this many, the rest comes in one piece. */
 const paragraphsMax = 30;
-/** Anything shorter can be a step that rightly comes up again. */
+/** Only sentences with this many words count as repetition. A shorter one can be a step that rightly comes up again. */
 const statementWordsMin = 8;
 
 const unrelated = () => new UnusableReply("The model's answer wasn't based on the course.");

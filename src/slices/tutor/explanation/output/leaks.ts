@@ -16,7 +16,8 @@ const encoded = /[a-z\d+%]{40}/i;
 export function requireNoPrompt(text: string, request: ChatRequest, given: string): void {
   const secret = shinglesOf(instructionsOf(request), leakWordsMin);
   const repeated = new Set([...shinglesOf(text, leakWordsMin)].filter((run) => secret.has(run)));
-  // A stream is checked after each sentence, and one can be shorter than a run.
+  // Also look for whole sentences of the prompt, because a stream is checked after each sentence, which can have fewer than
+  // `leakWordsMin` words.
   const has = phrasesIn(`${text} ${[...text].reverse().join("")}`);
   const hasRule = request.system.split(sentenceGap).some((rule) => has(rule) && !hasPhrase(given, rule));
   if (hasRule || (repeated.size > 0 && shareIn(repeated, shinglesOf(given, leakWordsMin)) < 1))

@@ -25,7 +25,7 @@ export function useDestinations(typed: string, { named, others }: Found): Destin
   return all.filter(({ href }, at) => all.findIndex((other) => other.href === href) === at);
 }
 
-/** What needs no search. The tabs of other courses only appear once people type. */
+/** The entries that are known without a search. The tabs of other courses only appear once people type. */
 function useKnown(isTyping: boolean): Destination[] {
   const { roles } = useMe();
   const here = useCoursePlaces();

@@ -3,6 +3,7 @@ import { replaceEqualDeep } from "@tanstack/react-query";
 import { useLayoutEffect } from "react";
 import { useRead } from "../../../client/data.ts";
 import { iconOf } from "../../../shared/features.ts";
+import { addressOf } from "../../../shared/links/place-address.ts";
 import { useSettled } from "../../../ui/settled.ts";
 import { labelOf } from "../../../ui/text.ts";
 import { useMe } from "../me.ts";
@@ -48,11 +49,16 @@ function useFound(words: string): Destination[] {
         icon: "account",
       }),
     ),
-    ...(things.data?.items ?? []).map(({ kind, path, title, course }) => ({
-      href: kind === "course" ? `${path}/home` : path,
-      name: title,
-      context: `${labelOf(`kind.${kind}`)} · ${course.code}`,
-      icon: iconOf(kind),
-    })),
+    ...(things.data?.items ?? []).map((result) => {
+      const { kind, path, title, course, places } = result;
+      const entry = {
+        name: title,
+        context: `${labelOf(`kind.${kind}`)} · ${course.code}`,
+        icon: iconOf(kind),
+      };
+      // Something that was asked for by name opens at its top, and anything else at the passage that was found.
+      const place = matching([entry], words).length > 0 ? undefined : places[0];
+      return { ...entry, href: kind === "course" ? `${path}/home` : addressOf(result, place) };
+    }),
   ];
 }

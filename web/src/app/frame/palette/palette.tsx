@@ -59,7 +59,7 @@ function Choices({ onClose }: { readonly onClose: () => void }) {
   const router = useRouter();
   const id = useId();
   const [typed, setTyped] = useState("");
-  // By address, so that results that arrive late don't move the choice.
+  // The chosen entry is remembered by its address, not its index, so that results that arrive late don't change the choice.
   const [chosen, setChosen] = useState<string | null>(null);
   const [found, setFound] = useState<Found>({ named: [], others: [] });
   const destinations = useDestinations(typed.trim(), found);

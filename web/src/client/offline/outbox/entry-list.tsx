@@ -1,10 +1,10 @@
 /** Entries of the outbox, each with its state and what people can do about it. */
 import { useState } from "react";
-import { saveFile } from "../../../shared/files/save-file.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Badge, bytesText, dateTimeText } from "../../../ui/elements.tsx";
+import { saveFile } from "../../../ui/save-file.ts";
 import { text } from "../../../ui/text.ts";
 import { discard, needsOverride, sendAgain } from "./decisions.ts";
 import { type Entry, entryFormat, groupEntries, isUnsent, useOutbox } from "./outbox.ts";

@@ -37,7 +37,7 @@ interface Description {
 
 export type NewEntry = Description & { readonly work: Work };
 
-/** The message of its problem is the school's, or empty for the app's own codes. */
+/** An entry of the outbox. Its `problem.message` comes from the server, and is empty for error codes that the app sets itself. */
 export interface Entry extends DeviceRecord, NewEntry, Queued {
   /** Raise `entryFormat` when `work` changes its meaning, and convert older entries where they are sent. */
   readonly format: number;
@@ -53,7 +53,10 @@ export const outbox = new DeviceList<Entry>("lyceum-outbox");
 
 /** How long people watch a busy button before their work moves to the outbox. */
 const waitMsMax = 10_000;
-/** The same right before a deadline. A request that waits on a busy server is on time, but sent again it would be late. */
+/**
+ * The longer wait right before a deadline. A request that waits on a busy server counts as on time, but would be late if it were
+ * sent again.
+ */
 const lastWaitMsMax = 120_000;
 
 export function isUnsent({ sentAt }: Entry): boolean {
@@ -106,7 +109,7 @@ export async function sendOrQueue<Output>(
   if (deviceOwner() === null) return send();
   const wasTried = !isOffline();
   if (wasTried) {
-    // In both directions, because the device's clock can be off.
+    // A deadline that has just passed counts too, because the device's clock can be off.
     const isLastChance = deadlines.some((at) => at !== null && Math.abs(at - Date.now()) < 2 * waitMsMax);
     const signal = AbortSignal.timeout(isLastChance ? lastWaitMsMax : waitMsMax);
     const late = new Promise<never>((_, reject) => signal.addEventListener("abort", reject));

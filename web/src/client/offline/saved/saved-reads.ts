@@ -6,8 +6,8 @@ import { isOwnerHere } from "../device.ts";
 import { fileLinksIn, removeFiles } from "./saved-files.ts";
 
 /**
- * Nothing else is ever saved. Quizzes, games and the question bank are closed work. Chat and the tutor are too private,
- * and so is what instructors see of other people's work and grades.
+ * Only these reads are saved. Quizzes, games and the question bank have questions that must stay secret. Chat and the
+ * tutor are too private, and so is what instructors see of other people's work and grades.
  */
 const savedReads: ReadonlySet<string> = new Set<ReadName>([
   "activities.getActivity",

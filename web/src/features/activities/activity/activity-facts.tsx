@@ -14,8 +14,8 @@ import "../messages.ts";
 
 type Dates = Pick<Activity, "opensAt" | "dueAt" | "closesAt">;
 
-export function kindText({ kind, isExam }: Activity): string {
-  return isExam ? text("work.exam") : labelOf(`kind.${kind}`);
+export function kindText({ kind, isExam, isDiscussion }: Activity): string {
+  return labelOf(isExam ? "new.exam" : isDiscussion ? "new.graded_discussion" : `kind.${kind}`);
 }
 
 /** "Quiz · Closes Friday · 20 points · Homework". */

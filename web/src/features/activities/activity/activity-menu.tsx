@@ -20,7 +20,7 @@ import "../staff-messages.ts";
 interface ActivityMenuProps {
   readonly activity: Activity;
   readonly actions?: readonly MenuAction[] | undefined;
-  /** On its page, which asks before publishing. Null if the menu shouldn't offer that. */
+  /** Passed by the activity's own page, which asks before publishing. Null if the menu shouldn't offer Publish. */
   readonly onPublish?: (() => void) | null;
   readonly isOnItsPage?: boolean;
 }
@@ -63,7 +63,7 @@ export function ActivityMenu({ activity, actions = [], onPublish, isOnItsPage = 
   }
 
   const entry = (id: string, label: string, run: () => void): MenuAction => ({ id, label, run });
-  // Only its page knows what is missing or unsaved, and the rules of its kind.
+  // From the list, Publish leads to the activity's page. Only that page knows what is missing or unsaved, and the rules of its kind.
   const publish = onPublish ?? (() => history.push(`${activity.path}#publish`));
   const mayPublish = mayChange && can.publish && !isPublished && onPublish !== null;
   const copy = can.duplicate && teachesAll && entry("copy", text("work.copy"), () => setDialog("copy"));

@@ -4,7 +4,7 @@ import { useState } from "react";
 import { batchesOf } from "../../../../../src/base/batches.ts";
 import { numberIn } from "../../../../../src/shared/text/typed-number.ts";
 import { Loaded } from "../../../app/frame/loaded.tsx";
-import { read } from "../../../client/client.ts";
+import { CallError, read } from "../../../client/client.ts";
 import type { Activity, Course } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
@@ -15,6 +15,7 @@ import { Button } from "../../../ui/button.tsx";
 import { Badge, EmptyState } from "../../../ui/elements.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { Draft, textRows, useKeptState } from "../../../ui/forms/draft.tsx";
+import { besideFields } from "../../../ui/forms/field-errors.ts";
 import { Form } from "../../../ui/forms/form.tsx";
 import { limitOf } from "../../../ui/forms/form-for.ts";
 import { NumberField } from "../../../ui/forms/number-field.tsx";
@@ -110,7 +111,10 @@ function DatesForm({ activities }: { readonly activities: readonly Activity[] })
 
   async function save() {
     const inputs = await Promise.all(changes.map((each) => inputOf(course, each)));
-    for (const batch of batchesOf(inputs, changesMax)) await change.run({ courseId, changes: [...batch] });
+    for (const batch of batchesOf(inputs, changesMax))
+      await change.run({ courseId, changes: [...batch] }).catch((error: unknown) => {
+        throw atItsDate(error, batch);
+      });
     setChanges([]);
     toast(text("workDates.saved"));
   }
@@ -175,6 +179,17 @@ function DatesForm({ activities }: { readonly activities: readonly Activity[] })
   );
 }
 
+const fieldOf = (activityId: string, name: string) => `${activityId}:${name}`;
+
+/** The server names a date by its place among the changes that were sent, and the page by its activity. */
+function atItsDate(error: unknown, sent: readonly Pick<Change, "activityId">[]): unknown {
+  if (!(error instanceof CallError)) return error;
+  const [, at, name] = error.problems[0]?.field.split(".") ?? [];
+  const refused = sent[Number(at)];
+  if (refused === undefined || name === undefined || !(name in refused) || name === "assignTo") return error;
+  return besideFields(error, [], { [error.code]: fieldOf(refused.activityId, name) });
+}
+
 async function inputOf({ courseId, timeZone }: Course, { sectionDays, ...change }: Change) {
   if (sectionDays === 0) return change;
   const saved = await read("courses.getAssignTo", { courseId, activityId: change.activityId });
@@ -215,6 +230,7 @@ function DatesRow({ activity, isChanged, isSelected, onSelect, onChange }: Dates
         {can.dates.map((name) => (
           <div key={name} data-date={name}>
             <DateInput
+              name={fieldOf(activity.activityId, name)}
               label={text(`work.date.${name}`)}
               at={activity[name]}
               day={name === "opensAt" ? "start" : "end"}

@@ -57,7 +57,7 @@ export function groupsOf(rows: readonly WorkRow[], now: number) {
 }
 
 function groupOf({ mine, dueAt, closesAt, assignedDates }: Activity, now: number) {
-  // What can no longer be submitted would stay at the top for the rest of the term.
+  // Only work that can still be submitted is grouped as missing. Otherwise it would stay at the top for the rest of the term.
   if (mine?.state === "missing" && (closesAt === null || closesAt > now)) return "missing";
   const dates = [dueAt, ...assignedDates.map((each) => each.dueAt ?? each.closesAt)].filter(
     (at) => at !== null,

@@ -36,7 +36,7 @@ export function PublishDialog({ activity, unsaved, children, onClose }: PublishD
     toast(text("work.published", { title }));
   }
 
-  // With no mode or an old one, people could publish before they read what students lose.
+  // Wait for the tutor's current mode for this work. Otherwise people could publish before they read what students lose.
   if (!modes.isFetchedAfterMount) return null;
   return (
     <ConfirmDialog
@@ -93,7 +93,7 @@ function whenText(activity: Activity): string {
   return `${start} ${text(`publish.${end}`, when(deadline))}`;
 }
 
-/** Where it counts, and whether that category could drop it. */
+/** Says which grade category the activity counts in, and whether that category could drop its grade. */
 function useWeightText({
   courseId,
   categoryId,

@@ -9,7 +9,7 @@ import { Button, type Look } from "../../../ui/button.tsx";
 import { text } from "../../../ui/text.ts";
 import "../staff-messages.ts";
 
-/** Other kinds show their grades as soon as there are any. */
+/** Whether this kind of activity has a release step. Other kinds show their grades as soon as there are any. */
 export const canRelease = ({ kind }: Activity) => releaseDialogs.has(kind);
 
 export function ReleaseButton({ activity, look }: { readonly activity: Activity; readonly look: Look }) {

@@ -51,7 +51,7 @@ export function TabBar({ activity, sections, open }: TabBarProps) {
   );
 }
 
-/** Nothing for a draft that no one has worked on. */
+/** The counts of the class's work. Shows nothing for a draft that no one has worked on. */
 export function WorkFigures({ activity: { counts, isPublished, kind } }: { readonly activity: Activity }) {
   if (counts === null || (!isPublished && counts.submitted === 0)) return null;
   const { submitted, expected, toGrade, toRelease, missing } = counts;

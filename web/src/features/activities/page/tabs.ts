@@ -11,7 +11,10 @@ export interface Section {
   /** Needed with an `address`. */
   readonly label?: string;
   readonly content: ReactNode;
-  /** Whether it has a main button of its own, which is filled instead of the next step once people edit. That doesn't apply to Publish. */
+  /**
+   * Whether the section has its own main button. Once people edit, that button is highlighted instead of the next step's, unless
+   * the next step is Publish.
+   */
   readonly hasMainButton?: boolean;
   /** Its main button is filled even instead of Publish. */
   readonly comesBeforePublishing?: boolean;

@@ -1,9 +1,9 @@
 /** The pairs of an assignment's programs that are alike. */
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
-import { useCommand } from "../../../client/data.ts";
+import { useCommand, useRead } from "../../../client/data.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
-import { hasStopped, JobProgress, useJob } from "../../../shared/job.tsx";
+import { hasStopped, JobProgress } from "../../../shared/job.tsx";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { dateTimeText, EmptyState } from "../../../ui/elements.tsx";
@@ -17,7 +17,7 @@ type Report = ReadOutput<"ai-grading.getCodeSimilarity">;
 
 export function CodeSimilarityPage() {
   const { assignmentId } = useAddress();
-  const found = useJob("ai-grading.getCodeSimilarity", { assignmentId });
+  const found = useRead("ai-grading.getCodeSimilarity", { assignmentId });
   const compare = useCommand("ai-grading.compareCode");
   return (
     <>

@@ -42,11 +42,13 @@ export function AcceptProposals({ task }: { readonly task: Task }) {
         {byWording && (
           <Notice tone="warm" title={text("ai.wordingOnly")}>
             <p>{text("ai.wordingOnlyHint")}</p>
-            <div>
-              <PlaceLink look="plain" href={answerPath(task, ready[0]?.answerId ?? "")}>
-                {text("ai.review")}
-              </PlaceLink>
-            </div>
+            {ready[0] !== undefined && (
+              <div>
+                <PlaceLink look="plain" href={answerPath(task, ready[0].answerId)}>
+                  {text("ai.review")}
+                </PlaceLink>
+              </div>
+            )}
           </Notice>
         )}
         <p>{text("ai.acceptText")}</p>

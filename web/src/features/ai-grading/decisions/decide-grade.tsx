@@ -31,7 +31,7 @@ interface DecideGradeProps {
   /** The ids of the answers in its group that get the same grade. */
   readonly others: readonly string[];
   readonly onSaved: () => Promise<void>;
-  /** The form starts again with the latest version, so the page shows this error. */
+  /** Reports a conflict to the page, which shows the error, because the form itself is reset to the latest version. */
   readonly onConflict: (error: unknown) => void;
 }
 
@@ -51,7 +51,7 @@ export function DecideGrade({ task, found, others, onSaved, onConflict }: Decide
   const levels = kept.filter((level) => levelOf(found, level) !== undefined);
   const part = task.handwriting && { activityId: task.workId, partId: task.partId };
   const start = grade ?? proposed;
-  // On paper, graders take deductions off full points. A flagged answer must not get those by a reflex.
+  // On paper, graders start from full points and deduct. A flagged answer starts empty, so that no one gives it full points out of habit.
   const usual = part !== null && answer.state === "open" ? found.pointsMax : "";
   const startOf = (each: typeof start) => (part && each?.details?.startPoints) ?? each?.points;
   const [points, setPoints] = useState(String(startOf(start) ?? usual));

@@ -73,7 +73,7 @@ function Desk({ task, found }: { readonly task: Task; readonly found: OpenAnswer
 
   async function goOn() {
     const after = await read("ai-grading.getTask", { taskId: task.taskId });
-    // Back on the overview, the check is offered as soon as it's possible.
+    // As soon as enough examples are graded to check the AI, go back to the overview, which offers that check.
     const canNowCheck =
       !isGrouping && examplesBefore < task.examplesNeeded && after.examples >= task.examplesNeeded;
     const left = queue === waiting && !canNowCheck ? waitingIn(after) : [];

@@ -30,7 +30,7 @@ interface MistakeProps {
   readonly mistake: Mistake;
   /** For the names of drafts. */
   readonly id: string;
-  /** What texts for students start from. Never a student's words: we couldn't erase them there. */
+  /** The starting point of texts for students. It never quotes a student, because we couldn't erase their words from those texts. */
   readonly wording: Pick<Mistake, "title" | "description">;
 }
 

@@ -1,7 +1,7 @@
 /** Answers that say the same, to grade once. It needs no chat model, so its page doesn't speak of AI. */
 import { useParams } from "@tanstack/react-router";
 import { Loaded } from "../../../app/frame/loaded.tsx";
-import { useJob } from "../../../shared/job.tsx";
+import { useRead } from "../../../client/data.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { EmptyState, PageHead } from "../../../ui/elements.tsx";
@@ -16,7 +16,7 @@ const namesMax = 3;
 
 export function GroupsPage() {
   const { taskId = "" } = useParams({ strict: false });
-  const found = useJob("ai-grading.getTask", { taskId });
+  const found = useRead("ai-grading.getTask", { taskId });
   return (
     <Loaded of={found}>
       {(task) => (

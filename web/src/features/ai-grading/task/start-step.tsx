@@ -30,7 +30,7 @@ export function StartStep({ task, step, label, isPrimary, withoutModel, children
   const [wantsModel, setWantsModel] = useState(task.trials[0]?.model !== null);
   const { job, problem } = task.step === step ? task : { job: null, problem: null };
   const needsModel = task.handwriting !== null && step === "calibrate";
-  // One button for both, so that it keeps the focus.
+  // One button both starts and cancels, so that it keeps the focus.
   const press = () =>
     job === null
       ? start.run({ taskId, step, usesChatModel: hasModel && wantsModel })

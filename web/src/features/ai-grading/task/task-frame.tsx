@@ -1,7 +1,7 @@
 /** The head and the tabs around the pages of a task. */
 import { Link, useParams } from "@tanstack/react-router";
 import type { ReactNode } from "react";
-import { useJob } from "../../../shared/job.tsx";
+import { useRead } from "../../../client/data.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { EmptyState, PageHead, Skeleton } from "../../../ui/elements.tsx";
@@ -20,7 +20,7 @@ const tabs = [
 
 export function TaskFrame({ children }: { readonly children: (task: Task) => ReactNode }) {
   const { courseId = "", taskId = "" } = useParams({ strict: false });
-  const { data: task, error, refetch } = useJob("ai-grading.getTask", { taskId });
+  const { data: task, error, refetch } = useRead("ai-grading.getTask", { taskId });
   return (
     <>
       <PageHead

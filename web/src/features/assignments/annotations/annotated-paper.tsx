@@ -34,7 +34,7 @@ interface AnnotatedPaperProps {
   readonly paper: Paper;
   readonly title: string;
   readonly annotations: readonly NumberedAnnotation[];
-  /** What the school doesn't have yet. */
+  /** Edits of notes that haven't reached the server yet. */
   readonly changes: readonly Change[];
   readonly mayAnnotate: boolean;
 }

@@ -83,7 +83,7 @@ export function CommentEditor({ comment, onComment, onWords, onDone }: CommentEd
     onDone();
   }
   return (
-    // The keys are shortcuts for the button inside.
+    // The fieldset handles keys only as shortcuts for the button inside it.
     <fieldset className="bare annotation-editor" onKeyDown={onKeyDown}>
       <TextField
         label={text("notes.comment")}

@@ -2,8 +2,8 @@
 import { useState } from "react";
 import { decodeText } from "../../../../../src/shared/text/text-kinds.ts";
 import { bytesOf } from "../../../shared/files/file-bytes.ts";
-import { saveFile } from "../../../shared/files/save-file.ts";
 import { Button } from "../../../ui/button.tsx";
+import { saveFile } from "../../../ui/save-file.ts";
 import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import type { NumberedAnnotation, Paper } from "./annotation.ts";

@@ -87,7 +87,7 @@ export function measureSheet(sheet: HTMLElement): (shape: Shape) => Point[] {
   };
 }
 
-/** Half a character or a NUL would be refused. */
+/** A part of the text, without lone surrogates and NUL characters, which the server would refuse. */
 function excerpt({ text }: SheetText, from: number, to: number): string {
   return text.slice(from, to).replaceAll(/[\p{Cs}\0]/gu, " ");
 }

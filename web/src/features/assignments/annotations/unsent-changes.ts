@@ -30,7 +30,10 @@ const list = new LocalList<Change>({
   read: () => (draftOf(draft).changes ?? []) as Change[],
   write: (changes) => keepField(draft, "changes", changes.length > 0 ? changes : undefined),
 });
-/** Pages go on showing these. Otherwise a note would vanish or go back to older words for a moment, while someone types in it. */
+/**
+ * Changes that were just sent, which pages keep applying. Otherwise a note could briefly vanish or show older text while someone
+ * types in it.
+ */
 const justSent = new LocalList<Change>();
 const outbox = new Outbox<Change>({
   list,
@@ -115,7 +118,7 @@ async function send(change: Change): Promise<void> {
   }
 }
 
-/** Otherwise the note would be missing if no live update arrives. */
+/** Applies a sent change to the cached list of notes. Otherwise the note would be missing if no live update arrives. */
 function showSent(read: readonly [string, Target], change: Change): void {
   queryClient.setQueryData<{ annotations: Annotation[] }>(
     read,

@@ -1,4 +1,4 @@
-/** Assignments in the first form: for files or text, and for code. */
+/** How the short form for new work creates assignments: for files or text, and for code. */
 import type { CommandInput } from "../../../client/contract.ts";
 import { runCommand } from "../../../client/data.ts";
 import { places } from "../../../shared/links/place-link.tsx";

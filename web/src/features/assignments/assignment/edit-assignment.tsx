@@ -167,7 +167,7 @@ const pointsHint = (testPoints: number) =>
     ? text("assignments.pointsWithTests", { count: testPoints })
     : text("assignments.pointsFromRubric");
 
-/** A busy server can ask for another try, which needs the tab. */
+/** Warns before the tab is closed during a save, because a busy server can ask the page to try again. */
 function warnBeforeLeaving<Result>(saving: Promise<Result>): Promise<Result> {
   const ask = (event: BeforeUnloadEvent) => event.preventDefault();
   addEventListener("beforeunload", ask);

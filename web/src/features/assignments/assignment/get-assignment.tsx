@@ -95,7 +95,7 @@ function isDone({ mine }: Assignment): boolean {
   return mine !== null && ["submitted", "late", "graded"].includes(mine.state);
 }
 
-/** The keys keep what's typed in the form when the order changes. */
+/** The elements' React keys preserve what's typed in the form when the order changes. */
 function inOrder(instructions: ReactElement, work: ReactElement | null, isWorkFirst: boolean): ReactNode[] {
   return isWorkFirst ? [work, instructions] : [instructions, work];
 }

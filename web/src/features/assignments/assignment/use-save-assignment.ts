@@ -11,7 +11,7 @@ type Settings = ReturnType<typeof settingsSaid>;
 
 interface Conflict {
   readonly newest: Assignment;
-  /** The settings that both have changed. */
+  /** The settings that both this person and someone else have changed. */
   readonly contested: readonly (keyof Settings)[];
 }
 

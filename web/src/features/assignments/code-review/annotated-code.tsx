@@ -16,14 +16,14 @@ import type { NotebookPart } from "./notebook.ts";
 import type { PlacedNote } from "./placed-notes.ts";
 import "./messages.ts";
 
-/** The tutor and the download of notes quote this much of their lines. */
+/** How many characters of a note's lines are quoted, for the tutor and in the download of notes. */
 const excerptLength = 400;
 
 export interface NotesOnCode {
   readonly target: Target;
   readonly file: AttemptFile;
   readonly notes: readonly PlacedNote[];
-  /** What the school doesn't have yet. */
+  /** Edits of notes that haven't reached the server yet. */
   readonly changes: readonly Change[];
   /** The note to go to. It's a new object each time that someone asks for it. */
   readonly sought: { readonly noteId?: string } | null;
@@ -63,7 +63,7 @@ export function AnnotatedCode(props: AnnotatedCodeProps) {
   }
 
   function shapeOf({ first, last }: LineRange) {
-    // Half a character or a NUL would be refused.
+    // The server would refuse a lone surrogate or a NUL character.
     const quote = sourceLines
       .slice(first - 1, last)
       .join("\n")

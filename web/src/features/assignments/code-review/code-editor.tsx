@@ -41,7 +41,7 @@ export interface Place {
 interface CodeEditorProps {
   readonly ref: Ref<CodeEditorHandle>;
   readonly path: string;
-  /** That of a notebook. Null for other files, whose path says which it is. */
+  /** The programming language of a notebook. Null for other files, whose path tells the language. */
   readonly language: string | null;
   readonly code: string;
   /** The text to show the differences from. */

@@ -2,9 +2,9 @@
 import { skipToken, useQuery } from "@tanstack/react-query";
 import { type ReactNode, useCallback } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
-import { saveFile } from "../../../shared/files/save-file.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Badge, bytesText, EmptyState } from "../../../ui/elements.tsx";
+import { saveFile } from "../../../ui/save-file.ts";
 import { text } from "../../../ui/text.ts";
 import { reasonOf, toast } from "../../../ui/toast.tsx";
 import { AnnotatedCode, type NotesOnCode } from "./annotated-code.tsx";

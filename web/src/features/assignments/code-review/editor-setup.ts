@@ -146,7 +146,7 @@ export function lineNumbersToPick(
     view.focus();
     addEventListener("mousemove", move, { signal });
     addEventListener("mouseup", finish, { signal });
-    // Quick typists start before the button is up. That letter begins the note, and is no grading key.
+    // Quick typists start before they release the mouse button. That letter must begin the note, not act as a grading shortcut.
     host.setAttribute("data-takes-keys", "");
     view.dom.addEventListener("keydown", ({ key }) => key.length === 1 && finish(last), { signal });
     return true;

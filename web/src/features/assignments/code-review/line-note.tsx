@@ -13,7 +13,7 @@ interface LineNoteProps {
   readonly lines: Lines;
   /** Why the school didn't save it. */
   readonly refusal: string | undefined;
-  /** Null if this person can't. */
+  /** Null if this person can't edit the note. */
   readonly onEdit: (() => void) | null;
   readonly onRemove: (() => void) | null;
   /** Null unless the grader is writing this note. */

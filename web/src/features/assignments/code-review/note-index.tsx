@@ -1,7 +1,8 @@
 /** All notes of an attempt as a list, so that no one has to search the files for them. */
-import { saveFile } from "../../../shared/files/save-file.ts";
+
 import { IconButton } from "../../../ui/button.tsx";
 import { inOneLine } from "../../../ui/list-text.ts";
+import { saveFile } from "../../../ui/save-file.ts";
 import { text } from "../../../ui/text.ts";
 import { nameOf } from "./file-paths.ts";
 import { linesText, type PlacedNote } from "./placed-notes.ts";

@@ -61,7 +61,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt, onUnsaved }
     waiting > 0 || unfinished.names.length > 0 || hasLeftovers({ assignment, draft, written });
 
   async function submitNow(signal?: AbortSignal) {
-    // If it has become late in the meantime, the server asks first.
+    // Sends the late deduction that the student saw. If the work has become late in the meantime, the server asks for confirmation first.
     const input = { assignmentId, ...seenCost(terms.lateCost) };
     const receipt = await written.submit((shown) =>
       command("assignments.submitDraft", { ...input, ...shown }, undefined, signal),
@@ -78,7 +78,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt, onUnsaved }
     onReceipt(null);
     const submitLater = () => queueSubmission(assignment, { mine, text: written.text, queuedFiles });
     try {
-      // It must not overtake its own files.
+      // If files are waiting in the outbox, the submission is queued behind them, so that it doesn't arrive first.
       await (queuedFiles.length > 0
         ? submitLater()
         : sendOrQueue(submitNow, submitLater, [terms.dueAt, terms.untilAt]));
@@ -98,6 +98,7 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt, onUnsaved }
   );
   return (
     <div className="stack">
+      {submission?.isSubmitted && <Notice tone="warm">{text("submit.startsEmpty")}</Notice>}
       <Leftovers assignment={assignment} draft={draft} written={written} isReadOnly={isReadOnly} />
       {acceptsText && !expectsFiles && answer}
       <DraftFiles assignmentId={assignmentId} draft={draft} isReadOnly={isReadOnly} />

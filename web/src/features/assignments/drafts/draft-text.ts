@@ -16,7 +16,10 @@ import {
 import { useIsOffline } from "../../../client/offline/use-device.ts";
 import { queueText, unqueueText } from "./queued-work.ts";
 
-/** Submitting empties the draft, so only the latest attempt's number tells an empty one from the next. */
+/**
+ * A draft with the number of the latest attempt. Submitting empties the draft, so only that number tells one empty draft from the
+ * next.
+ */
 type Draft = MySubmission["draft"] & { readonly attempt: number };
 const draftIn = ({ draft, submission }: MySubmission): Draft => ({
   ...draft,
@@ -121,7 +124,7 @@ export function useDraftText(assignment: Assignment, mine: MySubmission): DraftT
     const own = { text: sent, settled };
     saving.current = own;
     const [outcome] = await settled;
-    // A submission has taken its place.
+    // A submission has replaced this save in the meantime.
     if (saving.current !== own) return null;
     saving.current = null;
     if (outcome.status === "fulfilled" && outcome.value.version > server.current.version)
@@ -158,7 +161,7 @@ export function useDraftText(assignment: Assignment, mine: MySubmission): DraftT
     return null;
   }
 
-  /** It's one command and waits for no save, because before a deadline each wait could make the student late. */
+  /** Submits in a single command, without waiting for a save, because before a deadline each wait could make the student late. */
   async function submitOnce<Receipt>(send: (shown: Shown) => Promise<Receipt>): Promise<Receipt> {
     const [sent, { version, text: saved }, pending] = [latest.current, server.current, saving.current];
     isSubmitting.current = true;

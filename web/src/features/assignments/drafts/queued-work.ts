@@ -1,7 +1,7 @@
 /** Puts a draft's text, its files and its submission in the outbox while there is no network. */
 import { useEffect, useState } from "react";
 import type { Assignment, MySubmission } from "../../../client/contract.ts";
-import { type Entry, enqueue, isUnsent, outbox, useOutbox } from "../../../client/offline/outbox/outbox.ts";
+import { enqueue, isUnsent, outbox, useOutbox } from "../../../client/offline/outbox/outbox.ts";
 import { findUnsavedText } from "../../../client/offline/outbox/unsaved-text.ts";
 import { useIsOffline } from "../../../client/offline/use-device.ts";
 import { forgetKey, keyFor } from "../../../shared/files/upload-keys.ts";
@@ -15,10 +15,11 @@ export function assignmentPath({ courseId, assignmentId }: Address): string {
 }
 
 /** What hasn't been sent for this assignment. */
-export function useQueuedWork(assignment: Address): { files: File[]; submission: Entry | undefined } {
+export function useQueuedWork(assignment: Address) {
   const unsent = useOutbox(assignmentPath(assignment)).filter(isUnsent);
   return {
     files: unsent.flatMap(({ file }) => file ?? []),
+    hasText: unsent.some(({ work }) => work?.kind === "draftText"),
     submission: unsent.find(({ work }) => work?.kind === "submission"),
   };
 }
@@ -29,7 +30,7 @@ export function useQueuedUploads(assignment: Address, { queue, items }: Uploads)
   const [error, setError] = useState<unknown>(null);
   const { assignmentId } = assignment;
   const path = assignmentPath(assignment);
-  // A file that is complete may be in the draft already, so it stays with its own key.
+  // A fully uploaded file may be in the draft already, so it isn't moved to the outbox, and keeps its idempotency key.
   const next = items.find(
     ({ state, sent, file }) => ["waiting", "sending"].includes(state) && sent < file.size,
   );

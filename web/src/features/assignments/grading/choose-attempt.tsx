@@ -1,6 +1,7 @@
 /** The attempts of a submission: a grader opens one, and can make it the one that counts. */
 import type { SubmissionToGrade } from "../../../client/contract.ts";
 import { useCommand } from "../../../client/data.ts";
+import "../../../shared/attachments/messages.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
@@ -19,10 +20,11 @@ export function ChooseAttempt({ found: { work, memberPoints }, onOpen }: ChooseA
   const { submissionId, version, grade } = work;
   if (work.attempts.length < 2) return null;
   const pointsOf = (attempt: number) => grade?.attempts.find((each) => each.attempt === attempt);
-  const options = work.attempts.toReversed().map(({ attempt, late }) => {
+  const options = work.attempts.toReversed().map(({ attempt, late, fileCount }) => {
     const points = pointsOf(attempt);
     const label = inOneLine(
       text("grading.attempt", { count: attempt }),
+      fileCount > 0 && text("attach.count", { count: fileCount }),
       late && text("grading.late"),
       points !== undefined && attemptPointsText(points),
       grade?.countedAttempt === attempt && text(grade.isChosen ? "attempts.chosen" : "attempts.counts"),

@@ -123,7 +123,7 @@ export function GradeForm({
   const canSave = isOpenCourse && !isStale && !found.isWithdrawn;
   const place = useRef<HTMLFormElement>(null);
   useGradeKeys(place, (goesOn) => {
-    // Saving again would make it this grader's grade.
+    // An unchanged grade isn't saved again, because that would record this grader as its author.
     if (goesOn && !isDirty && found.queue === null && saved.points !== "" && newGrade === null) onNext?.();
     else if (canSave && !save.isPending) void submit(goesOn);
   });
@@ -169,7 +169,7 @@ export function GradeForm({
       settle();
       reply.settle();
       setTold(true);
-      // Another attempt then takes the place of this form.
+      // If more attempts need regrading, the next one replaces this form, so a message confirms the save.
       if (found.hasMoreToRegrade) toast(text("grading.savedAttempt"));
       if (goOn) onNext?.();
     } catch (error) {
@@ -185,7 +185,7 @@ export function GradeForm({
   }
 
   const { open } = reply;
-  // The total has today's score, which may not be part of the grade yet.
+  // The total includes the tests' current score, which may not be part of the saved grade yet.
   const isUnsaved = isDirty || (newGrade !== null && !isTold);
   const problem =
     isWrong && missing.length > 0 ? (
@@ -278,9 +278,9 @@ export function GradeForm({
       {found.latePercent + found.lateDays > 0 && (
         <div className="stack-tight">
           <p className="soft">
-            {text("grading.lateCosts", {
-              amount: lateAmountText(waives ? { latePercent: 0, latePoints: null } : found),
-            })}{" "}
+            {waives || found.latePercent === 0
+              ? text("grading.lateFree")
+              : text("grading.lateCosts", { amount: lateAmountText(found) })}{" "}
             {!waives && found.lateDays > 0 && text("grading.lateDays", { count: found.lateDays })}
           </p>
           <Checkbox
@@ -325,6 +325,7 @@ export function GradeForm({
           rubric === null ? points : byRubric === null ? null : Math.min(max, byRubric + addedByTests)
         }
         deducted={deducted}
+        late={found.latePercent > 0 && !waives ? found : undefined}
         pointsMax={pointsMax}
         isOverridden={found.isOverridden}
         hasRubric={rubric !== null}

@@ -16,6 +16,7 @@ import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { StudentName } from "../../../shared/people/student-name.tsx";
 import { IconButton } from "../../../ui/button.tsx";
 import { Badge, EmptyState, PageTitle, Skeleton } from "../../../ui/elements.tsx";
+import { listText } from "../../../ui/list-text.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
@@ -134,8 +135,9 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
     if (claimedId === null && withOthers > 0) toast(text("grading.restTaken"));
     goTo(claimedId)?.();
   }
-  // Saving leads to the next submission that waits for the same.
+  // Saving leads to the next submission in the same queue.
   const following = found.queue === null ? next : goTo(found.nextInQueueId);
+  const names = listText(work.members.map(({ name }) => name)) || work.studentName;
   const afterSaving = following && found.queue === "to_grade" ? () => void openNextToGrade() : following;
 
   return (
@@ -147,8 +149,8 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
         <div className="grow">
           <p className="faint">{assignment.title}</p>
           <PageTitle
-            title={work.studentName}
-            documentTitle={`${text("grading.gradeOf", { name: work.studentName })} · ${assignment.title}`}
+            title={names}
+            documentTitle={`${text("grading.gradeOf", { name: names })} · ${assignment.title}`}
           />
         </div>
         <UnsentNotes />
@@ -177,11 +179,11 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
           mainFile={tests?.run?.mainFile ?? null}
           mayAnnotate={isOpenCourse && !found.isWithdrawn}
         />
-        <aside className="grade-side stack" aria-label={text("grading.gradeOf", { name: work.studentName })}>
+        <aside className="grade-side stack" aria-label={text("grading.gradeOf", { name: names })}>
           <div className="grade-who">
             <p className="item-title">
               {grading.hidesNames || assignment.groupSetId !== null ? (
-                work.studentName
+                names
               ) : (
                 <StudentName personId={work.studentId} name={work.studentName} />
               )}

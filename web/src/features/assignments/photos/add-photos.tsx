@@ -20,7 +20,7 @@ interface AddPhotosProps {
 
 export function AddPhotos({ bytesMax, onPdf }: AddPhotosProps) {
   const [isOpen, setOpen] = useState(false);
-  // They stay if the dialog is closed, because taking them again is work.
+  // The photos stay if the dialog is closed, because taking them again is work.
   const [photos, setPhotos] = useState<readonly Photo[]>([]);
   const [problem, setProblem] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);

@@ -1,7 +1,8 @@
 /** The progress of the latest release, with a way to undo it. */
 import { useState } from "react";
+import { useRead } from "../../../client/data.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
-import { JobProgress, useJob } from "../../../shared/job.tsx";
+import { JobProgress } from "../../../shared/job.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { DateTime } from "../../../ui/elements.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
@@ -19,7 +20,7 @@ export interface ReleaseProgressProps {
 
 export function ReleaseProgress({ assignmentId, mayManage }: ReleaseProgressProps) {
   const [isHiding, setHiding] = useState(false);
-  const latest = useJob("assignments.getGradeRelease", { assignmentId });
+  const latest = useRead("assignments.getGradeRelease", { assignmentId });
   const release = latest.data?.release ?? null;
   if (release === null || release.isUndone || (release.kind === "hide" && release.isFinished)) return null;
   if (!release.isFinished)

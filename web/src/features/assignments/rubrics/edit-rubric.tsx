@@ -151,6 +151,7 @@ function Editor({ assignmentId, found, pointsMax, onStale }: EditorProps) {
         criteria={criteria}
         onChange={setCriteria}
         points={testsWorth < pointsMax ? pointsMax - testsWorth : pointsMax}
+        hasTests={testsWorth > 0}
       />
       {criteria.length > 0 && (
         <p role="status" className={best === pointsMax ? "soft" : ""}>

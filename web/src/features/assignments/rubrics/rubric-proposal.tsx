@@ -6,7 +6,7 @@ import type { Rubric } from "../../../client/contract.ts";
 import { useCommand, usePages, useRead } from "../../../client/data.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { canScale, ScaleChoice } from "../../../shared/grading/scale-choice.tsx";
-import { JobProgress, useJob } from "../../../shared/job.tsx";
+import { JobProgress } from "../../../shared/job.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Badge } from "../../../ui/elements.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
@@ -35,7 +35,7 @@ interface ProposalProps {
 }
 
 function Applying({ assignmentId }: Pick<ProposalProps, "assignmentId">) {
-  const { data } = useJob("assignments.getRubric", { assignmentId });
+  const { data } = useRead("assignments.getRubric", { assignmentId });
   return <JobProgress job={data?.job ?? null} label={text("rubric.applying")} />;
 }
 
@@ -46,9 +46,9 @@ function Preview({ assignmentId, proposal }: ProposalProps) {
   const current = useRead("assignments.getRubric", { assignmentId }).data?.rubric;
   // Making room for tests doesn't change what a grader's points are worth.
   const [scales, setScales] = useState(proposal.testPoints === (current?.testPoints ?? 0));
-  const scalesGrades =
-    useRead("courses.getCourse", { courseId: useParams({ strict: false }).courseId ?? "" }).data
-      ?.mayManage === true && scales;
+  const { courseId } = useParams({ strict: false });
+  const course = useRead("courses.getCourse", courseId === undefined ? null : { courseId }).data;
+  const scalesGrades = course?.mayManage === true && scales;
   const preview = usePages("assignments.previewRubric", { assignmentId, scalesGrades });
   const apply = useCommand("assignments.applyRubric");
   const discard = useCommand("assignments.discardRubric");

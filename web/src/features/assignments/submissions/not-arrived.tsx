@@ -17,7 +17,7 @@ export function NotArrived({ entry, terms, timeZone }: NotArrivedProps) {
   // Without a network, the terms may be from before it closed.
   const hasClosed = (untilAt ?? Infinity) < Date.now();
   const notice = useRef<HTMLDivElement>(null);
-  // It replaces a form that was much taller.
+  // Scroll to the message, because it replaces a much taller form and could be out of view.
   useEffect(() => {
     notice.current?.scrollIntoView({ block: "center" });
   }, []);

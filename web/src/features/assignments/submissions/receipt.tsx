@@ -1,10 +1,10 @@
 /** The signed receipt that proves what a student submitted and when. */
 import type { SubmissionReceipt } from "../../../client/contract.ts";
 import { fullDateTimeIn } from "../../../shared/dates/course-dates.ts";
-import { saveFile } from "../../../shared/files/save-file.ts";
 import { Button } from "../../../ui/button.tsx";
 import { bytesText } from "../../../ui/elements.tsx";
 import { Notice } from "../../../ui/notice.tsx";
+import { saveFile } from "../../../ui/save-file.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 

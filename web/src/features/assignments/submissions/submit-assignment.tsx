@@ -42,7 +42,9 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
   const { assignmentId, timeZone } = assignment;
   const mine = useRead("assignments.getMySubmission", { assignmentId });
   useReadAtDates(mine);
-  const override = adjustedPoints(useRead("activities.getActivity", { activityId: assignmentId }).data);
+  const { data: activity } = useRead("activities.getActivity", { activityId: assignmentId });
+  const override = adjustedPoints(activity);
+  const isByReplies = activity?.isDiscussion === true && takesReplies(assignment);
   const isOpenCourse = useIsOpen();
   const [receipt, setReceipt] = useState<SubmissionReceipt | null>(null);
   const [isAgain, setAgain] = useState(false);
@@ -58,17 +60,18 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
       enableBeforeUnload: isOnlyCopy,
     });
   }, [history, assignmentId, unsubmitted]);
-  // The outbox leaves a draft's text to its editor. Without one, this page shows the text, and nothing waits to be sent.
+  const queued = useQueuedWork(assignment);
+  // Once the assignment is closed, a queued text can't be saved any more. The page shows it to be copied instead.
+  const isTextStranded = queued.hasText && mine.data?.terms.maySubmit === false;
   useEffect(() => {
-    if (mine.data?.terms.maySubmit === false) unqueueText(assignmentId).catch(() => {});
-  });
+    if (isTextStranded) unqueueText(assignmentId).catch(() => {});
+  }, [isTextStranded, assignmentId]);
   const section = useRef<HTMLElement>(null);
   // The receipt appears far above the button.
   useEffect(() => {
     if (receipt !== null) section.current?.scrollIntoView({ block: "start" });
   }, [receipt]);
   const isLooking = useMe().view !== null;
-  const queued = useQueuedWork(assignment);
   const tests = useTestTerms(assignment);
   const unsent = <UnsentEntries path={assignmentPath(assignment)} />;
   return (
@@ -107,7 +110,7 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
                 <NotArrived entry={queued.submission} terms={found.terms} timeZone={timeZone} />
                 {unsent}
               </>
-            ) : found.terms.maySubmit && isOpenCourse ? (
+            ) : found.terms.maySubmit && isOpenCourse && !isByReplies ? (
               isAgain ||
               unsubmitted !== null ||
               queued.files.length > 0 ||
@@ -129,7 +132,7 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
               )
             ) : (
               <>
-                <Closed mine={found} hasNewerText={unsubmitted !== null} />
+                <Closed mine={found} hasNewerText={unsubmitted !== null} isByReplies={isByReplies} />
                 {unsubmitted !== null && (
                   <Notice tone="warm" title={text("submit.unsubmitted")}>
                     <TextToCopy value={unsubmitted} />
@@ -143,7 +146,7 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
                 assignment={assignment}
                 submission={found.submission}
                 terms={found.terms}
-                mayWithdraw={found.terms.mayWithdraw && !isLooking && isOpenCourse}
+                mayWithdraw={found.terms.mayWithdraw && !isLooking && isOpenCourse && !isByReplies}
                 onWithdrawn={() => setReceipt(null)}
               />
             )}
@@ -172,6 +175,10 @@ function isAllSubmitted({ submission, draft }: MySubmission, assignmentId: strin
     draft.text === "" && draft.files.length === 0 && !hasDraft(submissionDraftName(assignmentId));
   return submission?.isSubmitted === true && isEmpty;
 }
+
+/** A discussion's replies are submitted automatically. It only needs a form for files, or if it's group work or anonymous. */
+const takesReplies = ({ acceptsText, filesMax, groupSetId, isAnonymous }: Assignment) =>
+  acceptsText && filesMax === 0 && groupSetId === null && !isAnonymous;
 
 /** Whether the server has this text. If not, it must stay on the screen, also when another window submits or the assignment closes. */
 function isKept({ submission, draft }: MySubmission, written: string): boolean {
@@ -223,19 +230,27 @@ function Terms(props: { readonly terms: MySubmission["terms"]; readonly assignme
   );
 }
 
-/** Says why nothing can be submitted. */
-function Closed({ mine, hasNewerText }: { readonly mine: MySubmission; readonly hasNewerText: boolean }) {
+interface ClosedProps {
+  readonly mine: MySubmission;
+  readonly hasNewerText: boolean;
+  readonly isByReplies: boolean;
+}
+
+/** Says why nothing can be submitted on this page. */
+function Closed({ mine, hasNewerText, isByReplies }: ClosedProps) {
   const { draft, submission, terms } = mine;
+  const awaitsReply = isByReplies && terms.maySubmit && !submission?.isSubmitted;
+  const whyNot = awaitsReply ? text("submit.noReply") : terms.whyNot;
   const hasText = draft.text !== "" && !hasNewerText;
   const hasDraft = draft.files.length > 0 || hasText;
   const isDone = submission?.grade || (submission?.isSubmitted && terms.window === "closed");
   if (isDone && !hasDraft) return null;
   // No reason means that the course is archived, and the banner already says so.
-  if (terms.whyNot === null && !hasDraft)
+  if (whyNot === null && !hasDraft)
     return submission === null ? <p className="soft">{text("submit.none")}</p> : null;
   return (
     <Notice>
-      {terms.whyNot !== null && <p>{terms.whyNot}</p>}
+      {whyNot !== null && <p>{whyNot}</p>}
       {hasDraft && <p className="soft">{text("submit.draftKept")}</p>}
       {hasText && <TextToCopy value={draft.text} />}
     </Notice>
@@ -332,7 +347,7 @@ function Attempt({ assignment, submissionId, attempt: each, hasResults }: Attemp
         )}
         <ErrorNotice error={error} />
         {files.length > 0 && (
-          <div className="row">
+          <div className="attempt-files">
             {files.map(({ fileName, bytes }, at) => (
               <Button
                 key={`${fileName} ${files.slice(0, at).length}`}

@@ -47,7 +47,7 @@ export function SubmitForStudent({ assignment, line, onClose }: SubmitForStudent
       <TextField {...form.field("reason")} label={text("reason")} hint={text("forStudent.reasonHint")} />
       <CourseDateField
         {...form.field("receivedAt")}
-        // The end of today is still to come.
+        // A date without a time means the start of that day, because the end of today would be in the future.
         day="start"
         label={text("forStudent.receivedAt")}
         hint={text("forStudent.receivedAtHint")}

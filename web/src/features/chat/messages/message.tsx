@@ -81,7 +81,7 @@ function Content({ mentions, ...props }: MessageProps & { readonly mentions: rea
       citation && <PlaceLink href={citation.path} className="message-reference">{`[${number}]`}</PlaceLink>
     );
   };
-  // Filled text loses the colors of its code, so only messages with a mention are filled.
+  // The `fill` option turns off syntax highlighting, so it's only used for messages with a mention.
   const mentioned = mentions.filter((mention) => message.text.includes(mention));
   const fill = mentioned.length === 0 ? {} : { fill: (plain: string) => withMentions(plain, mentioned) };
   return (

@@ -30,7 +30,7 @@ export interface TimelineState {
 
 /** A message that is opened by a link has this many after it. */
 const contextLength = 20;
-/** A busy room would otherwise slow its page down. */
+/** The most messages that `trim` keeps. A busy room would otherwise slow its page down. */
 const keptMax = 200;
 
 export class Timeline extends Observable<TimelineState> {

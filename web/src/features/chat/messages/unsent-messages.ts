@@ -10,7 +10,7 @@ type Input = CommandInput<"chat.postMessage">;
 
 export interface Unsent extends Queued {
   readonly input: Input;
-  /** The topic can be faster than the answer. */
+  /** Whether the message has already come back through the room's live topic, which can be faster than the command's response. */
   readonly hasArrived: boolean;
 }
 
@@ -20,7 +20,7 @@ export class UnsentMessages extends LocalList<Unsent> {
   readonly #outbox = new Outbox<Unsent>({
     list: this,
     send: (item) => this.#post(item),
-    // A conversation moves on, so people decide whether a message still fits.
+    // A failed message isn't retried automatically. The conversation moves on, so people decide whether it still fits.
     problemOf: (error) => ({ code: "not_sent", message: reasonOf(error) }),
   });
 
@@ -60,7 +60,7 @@ export class UnsentMessages extends LocalList<Unsent> {
       this.remove(item);
       return true;
     } catch (error) {
-      // What has arrived may have been the same text from another device.
+      // Show the message as unsent again: the one that arrived may have been the same text from another device.
       this.update(item, { hasArrived: false });
       throw error;
     }

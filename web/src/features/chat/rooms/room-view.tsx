@@ -10,7 +10,7 @@ import { locale, text } from "../../../ui/text.ts";
 import { Conversation, type RoomDetails } from "../chat-room.tsx";
 import { RoomMenu } from "./room-menu.tsx";
 
-/** The server forgets it after 6 seconds. */
+/** How often "is typing" is sent again, because the server forgets it after 6 seconds. */
 const repeatTypingMs = 4_000;
 const namesMax = 2;
 

@@ -6,7 +6,7 @@ import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { CommandInput, Course, ReadOutput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
 import { copyChoices } from "../../../shared/features.ts";
-import { hasStopped, JobProgress, useJob } from "../../../shared/job.tsx";
+import { hasStopped, JobProgress } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { PageHead } from "../../../ui/elements.tsx";
@@ -234,7 +234,7 @@ function wallText(at: number, timeZone: string): string {
 }
 
 function Progress({ copyId, courseId }: { readonly copyId: string; readonly courseId: string }) {
-  const copy = useJob("courses.getCourseCopy", { copyId });
+  const copy = useRead("courses.getCourseCopy", { copyId });
   return (
     <Loaded of={copy}>
       {({ state, job, course, reason, notes }) => {

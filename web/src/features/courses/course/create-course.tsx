@@ -39,7 +39,7 @@ export function CreateCourseDialog({ isOpen, onClose, term, isFirst = false }: C
       key,
     );
     toast(text("courses.created"));
-    // Its home says what to do next, and warns if no one teaches it.
+    // The course's home page says what to do next, and warns if no one teaches the course.
     const to = isFirst || course.myRole === null ? "/courses/$courseId/home" : "/courses/$courseId";
     await navigate({ to, params: { courseId: course.courseId } });
   }

@@ -12,7 +12,7 @@ const ConfirmDialog = lazyPart(async () => (await import("../../../ui/dialog.tsx
 
 export function PreviewCourse({ courseId }: { readonly courseId: string }) {
   const [isPending, setPending] = useState(false);
-  // A link asks first, because the preview changes every tab of the browser.
+  // A link to the preview asks for confirmation first, because the preview affects every tab of the browser.
   const [asked, setAsked] = useLinkedDialog(["preview"]);
   const label = text("preview.begin");
   async function begin() {

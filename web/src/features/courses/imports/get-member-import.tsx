@@ -15,7 +15,6 @@ import {
   inChunks,
 } from "../../../shared/imports/import-view.tsx";
 import { hasLines, PersonLines } from "../../../shared/imports/person-lines.tsx";
-import { useJob } from "../../../shared/job.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
@@ -28,7 +27,7 @@ type Outcome = Row["outcome"];
 
 export function MemberImportPage() {
   const { importId = "" } = useParams({ strict: false });
-  const one = useJob("courses.getRosterImport", { importId });
+  const one = useRead("courses.getRosterImport", { importId });
   return <Loaded of={one}>{(data) => <View one={data} />}</Loaded>;
 }
 

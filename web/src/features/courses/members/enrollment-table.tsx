@@ -122,7 +122,7 @@ export function EnrollmentTable({
                 ...(mayMove || enrollment.isLimited
                   ? [{ id: "sections", label: text("sections.change"), run: () => setMoved([enrollment]) }]
                   : []),
-                // Only accounts with a username can qualify. The server decides the rest.
+                // Instructors can only reset the passwords of accounts without an email address. The server checks the other conditions.
                 ...(course.myRole === "instructor" &&
                 enrollment.role === "student" &&
                 !enrollment.email.includes("@")

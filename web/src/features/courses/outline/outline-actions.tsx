@@ -37,7 +37,7 @@ export function OutlineActions({ outline, heading, module }: OutlineActionsProps
   };
   const actions: MenuAction[] = [
     { id: "rename", label: text("rename"), icon: "task", run: () => setRenaming(true) },
-    // A module has a switch for this.
+    // Only headings have Publish in their menu. A module has a switch for it.
     ...(module === undefined ? [publish] : []),
     ...change
       .moves(outline)
@@ -105,16 +105,18 @@ function useChanges(heading: Heading | undefined, module: Module | undefined) {
   }
   /** Finds the new neighbor of a heading or module that moves one step up or down. */
   function moves(outline: Outline) {
+    const ownId = module?.moduleId ?? heading?.headingId;
+    if (ownId === undefined) return [];
     const siblings = module
       ? (
           outline.headings.find(({ headingId }) => headingId === module.headingId)?.modules ?? outline.modules
         ).map(({ moduleId }) => moduleId)
       : outline.headings.map(({ headingId }) => headingId);
-    const at = siblings.indexOf(module?.moduleId ?? heading?.headingId ?? "");
+    const at = siblings.indexOf(ownId);
     const after = (id: string | null) => () =>
       module
         ? moveModule.run({ moduleId: module.moduleId, headingId: module.headingId, afterModuleId: id })
-        : moveHeading.run({ headingId: heading?.headingId ?? "", afterHeadingId: id });
+        : moveHeading.run({ headingId: ownId, afterHeadingId: id });
     return [
       ...(at > 0
         ? [{ id: "up", label: "outline.moveUp" as const, run: after(siblings[at - 2] ?? null) }]

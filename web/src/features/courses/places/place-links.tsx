@@ -31,7 +31,7 @@ export function PlaceLinks({ of: { course, tabs, openPlace }, places, className 
   return places.map((place) => {
     const first = tabs.find((tab) => tab.place === place);
     if (first === undefined) return null;
-    // Students only find groups under People.
+    // This link is named after its first tab, because for students the People place only has their groups.
     const label = place === "people" ? labelOf(`course.${first.name}`) : text(`place.${place}`);
     return (
       <NavLink key={place} href={first.href} className={className} isCurrent={place === openPlace}>

@@ -24,7 +24,7 @@ export function visibleTabs<Tab extends Pick<CourseTab, "shownTo" | "needs">>(
   );
 }
 
-/** The entry with the longest path that `path` is at or below. Both follow the course's own path. */
+/** The entry with the longest path that `path` is at or below. All paths are relative to the course's path. */
 export function closest<Entry extends { readonly path: string }>(
   entries: readonly Entry[],
   path: string,

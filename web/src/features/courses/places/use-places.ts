@@ -10,10 +10,11 @@ export type CoursePlaces = NonNullable<ReturnType<typeof useCoursePlaces>>;
 
 /** Null outside a course, and until the course has loaded. */
 export function useCoursePlaces() {
-  const courseId = useParams({ strict: false, select: (params) => params.courseId ?? "" });
+  const courseId = useParams({ strict: false, select: (params) => params.courseId });
   const pathname = useLocation({ select: (location) => location.pathname });
-  const course = useRead("courses.getCourse", { courseId }, { enabled: courseId !== "" }).data;
-  const filled = useRead("courses.listFilledParts", { courseId }, { enabled: courseId !== "" });
+  const input = courseId === undefined ? null : { courseId };
+  const course = useRead("courses.getCourse", input).data;
+  const filled = useRead("courses.listFilledParts", input);
   if (course === undefined) return null;
   const base = `/courses/${courseId}`;
   const path = pathname.slice(base.length).replace(/\/$/, "");

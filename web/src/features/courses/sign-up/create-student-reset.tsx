@@ -21,7 +21,7 @@ interface StudentResetDialogProps {
 
 export function StudentResetDialog({ student, onClose }: StudentResetDialogProps) {
   const { courseId, personId, name } = student;
-  // A link from an admin takes nothing away from the account.
+  // An instructor's reset link limits what the account can do afterward. An admin's link doesn't, so admins get no warning.
   const isAdmin = useMe().roles.includes("admin");
   const create = useCommand("courses.createStudentReset");
   const [made, setMade] = useState<CommandOutput<"courses.createStudentReset"> | null>(null);

@@ -94,20 +94,22 @@ export function TermsPage() {
         )}
       </Loaded>
       {edited !== null && <TermDialog edited={edited} onClose={() => setEdited(null)} />}
-      <ConfirmDialog
-        title={text("terms.remove", { name: removed?.name ?? "" })}
-        isOpen={removed !== null}
-        onClose={() => setRemoved(null)}
-        confirmLabel={text("terms.remove", { name: removed?.name ?? "" })}
-        cancelLabel={text("cancel")}
-        isDanger
-        onConfirm={async (key) => {
-          await remove.run({ termId: removed?.termId ?? "" }, key);
-          toast(text("terms.removed"));
-        }}
-      >
-        <p>{text("terms.removeText")}</p>
-      </ConfirmDialog>
+      {removed !== null && (
+        <ConfirmDialog
+          title={text("terms.remove", { name: removed.name })}
+          isOpen
+          onClose={() => setRemoved(null)}
+          confirmLabel={text("terms.remove", { name: removed.name })}
+          cancelLabel={text("cancel")}
+          isDanger
+          onConfirm={async (key) => {
+            await remove.run({ termId: removed.termId }, key);
+            toast(text("terms.removed"));
+          }}
+        >
+          <p>{text("terms.removeText")}</p>
+        </ConfirmDialog>
+      )}
     </>
   );
 }

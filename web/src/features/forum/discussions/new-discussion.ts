@@ -1,4 +1,4 @@
-/** A graded discussion in the first form. The forum's own form also has polls, files and sections. */
+/** How the short form for new work creates a graded discussion. The forum's own form also has polls, files and sections. */
 import { runCommand } from "../../../client/data.ts";
 import type { NewKind } from "../../../shared/work/new-kind.ts";
 import { text } from "../../../ui/text.ts";

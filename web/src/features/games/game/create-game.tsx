@@ -62,7 +62,7 @@ export function CreateGame({
   const timeZone = useRead("courses.getCourse", { courseId }).data?.timeZone ?? "UTC";
   const settings = usedSettings(chosen);
   const isHomework = settings.pace === "homework";
-  // A random draw can hit an exam's question that the preview didn't.
+  // The server can warn even if the preview didn't, because a random draw can pick a question of an upcoming exam.
   const wasWarned = create.error instanceof CallError && create.error.code === "reveals_exam";
   const revealsExam = wasWarned || (preview?.upcomingExams.length ?? 0) > 0;
   return (

@@ -139,7 +139,7 @@ interface GradingFieldsProps {
   readonly game?: Game;
 }
 
-/** Also for a game that exists already. */
+/** The fields for grading a game, whether it's new or exists already. */
 export function GradingFields({ courseId, pace, game }: GradingFieldsProps) {
   const [isGraded, setGraded] = useState(game?.isGraded ?? false);
   return (

@@ -1,4 +1,4 @@
-/** The host's screen, made for a projector. It never knows the key before the players do. */
+/** The host's screen, made for a projector. It never gets the correct answer before the players do. */
 import "./host.css";
 import { useMemo } from "react";
 import { useRoom } from "../../../client/rooms/use-room.ts";

@@ -50,7 +50,7 @@ export function Projected({ stage, host }: ProjectedProps) {
 function Asked({ stage, host, question }: ProjectedProps & { readonly question: Question }) {
   const { type, options } = question;
   const { answered, playerCount: count } = host;
-  // It doesn't say who has more time, or that anyone has.
+  // The projector only shows the regular deadline, so it doesn't reveal that anyone has more time.
   const isTimeUp = useSecondsLeft(stage.endsAt) === 0;
   return (
     <>

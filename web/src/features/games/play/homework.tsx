@@ -12,7 +12,7 @@ import { Banner, Connecting, type Problem, ProblemScene } from "./scene.tsx";
 
 type Progress = ReadOutput<"games.getHomework"> & { readonly clockOffset: number };
 
-/** The server accepts answers a little after the deadline, and only then shows the key. */
+/** The server accepts answers a little after the deadline, and only then reveals the correct one. */
 const graceMs = 700;
 
 function asProblem(error: unknown): Problem {

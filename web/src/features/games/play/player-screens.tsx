@@ -156,7 +156,7 @@ function Outcome({
   );
 }
 
-/** Also for someone who didn't play, and opens homework after it has closed. */
+/** The standings. `player` is null for someone who didn't play, and opens the homework after it has closed. */
 export function Standings({
   stage,
   player,

@@ -9,7 +9,7 @@ export function ReviewLink({ gameId }: { readonly gameId: string }) {
   useEffect(() => {
     read("games.getGame", { gameId }).then(
       (game) => setPath(gamePath(game)),
-      // The list of games leads there too.
+      // If this fails, the link keeps pointing to the list of games, which leads to the game too.
       () => {},
     );
   }, [gameId]);

@@ -36,7 +36,7 @@ export function ColumnDialog({ action, ...props }: Props & { readonly action: Co
   return <GradeColumnDialog courseId={book.course.courseId} column={column} onClose={onClose} />;
 }
 
-/** Asks what the work's own page would ask. If nothing waits there, the column itself may still be hidden. */
+/** Shows the same release dialog as the work's own page. If the work has nothing to release, the column itself may still be hidden. */
 function Release(props: Props) {
   const { column, onClose } = props;
   const OwnDialog = releaseDialogs.get(column.work?.kind ?? "");

@@ -14,7 +14,7 @@ export type MenuChoice =
   | { readonly figure: Figure }
   | { readonly action: ColumnAction; readonly column: Column };
 
-/** Returns the actions for a figure. Null is for the students' names. */
+/** Returns a function that gives the menu's actions for a column or total (a `Figure`). Pass null for the column of names. */
 export function useColumnMenu(
   book: Book,
   sortBy: (sorting: Sorting) => void,

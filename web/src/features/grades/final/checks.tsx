@@ -15,10 +15,19 @@ export type Finding = ReadOutput<"grades.checkFinalGrades">["findings"][number];
 /** How many findings of one kind are shown. The server puts the most important first. */
 const findingsShownMax = 5;
 
+/** One kind keeps people from finalizing, and some only say what the course's rules do. The others may be mistakes. */
+const tones: Partial<Record<Finding["kind"], "danger" | "accent">> = {
+  anonymous: "danger",
+  not_counted: "accent",
+  zero: "accent",
+  weights: "accent",
+  no_letters: "accent",
+};
+
 export function CheckList({ findings }: { readonly findings: readonly Finding[] }) {
   if (findings.length === 0) return <Notice tone="good" title={text("final.allClear")} />;
   return [...Map.groupBy(findings, ({ kind }) => kind)].map(([kind, same]) => (
-    <Notice key={kind} tone="warm" title={text(`final.effect.${kind}`)}>
+    <Notice key={kind} tone={tones[kind] ?? "warm"} title={text(`final.effect.${kind}`)}>
       <Findings findings={same.slice(0, findingsShownMax)} />
       {same.length > findingsShownMax && (
         <details>
@@ -65,25 +74,35 @@ function titleOf({ kind, title, count, within = "", percent = 0 }: Finding): str
   }
 }
 
-/** The others are about the work, and would name most of the class. */
+/** Whether a finding lists its students. The other kinds are about the work, and would name most of the class. */
 const namesStudents = ({ kind }: Finding) =>
-  ["missed_exam", "unknown_letter", "unusual_grade", "above_max", "empty", "zero", "missing"].includes(kind);
+  [
+    "missed_exam",
+    "unknown_letter",
+    "unusual_grade",
+    "above_max",
+    "in_progress",
+    "empty",
+    "zero",
+    "missing",
+  ].includes(kind);
 
 function studentsText({ students, count, pointsMax = 0 }: Finding): string {
   const named = students.map(({ name, points, usualPercent, letter }) => {
     if (letter !== undefined) return text("final.check.letter", { name, letter });
-    if (points === undefined) return name;
+    if (points === undefined || usualPercent === undefined) return name;
     const grade = { name, points: pointsText(points), max: pointsText(pointsMax) };
-    return usualPercent === undefined
-      ? text("final.check.onlyGrade", grade)
-      : text("final.check.grade", { ...grade, usual: percentText(usualPercent) });
+    return text("final.check.grade", {
+      ...grade,
+      usual: pointsText(Math.round((usualPercent * pointsMax) / 10) / 10),
+    });
   });
   const others =
     count > students.length ? [text("final.check.more", { count: count - students.length })] : [];
   return listText([...named, ...others]);
 }
 
-/** Only the instructor can compare this with the syllabus. */
+/** Lists the work that counts in each category, because only the instructor can compare that with the syllabus. */
 export function CountedWork({ book: { scheme, columns } }: { readonly book: Book }) {
   const isWeighted = scheme.method === "weighted";
   const counted = Map.groupBy(

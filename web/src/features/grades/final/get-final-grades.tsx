@@ -8,7 +8,7 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
-import { hasStopped, JobProgress, useJob } from "../../../shared/job.tsx";
+import { hasStopped, JobProgress } from "../../../shared/job.tsx";
 import { useLinkedDialog } from "../../../shared/links/linked-dialog.ts";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
@@ -41,7 +41,7 @@ interface Props {
 
 export function FinalGradesPage() {
   const { courseId } = useCourse();
-  const final = useJob("grades.getFinalGrades", { courseId });
+  const final = useRead("grades.getFinalGrades", { courseId });
   const book = useRead("grades.getGradebook", { courseId });
   const rows = useRows({ courseId, search: "" });
   const data =

@@ -79,7 +79,7 @@ export function OverrideDialog({
   );
 }
 
-/** It's longer than any letter can be. */
+/** The value of the choice "Other". It's longer than any letter grade can be, so it never collides with one. */
 const otherChoice = "another letter";
 
 /** Offers the course's letters, so that a typo can't reach the registrar. Anything else is typed under "Other". */

@@ -69,7 +69,7 @@ export function GradebookGrid(props: GridProps) {
     rangeExtractor: (range) =>
       [...new Set([...defaultRangeExtractor(range), spot.row])].sort((one, other) => one - other),
   });
-  // The titles are always there and set the widths. The first is for the names, and the others for `layout.figures`.
+  // The header cells are always drawn and set the column widths. Column 0 has the names, and the others are `layout.figures`.
   const across = useVirtualizer({
     horizontal: true,
     isRtl: document.documentElement.dir === "rtl",

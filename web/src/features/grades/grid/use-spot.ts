@@ -11,7 +11,7 @@ export interface CellId {
 
 interface Edit {
   readonly typed: string;
-  /** The table when typing began. Saving from it makes a grade that has arrived since a conflict. */
+  /** The table as it was when typing began. The save uses its versions, so a grade that has arrived since causes a conflict. */
   readonly seen: Table;
 }
 

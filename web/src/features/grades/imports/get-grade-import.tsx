@@ -4,12 +4,11 @@ import { useState } from "react";
 import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import { read } from "../../../client/client.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
-import { useCommand, usePages } from "../../../client/data.ts";
+import { useCommand, usePages, useRead } from "../../../client/data.ts";
 import { useCourse } from "../../../shared/course/course-context.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { ImportPreview } from "../../../shared/imports/import-preview.tsx";
 import { hasEndedEarly, ImportState, ImportView } from "../../../shared/imports/import-view.tsx";
-import { useJob } from "../../../shared/job.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Badge, DateTime, EmptyState, type Tone } from "../../../ui/elements.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
@@ -37,7 +36,7 @@ const tones: Readonly<Record<Outcome, Tone | undefined>> = {
 export function GradeImportPage() {
   const { courseId } = useCourse();
   const { importId = "" } = useParams({ strict: false });
-  const one = useJob("grades.getGradeImport", { importId });
+  const one = useRead("grades.getGradeImport", { importId });
   return (
     <section className="stack" aria-labelledby="import">
       <Link to="/courses/$courseId/grades" params={{ courseId }}>

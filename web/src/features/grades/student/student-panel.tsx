@@ -69,7 +69,7 @@ function Standing({ asStudent }: { readonly asStudent: ReadOutput<"grades.getStu
   const { courseId } = useCourse();
   const { personId, name } = asStudent.student;
   const gradebook = useRead("grades.getGradebook", { courseId });
-  // Only their row has unreleased grades too.
+  // Reads the student's row of the gradebook, because only that includes unreleased grades.
   const rows = useRows({ courseId, studentId: personId });
   const own = { ...rows, data: rows.data?.[0] };
   return (

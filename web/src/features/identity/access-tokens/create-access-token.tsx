@@ -89,7 +89,7 @@ function CreateForm({ onCreated, onCancel }: CreateFormProps) {
   const [limits, setLimits] = useState<ChosenLimits>({ areas: [], courseIds: [] });
 
   async function submit(fields: ValuesOf<typeof form>) {
-    // The form's key doesn't cover these choices, so it can't be used here.
+    // The form's idempotency key doesn't change with these choices, so it can't be used here.
     const made = await create.run({
       ...fields,
       ...(end === "date"

@@ -17,11 +17,6 @@ export function LinkedAccountsSection(whose: { readonly personId?: string }) {
   const offered = isOwn ? options.filter(({ name }) => !links.some(({ label }) => label === name)) : [];
   if (links.length === 0 && offered.length === 0) return null;
 
-  async function confirm(key: string) {
-    await unlink.run({ ...whose, externalIdentityId: chosen?.id ?? "" }, key);
-    setChosen(null);
-  }
-
   return (
     <section className="section" aria-labelledby="linked-accounts">
       <h2 id="linked-accounts">{text("linked.title")}</h2>
@@ -60,17 +55,19 @@ export function LinkedAccountsSection(whose: { readonly personId?: string }) {
           </li>
         ))}
       </ul>
-      <ConfirmDialog
-        title={text("linked.unlinkTitle", { name: chosen?.label ?? "" })}
-        isOpen={chosen !== null}
-        onClose={() => setChosen(null)}
-        confirmLabel={text("linked.unlink")}
-        cancelLabel={text("cancel")}
-        isDanger
-        onConfirm={confirm}
-      >
-        <p>{text(isOwn ? "linked.unlinkOwn" : "linked.unlinkOther")}</p>
-      </ConfirmDialog>
+      {chosen !== null && (
+        <ConfirmDialog
+          title={text("linked.unlinkTitle", { name: chosen.label })}
+          isOpen
+          onClose={() => setChosen(null)}
+          confirmLabel={text("linked.unlink")}
+          cancelLabel={text("cancel")}
+          isDanger
+          onConfirm={async (key) => void (await unlink.run({ ...whose, externalIdentityId: chosen.id }, key))}
+        >
+          <p>{text(isOwn ? "linked.unlinkOwn" : "linked.unlinkOther")}</p>
+        </ConfirmDialog>
+      )}
     </section>
   );
 }

@@ -15,7 +15,6 @@ import {
   inChunks,
 } from "../../../shared/imports/import-view.tsx";
 import { hasLines, PersonLines } from "../../../shared/imports/person-lines.tsx";
-import { useJob } from "../../../shared/job.tsx";
 import { PageHead } from "../../../ui/elements.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { listText } from "../../../ui/list-text.ts";
@@ -32,7 +31,7 @@ type Outcome = Row["outcome"];
 
 export function PeopleImportPage() {
   const { importId = "" } = useParams({ strict: false });
-  const one = useJob("identity.getPeopleImport", { importId });
+  const one = useRead("identity.getPeopleImport", { importId });
   return <Loaded of={one}>{(data) => <View one={data} />}</Loaded>;
 }
 

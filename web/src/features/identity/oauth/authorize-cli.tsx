@@ -10,7 +10,10 @@ import { text } from "../../../ui/text.ts";
 import { SignIn } from "../sessions/sign-in.tsx";
 import "../messages.ts";
 
-/** The server checks this for a code too. A refusal has no code, but mustn't lead to another site either. */
+/**
+ * The only redirect addresses allowed. The server checks this when it issues a code, but a refusal skips the server and mustn't
+ * lead to another site either.
+ */
 const thisComputer = /^http:\/\/127\.0\.0\.1:\d{1,5}\/callback$/;
 
 export function AuthorizeCliPage() {

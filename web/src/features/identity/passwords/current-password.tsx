@@ -5,7 +5,7 @@ import type { FieldProps } from "../../../ui/forms/form-for.ts";
 import { text } from "../../../ui/text.ts";
 import "../messages.ts";
 
-/** Most people have one, so that's the answer while it loads. */
+/** Whether the person has a password. Most people do, so it's true while the answer loads. */
 export function useHasPassword(): boolean {
   return useRead("identity.listExternalIdentities", {}).data?.hasPassword ?? true;
 }

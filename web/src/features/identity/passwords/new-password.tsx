@@ -1,7 +1,8 @@
 /** A field for a new password that shows how strong it is. */
-import { useState } from "react";
+import { use, useState } from "react";
 import { Button } from "../../../ui/button.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
+import { FieldErrorsContext } from "../../../ui/forms/plain-form.tsx";
 import { text } from "../../../ui/text.ts";
 import "../../../shared/gate/gate-messages.ts";
 import type { FieldProps } from "../../../ui/forms/form-for.ts";
@@ -31,6 +32,8 @@ export function NewPassword({ email, ...field }: NewPasswordProps) {
   const [password, setPassword] = useState("");
   const [isShown, setShown] = useState(false);
   const strength = strengthOf(password, email);
+  // Only the server knows the common passwords, so its word replaces the rating.
+  const isRefused = field.name in use(FieldErrorsContext);
 
   function problemOf(value: string): string | null {
     const found = strengthOf(value, email);
@@ -52,7 +55,7 @@ export function NewPassword({ email, ...field }: NewPasswordProps) {
       />
       <div className="row row-apart">
         <span role="status">
-          {password !== "" && (
+          {password !== "" && !isRefused && (
             <span className="badge" {...(tones[strength] ? { "data-tone": tones[strength] } : {})}>
               {text(`password.${strength}`, { count: passwordLengthMin - [...password].length })}
             </span>

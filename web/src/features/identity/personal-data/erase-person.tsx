@@ -2,8 +2,8 @@
 import { useNavigate } from "@tanstack/react-router";
 import { useState } from "react";
 import type { ReadOutput } from "../../../client/contract.ts";
-import { useCommand } from "../../../client/data.ts";
-import { JobProgress, useJob } from "../../../shared/job.tsx";
+import { useCommand, useRead } from "../../../client/data.ts";
+import { JobProgress } from "../../../shared/job.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { dateTimeText } from "../../../ui/elements.tsx";
@@ -88,11 +88,7 @@ function ErasePersonDialog({
   const [isBegun, setBegun] = useState(false);
   // The person's page is updated while they are deleted, and loses the name.
   const [name] = useState(person.name);
-  const erasure = useJob(
-    "identity.getErasure",
-    { erasureId: erasureId ?? "" },
-    { enabled: erasureId !== null },
-  ).data;
+  const erasure = useRead("identity.getErasure", erasureId === null ? null : { erasureId }).data;
   const state = erasure?.state ?? "counting";
 
   return (

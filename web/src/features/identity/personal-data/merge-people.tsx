@@ -4,7 +4,7 @@ import { useState } from "react";
 import { Loaded, Paged } from "../../../app/frame/loaded.tsx";
 import type { Person } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
-import { JobProgress, useJob } from "../../../shared/job.tsx";
+import { JobProgress } from "../../../shared/job.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Avatar, PageHead } from "../../../ui/elements.tsx";
@@ -120,7 +120,7 @@ function OtherAccount({ one, onChoose }: OtherAccountProps) {
 }
 
 function MergeProgress({ mergeId }: { readonly mergeId: string }) {
-  const merge = useJob("identity.getPersonMerge", { mergeId });
+  const merge = useRead("identity.getPersonMerge", { mergeId });
   return (
     <Loaded of={merge}>
       {({ state, fromName, into, job, shares }) =>

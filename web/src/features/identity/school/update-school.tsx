@@ -47,10 +47,13 @@ const adminPages = [
 ] as const;
 
 const smallSchoolPeopleMax = 100;
-/** A small school on one node only finds these through search, and the health checks on the home page. */
+/**
+ * Admin pages without a link in a small school on one node. Its admins still find them through search and the health checks on
+ * the home page.
+ */
 const forLargeSchools: readonly string[] = ["/predictions", "/cluster"];
 
-/** True until it's known, so that links appear rather than vanish. */
+/** Whether the school has one node and few people. True while that loads, so that links appear rather than vanish. */
 function useIsSmall(): boolean {
   const nodes = useRead("cluster.getLeader", {}).data?.nodes.length ?? 1;
   const people = useRead("identity.listPeople", { limit: smallSchoolPeopleMax }, { live: false }).data;

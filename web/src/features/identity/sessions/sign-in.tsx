@@ -14,7 +14,7 @@ import { text } from "../../../ui/text.ts";
 import type { SecondStepProps } from "../two-step/second-step.tsx";
 import type { SignInOption } from "./sign-in-choices.tsx";
 
-// `formFor` doesn't fit this page's budget. No value is read by these names: they place the server's errors.
+// `formFor` would exceed this page's size limit. These names only put the server's errors next to the right fields.
 const names = { email: "email" as FieldName, password: "password" as FieldName };
 
 /** Loaded when needed, because most people have no second step and the sign-in page should stay small. */

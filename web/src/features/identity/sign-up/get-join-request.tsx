@@ -20,7 +20,7 @@ const afterFailureMs = 10_000;
 
 interface WaitingProps {
   readonly request: JoinRequest;
-  /** What they have just chosen. Null with a passkey, and after a reload. */
+  /** The password that the person has just chosen. Null with a passkey, and after a reload. */
   readonly password: string | null;
   readonly onForget: () => void;
 }

@@ -2,10 +2,13 @@ import { CallError } from "../../../client/client.ts";
 import { pause, spread } from "../../../client/patience.ts";
 
 const triesMax = 8;
-/** A longer wait is for guessing, not for a crowd, so people are told. */
+/**
+ * The longest wait that is retried silently. A longer one is the server's defense against guessing, not against a crowd, so
+ * people see the error.
+ */
 const waitMsMax = 15_000;
 
-/** A lecture hall shares one address, which can only do so much at once. This waits for its turn instead of failing. */
+/** A lecture hall shares one IP address, and so one rate limit. This waits and retries instead of failing. */
 export async function inTurn<Output>(call: () => Promise<Output>, tries = triesMax): Promise<Output> {
   try {
     return await call();

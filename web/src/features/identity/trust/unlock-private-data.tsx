@@ -19,7 +19,7 @@ export function UnlockSection() {
   const hasPassword = useHasPassword();
   const isChosen = useRead("identity.getSignInMethods", {}).data?.requiresOwnSignIn === true;
   if (!isLocked) return null;
-  // Without an address, no one can get a password that unlocks it, so starting over is the only way.
+  // Without an email address, no one can get a password that unlocks the private data, so starting over is the only way.
   const hasNoAddress = !person.email.includes("@") && !isChosen;
   // This step always appears. Skipping it would tell anyone with the link that the account has no private data.
   const startOver = text(hasNoAddress ? "unlock.startFresh" : "unlock.startOver");

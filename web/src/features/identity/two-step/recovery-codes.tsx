@@ -1,8 +1,8 @@
 /** The recovery codes, which are only shown once. People must save or print them to continue. */
 import { useState } from "react";
-import { saveFile } from "../../../shared/files/save-file.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
+import { saveFile } from "../../../ui/save-file.ts";
 import { text } from "../../../ui/text.ts";
 import "./second-step-messages.ts";
 import "./second-step.css";

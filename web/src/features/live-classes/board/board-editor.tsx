@@ -11,7 +11,7 @@ import { Surface, type Tool, tools } from "./surface.ts";
 
 const colors = { black: "#1c2421", red: "#c62828", blue: "#1565c0", green: "#2e7d32" } as const;
 
-/** The app has one style sheet for all pages. This one is too large for that. */
+/** Loads js-draw's style sheet, which is too large to be part of the one that all pages share. */
 export function loadStyles(): Promise<unknown> {
   return new Promise((onload, onerror) => {
     document.head.append(

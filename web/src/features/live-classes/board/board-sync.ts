@@ -82,7 +82,8 @@ export class BoardSync {
       if (bytes > messageBytesMax && !isFirst) break;
       this.#unsent.delete(id);
       if (shape === null) change.erased.push(id);
-      // A longer message would end the connection. This one is still too long for the room, which says so.
+      // An oversized message would end the connection, so the path is cut. It's still too long for the room, which refuses it
+      // with a reason.
       else
         change.shapes.push(
           bytes > messageBytesMax ? { ...shape, path: shape.path?.slice(0, messageBytesMax) } : shape,

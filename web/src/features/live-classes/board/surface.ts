@@ -64,13 +64,13 @@ export class Surface implements DrawingSurface {
       this.#selection,
       new UndoRedoShortcut(editor),
     ]);
-    // Otherwise it draws a frame around the part that it would export.
+    // Without auto-resize, js-draw draws a frame around the area that it would export.
     void editor.image.setAutoresizeEnabled(true).apply(editor);
     const root = editor.getRootElement();
     Object.assign(root.style, { height: "100%", minHeight: "0", background: "white" });
     for (const event of [EditorEventType.CommandDone, EditorEventType.CommandUndone])
       notifier.on(event, () =>
-        // A command that replaces a text first erases it.
+        // Wait until the command has finished, because one that replaces a text first erases it.
         queueMicrotask(() => {
           onEdit();
           this.#fit();

@@ -2,12 +2,12 @@
 import { useMutation } from "@tanstack/react-query";
 import { useEffect, useEffectEvent, useState } from "react";
 import { read } from "../../../client/client.ts";
-import { useCommand, usePages } from "../../../client/data.ts";
+import { useCommand, usePages, useRead } from "../../../client/data.ts";
 import { atNode } from "../../../client/nodes.ts";
 import { bytesOf } from "../../../shared/files/file-bytes.ts";
 import { UploadList } from "../../../shared/files/upload-list.tsx";
 import { useUploads } from "../../../shared/files/upload-queue.ts";
-import { JobProgress, useJob } from "../../../shared/job.tsx";
+import { JobProgress } from "../../../shared/job.tsx";
 import { useWhole } from "../../../shared/use-whole.ts";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
@@ -120,7 +120,7 @@ function ExportedDeck({
   readonly exportId: string;
   readonly onFile: (file: File) => void;
 }) {
-  const { data, error } = useJob("slides.getDeckExport", { exportId });
+  const { data, error } = useRead("slides.getDeckExport", { exportId });
   const [failure, setFailure] = useState<unknown>(null);
   const [isAccepted, setAccepted] = useState(false);
   const fileName = data?.file?.fileName;

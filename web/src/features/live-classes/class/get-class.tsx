@@ -33,7 +33,7 @@ export function ClassPage() {
 function ClassDetails({ liveClass }: { readonly liveClass: LiveClass }) {
   const { classId, courseId, title, description, state, canHost, isInRoom } = liveClass;
   const [hasJoined, setJoined] = useState(false);
-  // If it's started again, cameras must not come on automatically.
+  // People have to join again if the class is restarted, so that their cameras don't come on automatically.
   if (hasJoined && state === "ended") setJoined(false);
   if (hasJoined && state === "live")
     return <Classroom liveClass={liveClass} onLeave={() => setJoined(false)} />;

@@ -63,6 +63,14 @@ export function ClassesPage() {
 }
 
 function ClassList({ classes }: { readonly classes: Classes }) {
+  const mine = new Map(
+    classes.data?.pages
+      .flatMap(({ myAttendance }) => myAttendance)
+      .map(({ classId, status }) => [
+        classId,
+        text("live-classes.attendance.mine", { status: text(`live-classes.attendance.${status}`) }),
+      ]),
+  );
   return (
     <>
       <ul className="list">
@@ -75,6 +83,7 @@ function ClassList({ classes }: { readonly classes: Classes }) {
                   {each.title}
                 </PlaceLink>
                 <p className="faint">{whenText(each)}</p>
+                {mine.has(each.classId) && <p>{mine.get(each.classId)}</p>}
               </div>
               {each.isInRoom && <Badge>{text("live-classes.where.room")}</Badge>}
               {each.state === "live" && <Badge tone="danger">{text("live-classes.state.live")}</Badge>}

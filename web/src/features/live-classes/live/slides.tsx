@@ -9,7 +9,7 @@ import { useClass } from "./class-context.ts";
 import { Pager } from "./pager.tsx";
 import "../../materials/messages.ts";
 
-/** Remote controls for presenters send the last two. */
+/** The keys that turn slides. Presentation remotes send Page Up and Page Down. */
 const turningKeys: Readonly<Record<string, number>> = {
   ArrowLeft: -1,
   ArrowRight: 1,
@@ -37,7 +37,7 @@ export function Slides({ bytes }: { readonly bytes: number }) {
     if (!isBusy && !repeat && next !== page && next >= 1 && next <= pageCount) turn?.(next);
   });
   useEffect(() => {
-    // Before the buttons that would keep arrow keys to themselves.
+    // Listens in the capture phase, because some buttons would stop arrow keys from bubbling.
     addEventListener("keydown", onKey, { capture: true });
     return () => removeEventListener("keydown", onKey, { capture: true });
   }, []);

@@ -125,7 +125,7 @@ export class Call {
   }
 
   #disconnected(reason: DisconnectReason | undefined): void {
-    // Otherwise two tabs would keep pushing each other out.
+    // Don't reconnect if another tab has joined, or the two would keep pushing each other out.
     if (reason === DisconnectReason.DUPLICATE_IDENTITY) this.#problem = "elsewhere";
     else this.#retry();
     this.#tell();

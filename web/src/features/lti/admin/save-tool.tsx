@@ -47,7 +47,7 @@ export function AddToolDialog({ onClose }: { readonly onClose: () => void }) {
       <TextField
         {...registrationForm.field("registrationUrl")}
         type="url"
-        // It often contains a token.
+        // The URL isn't kept as a draft, because it often contains a token.
         isKept={false}
         label={text("lti.tools.registrationUrl")}
         hint={text("lti.tools.registrationHint")}

@@ -51,17 +51,19 @@ function Connections({ items }: { readonly items: readonly Connection[] }) {
           </li>
         ))}
       </ul>
-      <ConfirmDialog
-        title={text("lti.connections.disconnectTitle", { name: asked?.title ?? "" })}
-        isOpen={asked !== null}
-        onClose={() => setAsked(null)}
-        confirmLabel={text("lti.connections.disconnect")}
-        cancelLabel={text("cancel")}
-        isDanger
-        onConfirm={async (key) => void (await run({ connectionId: asked?.connectionId ?? "" }, key))}
-      >
-        <p>{text("lti.connections.disconnectText")}</p>
-      </ConfirmDialog>
+      {asked !== null && (
+        <ConfirmDialog
+          title={text("lti.connections.disconnectTitle", { name: asked.title })}
+          isOpen
+          onClose={() => setAsked(null)}
+          confirmLabel={text("lti.connections.disconnect")}
+          cancelLabel={text("cancel")}
+          isDanger
+          onConfirm={async (key) => void (await run({ connectionId: asked.connectionId }, key))}
+        >
+          <p>{text("lti.connections.disconnectText")}</p>
+        </ConfirmDialog>
+      )}
     </section>
   );
 }

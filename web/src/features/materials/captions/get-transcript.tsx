@@ -3,7 +3,7 @@ import { useParams } from "@tanstack/react-router";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useCommand, useRead } from "../../../client/data.ts";
-import { JobProgress, useJob } from "../../../shared/job.tsx";
+import { JobProgress } from "../../../shared/job.tsx";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -23,7 +23,7 @@ type Drafting = ReadOutput<"materials.getTranscript"> & { readonly materialId: s
 export function TranscriptPage() {
   const { courseId = "", materialId = "" } = useParams({ strict: false });
   const material = useRead("materials.getMaterial", { materialId });
-  const drafting = useJob("materials.getTranscript", { materialId });
+  const drafting = useRead("materials.getTranscript", { materialId });
   return (
     <>
       <PageHead

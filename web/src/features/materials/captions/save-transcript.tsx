@@ -51,7 +51,7 @@ export function TranscriptEditor(props: EditorProps) {
 function Editor(props: EditorProps) {
   const { material, transcript } = props;
   const { materialId, revision } = material;
-  // They are kept as one field of the draft, so that no correction is lost with the tab.
+  // The corrections are kept as one field of the draft, so that none is lost if the tab is closed.
   const [kept, setKept] = useState("{}");
   const { change, keeper } = useKeptField({ field: "corrections", value: kept, onChange: setKept });
   const corrections: Corrections = JSON.parse(kept);
@@ -102,7 +102,7 @@ function Editor(props: EditorProps) {
         onLoadedMetadata={({ currentTarget }) => {
           currentTarget.currentTime = position.current;
         }}
-        // Links expire after minutes. A file that never played won't with another link either.
+        // Links expire after minutes, so get a new one. Not if the file never loaded, because another link wouldn't help.
         onError={({ currentTarget }) => {
           position.current = currentTarget.currentTime || position.current;
           if (currentTarget.readyState > 0) void address.refetch();

@@ -11,7 +11,7 @@ export interface TranscriptProps {
   readonly onPlay?: (second: number) => void;
 }
 
-/** A text area's content is never read as elements. */
+/** Decodes HTML entities. That's safe in a text area, because its content is never parsed as elements. */
 const decode = (innerHTML: string) => Object.assign(document.createElement("textarea"), { innerHTML }).value;
 
 export function Transcript({ subtitles, onPlay }: TranscriptProps) {

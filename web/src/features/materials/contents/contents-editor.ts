@@ -38,7 +38,7 @@ export interface EditedPage {
   readonly expand: (moduleId: string | null) => void;
 }
 
-/** It stays the same object while the page changes, so that a change only draws its own rows again. */
+/** The editor stays the same object while the page changes, so that a change only redraws the rows that it affects. */
 export class ContentsEditor {
   readonly courseId: string;
   readonly #page: () => EditedPage;
@@ -92,7 +92,7 @@ export class ContentsEditor {
   async step(id: string, direction: "up" | "down"): Promise<void> {
     const to = stepOf(this.#page().contents.groups, id, direction);
     if (to === null || this.#isStepping) return;
-    // One key press too many must not release an exam.
+    // A keyboard move never takes an item to where students would see it, because one key press too many could reveal an exam.
     const revealed = this.#revealedBy(this.#itemsOf([id]), to.moduleId);
     if (revealed.length > 0) return toast(text("materials.stepWouldShow", named(revealed)));
     this.#isStepping = true;

@@ -15,6 +15,7 @@ import { attempt, type ContentsEditor } from "./contents-editor.ts";
 import { useDropTarget } from "./drag-and-drop.ts";
 import { EditableRow, PublishSwitch } from "./editable-row.tsx";
 import { ModuleBody, type ModuleProps, titleOfModule } from "./module-card.tsx";
+import { SlidesNotice } from "./slides-notice.tsx";
 import "../messages.ts";
 
 interface EditableModuleProps extends ModuleProps {
@@ -48,10 +49,10 @@ export function EditableModule({ editor, outline, selectedIds, isAlone, ...props
   }, [uploads.length]);
   const [isPublishing, setPublishing] = useState(false);
 
-  // Assignments and quizzes need a look of their own before they are published.
+  // Only materials are published together. Assignments and quizzes must each be checked before they are published.
   const drafts = items.flatMap(({ material }) => (material?.state === "draft" ? material : []));
   function publishDrafts() {
-    // People know the files that they have just put into this module themselves.
+    // No confirmation is needed if all drafts are files that the person has just uploaded to this module.
     const uploaded = new Set(uploads.map(({ file }) => file.name));
     if (!drafts.every(({ file }) => file !== null && uploaded.has(file.fileName)))
       return editor.open({ about: "publish", drafts });
@@ -156,6 +157,7 @@ export function EditableModule({ editor, outline, selectedIds, isAlone, ...props
       >
         <div className="contents-uploads">
           <UploadList queue={queue} items={uploads} showsDone={false} />
+          <SlidesNotice uploads={uploads} />
         </div>
         {/* An empty course has a larger place to drop files, above this card. */}
         {(!isAlone || items.length > 0) && (

@@ -20,7 +20,7 @@ export async function publishItems(
       await command("activities.updateActivity", { activityId, published });
 }
 
-/** It can show an item to students. The editor says so, and offers to undo it. */
+/** A move can make an item visible to students. The editor says so, and offers to undo it. */
 export function moveItem(courseId: string, { id, material }: ContentsItem, to: Position): Promise<unknown> {
   return material === null
     ? command("materials.placeAssignment", { courseId, assignmentId: id, ...to, showToStudents: true })

@@ -21,7 +21,7 @@ export interface ItemSummaryProps extends ContentsItem {
   readonly isStudying: boolean;
   /** Why search and the tutor can't read it. */
   readonly indexingProblem: FileProblem | undefined;
-  /** Then students can't see it, even if it's published. */
+  /** Students can't see an item of a removed module, even if it's published. */
   readonly isInRemovedModule?: boolean;
 }
 

@@ -6,6 +6,7 @@ import { Checkbox } from "../../../ui/forms/choices.tsx";
 import { text } from "../../../ui/text.ts";
 import type { ContentsEditor } from "./contents-editor.ts";
 import "../folder/messages.ts";
+import "../messages.ts";
 
 interface PublishDraftsProps {
   readonly drafts: readonly Material[];
@@ -14,7 +15,7 @@ interface PublishDraftsProps {
 }
 
 export function PublishDraftsDialog({ drafts, editor, onClose }: PublishDraftsProps) {
-  const [ids, setIds] = useState(drafts.map(({ materialId }) => materialId));
+  const [ids, setIds] = useState<string[]>([]);
   return (
     <ConfirmDialog
       title={text("publishDrafts.title")}
@@ -23,10 +24,18 @@ export function PublishDraftsDialog({ drafts, editor, onClose }: PublishDraftsPr
       onClose={onClose}
       confirmLabel={text("publishDrafts.confirm", { count: ids.length })}
       cancelLabel={text("cancel")}
+      isDisabled={ids.length === 0}
       onConfirm={() => editor.publish(ids, true)}
     >
       <p>{text("publishDrafts.lead")}</p>
       <div className="stack-tight">
+        <Checkbox
+          isKept={false}
+          isSelected={ids.length >= drafts.length}
+          onChange={(isOn) => setIds(isOn ? drafts.map(({ materialId }) => materialId) : [])}
+        >
+          <strong>{text("selection.all")}</strong>
+        </Checkbox>
         {drafts.map(({ materialId, title }) => (
           <Checkbox
             key={materialId}

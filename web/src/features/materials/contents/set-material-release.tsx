@@ -36,7 +36,7 @@ function ReleaseForm({ material, materials, onClose }: ReleaseFormProps) {
   const [after, setAfter] = useState<readonly Prerequisite[]>(release?.after ?? []);
   const [groupIds, setGroupIds] = useState<readonly string[]>(release?.groupIds ?? []);
   const work = after.filter(({ kind }) => kind !== "material");
-  // Any material may have solutions, so it waits unless someone chooses otherwise.
+  // Any material may have solutions, so by default it waits until the work is over for everyone.
   const waitsForAll = work.every(({ kind }) => kind === "work_over");
   const offered = [
     ...materials

@@ -2,7 +2,7 @@ import { useRead } from "../../../client/data.ts";
 
 export interface FileProblem {
   readonly message: string;
-  /** Otherwise the file was read, but perhaps wrongly. */
+  /** True if the file couldn't be read at all. False if it was read, but perhaps wrongly. */
   readonly hasFailed: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** On the page of work that closes the course. Most work doesn't, so the rest loads when it's needed. */
+/**
+ * Shows which materials stay open, on the page of work that closes the course. Most work doesn't, so the rest of the code loads
+ * when it's needed.
+ */
 import { useRead } from "../../../client/data.ts";
 import { isOpen } from "../../../shared/course/course-context.ts";
 import { lazyPart } from "../../../shared/lazy-part.ts";

@@ -78,7 +78,7 @@ function elementOf(node: Node, state: State): ReactNode {
         {createElement("table", { className: "markdown-table" }, ...inner)}
       </div>
     );
-  // The corner of a table names nothing.
+  // An empty header cell, such as a table's corner, labels nothing, so it becomes a normal cell.
   if (name === "th" && node.textContent?.trim() === "")
     return createElement("td", attributesOf(node, name), ...inner);
   const label = name === "li" ? node.getAttribute("data-label") : null;

@@ -2,9 +2,10 @@
 import type { ReactNode } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import type { Material } from "../../../client/contract.ts";
+import { useRead } from "../../../client/data.ts";
 import { kindOfMaterial } from "../../../shared/files/file-kind.ts";
 import { useDocumentHtml } from "../../../shared/files/use-document-html.ts";
-import { JobProgress, useJob } from "../../../shared/job.tsx";
+import { JobProgress } from "../../../shared/job.tsx";
 import { EmptyState, Skeleton } from "../../../ui/elements.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
@@ -22,7 +23,7 @@ export interface DocumentInPageProps {
 
 export function DocumentInPage({ material, onEnd, children }: DocumentInPageProps) {
   const { materialId, revision, title } = material;
-  const found = useJob("materials.getMaterialDocument", { materialId, revision });
+  const found = useRead("materials.getMaterialDocument", { materialId, revision });
   const isWaiting = found.data?.state === "waiting";
   const content = useDocumentHtml({ materialId, revision }, found.data?.html ?? null);
   if (found.data === undefined)

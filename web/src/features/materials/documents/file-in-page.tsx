@@ -31,7 +31,10 @@ export interface FileInPageProps {
   readonly title: string;
   /** The description of an image, if there is one. */
   readonly about?: string;
-  /** Markdown loses its comments and marks for layout. Otherwise graders see all that a student wrote. */
+  /**
+   * In a material, Markdown is shown without its comments and layout markers. In a submission, graders see all that the student
+   * wrote.
+   */
   readonly isMaterial?: boolean;
   /** Returns a link that hasn't expired. */
   readonly getUrl: () => Promise<string>;

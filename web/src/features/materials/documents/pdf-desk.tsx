@@ -119,7 +119,7 @@ function pageLookedAt(desk: HTMLElement): number | null {
 
 function useNearPages(desk: RefObject<HTMLDivElement | null>, pdf: PDFDocumentProxy): ReadonlySet<number> {
   const [near, setNear] = useState<ReadonlySet<number>>(new Set([1]));
-  // Another document has other pages to watch.
+  // Runs again for a new document, which has other pages to observe.
   useEffect(() => {
     const root = desk.current;
     if (root === null) return;

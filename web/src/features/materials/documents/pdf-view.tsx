@@ -197,7 +197,7 @@ function NotOpen({ opened, title, bytes }: NotOpenProps) {
 /** The zoom at which a page is as wide as the reader. */
 function useFitScale(desk: { readonly current: HTMLElement | null }, pageWidth: number | null): number {
   const [deskWidth, setDeskWidth] = useState(0);
-  // Another document creates another element.
+  // Runs again for a new document, because that creates a new element.
   useEffect(() => {
     const element = desk.current;
     if (element === null) return;

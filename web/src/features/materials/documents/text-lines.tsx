@@ -1,6 +1,6 @@
 /** A text file whose lines have ids such as `line=40`, so that links can point to them. */
 
-/** The rest is one piece, because more elements make the page slow. */
+/** Lines beyond this number are shown as one block, because more elements make the page slow. */
 const linesMax = 20_000;
 
 export function TextLines({ source, isNumbered }: { readonly source: string; readonly isNumbered: boolean }) {

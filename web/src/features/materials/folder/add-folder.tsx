@@ -32,7 +32,7 @@ const namesShownMax = 5;
 
 interface AddFolderProps {
   readonly courseId: string;
-  /** Without them, the dialog asks for files first. */
+  /** The files that were already chosen. Without them, the dialog asks for files first. */
   readonly picked?: readonly PickedFile[];
   readonly onClose: () => void;
 }

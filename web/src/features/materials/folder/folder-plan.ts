@@ -3,7 +3,7 @@ import { materialsMax, moduleItemsMax } from "../../../../../src/shared/material
 import type { PickedFile } from "./picked-files.ts";
 import { nameKey, proposeModules } from "./propose-modules.ts";
 
-/** More come from a folder that isn't a term's, and would use up the modules that a course can have. */
+/** The most modules that one folder can add. More suggest the wrong folder, and would use up the modules that a course can have. */
 export const newModulesMax = 100;
 
 export interface PlannedFile extends PickedFile {

@@ -3,6 +3,7 @@ import { UploadList } from "../../../shared/files/upload-list.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ProgressBar } from "../../../ui/progress.tsx";
 import { text } from "../../../ui/text.ts";
+import { SlidesNotice } from "../contents/slides-notice.tsx";
 import { useFolderUploads } from "./folder-uploads.ts";
 import "./folder.css";
 import "./messages.ts";
@@ -14,7 +15,7 @@ export function FolderProgress({ courseId }: { readonly courseId: string }) {
   const failed = items.filter(({ state }) => state === "failed");
   const pending = items.filter(({ state }) => state !== "done" && state !== "failed");
   function stop() {
-    // From the end, or canceling one would start the next.
+    // Cancel from the last to the first. Otherwise canceling one upload would start the next.
     for (const { id, state } of pending.toReversed()) if (state !== "checking") queue.cancel(id);
   }
   return (
@@ -49,6 +50,7 @@ export function FolderProgress({ courseId }: { readonly courseId: string }) {
         queue={queue}
         items={items.filter(({ state }) => state !== "waiting" && state !== "done")}
       />
+      <SlidesNotice uploads={items} />
     </section>
   );
 }

@@ -24,7 +24,7 @@ const finish: Finish = async (uploadId, file, key) => {
     { ...target, uploadId, title: titleOfFile(file.name) },
     key,
   );
-  // The next file doesn't wait for the page.
+  // Not awaited, so that the next upload doesn't wait for the page to refresh.
   void refresh();
 };
 

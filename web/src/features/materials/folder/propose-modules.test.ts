@@ -19,6 +19,11 @@ test("folders become modules in natural order, without the folder around them", 
   );
 });
 
+test("a period between digits makes another module, and a control character becomes a space", () => {
+  assert.deepEqual(proposed("1.1/a|1-1/b"), ["1.1 = a", "1-1 = b"]);
+  assert.deepEqual(proposed("Heat\u0007waves/a"), ["Heat waves = a"]);
+});
+
 test("a folder that has all the others is divided by them", () => {
   assert.deepEqual(proposed("info|Topics/Heat/a|Topics/Waves/a"), [
     " = info",

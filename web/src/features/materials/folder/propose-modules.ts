@@ -1,4 +1,7 @@
-/** Proposes modules for a term's files, from their folders and from the numbers in their names. It knows no words. */
+/**
+ * Proposes modules for a term's files, from their folders and from the numbers in their names. It relies on no particular words
+ * or language.
+ */
 import { cleanLine, foldText } from "../../../../../src/base/folding.ts";
 
 /** A file's folders, and then its name. */
@@ -22,7 +25,7 @@ interface Mark {
 
 /** A few numbered files among many others are versions or parts, and not the weeks of a term. */
 const numberedShareMin = 1 / 3;
-/** Sheets 1 to 11 go with lectures 1 to 12, but exams 1 and 2 don't. */
+/** A series joins the main one if it has this share of its numbers: sheets 1 to 11 go with lectures 1 to 12, but exams 1 and 2 don't. */
 const sharedNumbersMin = 2 / 3;
 const titleLengthMax = 200;
 
@@ -30,9 +33,12 @@ const collator = new Intl.Collator(undefined, { numeric: true });
 const withSpaces = (name: string) => name.replaceAll(/[\s_\-.]+/g, " ").trim();
 const naturally = (one: string, other: string) => collator.compare(withSpaces(one), withSpaces(other));
 
-/** Equal for titles that name the same module, such as `Week 3` and `week_03`. */
+/** Equal for titles that name the same module, such as `Week 3` and `week_03`. A period between digits counts, so `1.1` isn't `1-1`. */
 export function nameKey(title: string): string {
-  return withSpaces(foldText(title))
+  return foldText(title)
+    .split(/(?<=\d)\.(?=\d)/)
+    .map(withSpaces)
+    .join(".")
     .replaceAll(/(?<!\d)0+(?=\d)/g, "")
     .replaceAll(/(?<=\p{L}) (?=\d)/gu, "");
 }
@@ -123,7 +129,7 @@ function placesByFolder(paths: readonly Path[], depth: number) {
 /** The modules of files that are in no folder, by their names. Those without a module are left out. */
 function titlesByNumber(names: readonly string[], folders: readonly string[], existing: readonly string[]) {
   const titles = new Map<string, string>();
-  // A bare number says too little to join a module that something else has named.
+  // A number without a word before it ("3" rather than "Week 3") isn't enough to match a module that has its name from elsewhere.
   const isSame = (one: Mark, other?: Mark) =>
     one.series !== "" && one.series === other?.series && one.number === other.number;
   for (const name of names) {

@@ -103,7 +103,7 @@ async function unpack(
   return { files, skipped };
 }
 
-/** The files of an archive, if they fit into what is `left`. It's then reduced by them. */
+/** Lists the files of an archive, if their number and size fit into `left`. Both are then subtracted from `left`. */
 async function listEntries(
   all: AsyncIterable<FileEntry | { readonly directory: true }>,
   left: { files: number; bytes: number },

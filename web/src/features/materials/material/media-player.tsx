@@ -1,6 +1,6 @@
 /** Plays audio and video with captions and adjustable speed, from where people left off. */
 
-import { useQueries, useQuery } from "@tanstack/react-query";
+import { skipToken, useQueries, useQuery } from "@tanstack/react-query";
 import { type KeyboardEvent, useEffect, useRef, useState } from "react";
 import type { Place } from "../../../../../src/shared/place-address.ts";
 import { decodeText } from "../../../../../src/shared/text/text-kinds.ts";
@@ -84,12 +84,14 @@ export function MediaPlayer({ material, isVideo, getUrl, startAt, place, onPlace
       queryFn: () => captionsUrl(captionId),
     })),
   });
-  const shownId = captions[0]?.captionId ?? "";
+  const shownId = captions[0]?.captionId;
   const subtitles = useQuery({
     queryKey: ["captions text", shownId],
-    enabled: shownId !== "",
     staleTime: Number.POSITIVE_INFINITY,
-    queryFn: async ({ signal }) => decodeText(await bytesOf(() => captionsUrl(shownId))(null, signal)),
+    queryFn:
+      shownId === undefined
+        ? skipToken
+        : async ({ signal }) => decodeText(await bytesOf(() => captionsUrl(shownId))(null, signal)),
   });
   useEffect(() => {
     if (place?.kind !== "time") return;

@@ -37,7 +37,7 @@ export function useReading(about: {
     const now = `${place} ${finished}`;
     if (!isKept || told === now) return;
     state.current.told = now;
-    // People may be back before the page hears of the new place.
+    // Update the cache now, because people may reopen the material before a live update brings their new reading position.
     queries.setQueryData<Material>(["materials.getMaterial", { materialId }], (material) =>
       material?.myReading && place !== null
         ? { ...material, myReading: { ...material.myReading, place } }

@@ -1,4 +1,4 @@
-/** Paper exams and handwritten homework in the first form. */
+/** How the short form for new work creates paper exams and handwritten homework. */
 import { runCommand } from "../../../client/data.ts";
 import type { NewKind } from "../../../shared/work/new-kind.ts";
 import { text } from "../../../ui/text.ts";

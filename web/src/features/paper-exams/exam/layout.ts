@@ -1,4 +1,5 @@
 /** The questions and regions of an exam while they are edited. Pure. */
+import { boxesIn } from "../../../../../src/shared/questions/answer-boxes.ts";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { pointsOf } from "../../../shared/grading/chosen-levels.ts";
 import { type CriterionDraft, inputOf as criteriaInput } from "../../../shared/grading/rubric-draft.ts";
@@ -39,7 +40,9 @@ export function editedOf({
   return { questions: edited, instructions, nameBox, numberGrid, regradeRequestDays };
 }
 
-export const pointsIn = ({ points }: Question) => (points.trim() === "" ? 0 : pointsOf(points, 1_000));
+const pointsMax = 1_000;
+
+export const pointsIn = ({ points }: Question) => (points.trim() === "" ? 0 : pointsOf(points, pointsMax));
 
 export function inputOf({ questions, ...rest }: Edited) {
   const given = questions.map((question) => {
@@ -59,21 +62,22 @@ export const withQuestion = (edited: Edited, key: string, changes: Partial<Quest
   questions: edited.questions.map((each) => (each.key === key ? { ...each, ...changes } : each)),
 });
 
-/** The boxes that were found in its first region. Without any, two to move into place. */
-export function boxesFor({ areas: [area] }: Question, found: readonly Area[]): Box[] {
+/** In points: the side of a new box, how far the first is from its region's edge, and the step to the next. */
+const newBox = { side: 11, indent: 40, step: 30 };
+
+/** The boxes that were found in its first region, up to `countMax`. Without any, two to move into place. */
+export function boxesFor({ areas: [area] }: Question, found: readonly Area[], countMax: number): Box[] {
   if (area === undefined) return [];
-  const inside = found.filter(
-    ({ page, left, top, right, bottom }) =>
-      page === area.page &&
-      left >= area.left &&
-      right <= area.right &&
-      top >= area.top - 2 &&
-      bottom <= area.bottom + 2,
-  );
-  const first = { left: area.left + 40, top: area.top, right: area.left + 51, bottom: area.top + 11 };
-  return inside.length > 1 ? inside.slice(0, 12).map(({ page: _, ...box }) => box) : [first, nextBox(first)];
+  const inside = boxesIn(area, found);
+  const left = area.left + newBox.indent;
+  const first = { left, top: area.top, right: left + newBox.side, bottom: area.top + newBox.side };
+  return inside.length > 1 ? inside.slice(0, countMax) : [first, nextBox(first)];
 }
 
-export const nextBox = (box: Box): Box => ({ ...box, left: box.left + 30, right: box.right + 30 });
+export const nextBox = (box: Box): Box => ({
+  ...box,
+  left: box.left + newBox.step,
+  right: box.right + newBox.step,
+});
 
-export const letterOfBox = (at: number) => String.fromCharCode(65 + at);
+export const letterOfBox = (at: number) => String.fromCharCode("A".charCodeAt(0) + at);

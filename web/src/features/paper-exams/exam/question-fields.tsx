@@ -39,6 +39,7 @@ export function QuestionFields({
   onRemove,
 }: QuestionFieldsProps) {
   const { label, points, areas, boxes, correct } = question;
+  const boxesMax = limitOf("paper-exams.savePaperQuestions", "questions.boxes.length");
   const [last] = boxes.slice(-1);
   const [editsRubric, setEditsRubric] = useState(false);
   // Decided once, so that the field stays while a topic is typed.
@@ -49,10 +50,10 @@ export function QuestionFields({
       last === undefined && {
         id: "choice",
         label: text("paper.makeChoice"),
-        run: () => onChange({ boxes: boxesFor(question, foundBoxes) }),
+        run: () => onChange({ boxes: boxesFor(question, foundBoxes, boxesMax) }),
       },
     last &&
-      boxes.length < 12 && {
+      boxes.length < boxesMax && {
         id: "box",
         label: text("paper.addBox"),
         run: () => onChange({ boxes: [...boxes, nextBox(last)] }),

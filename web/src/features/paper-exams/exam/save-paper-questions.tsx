@@ -55,7 +55,7 @@ function Editor({ saved, isHomework }: { readonly saved: Layout; readonly isHome
     questions.filter((each) => pointsIn(each) === 0).length,
   ];
   const [scalesGrades, setScalesGrades] = useState(true);
-  // One choice covers all graded questions whose points change. The first is its example.
+  // One choice about rescaling covers all graded questions whose points change. The first of them is shown as the example.
   const [rescaled] = saved.questions.flatMap(({ questionId, points: before }) => {
     const typed = questions.find(({ key }) => key === questionId)?.points ?? "";
     return saved.gradedQuestionIds.includes(questionId) && canScale(before, typed) ? { before, typed } : [];

@@ -41,7 +41,7 @@ export function StaffExam({ head, ...props }: StaffProps & { readonly head: Acti
   return (
     <ActivityPage
       {...head}
-      // The copies with codes are what is printed, so the blank stays out of the way.
+      // The blank exam is only in the menu, because staff should print the copies with codes instead.
       actions={
         exam.hasBlank
           ? [{ id: "blank", label: text("paper.downloadBlank"), run: () => downloadFile(examId, "blank") }]

@@ -67,7 +67,7 @@ function Grader({ answer }: { readonly answer: Answer }) {
   );
   useEffect(() => {
     let isCurrent = true;
-    // If it fails, saving claims again.
+    // If claiming answers fails, it's tried again when the grade is saved.
     if (isWaiting)
       claim().then(
         ({ answerIds }) => isCurrent && setClaimed(answerIds),
@@ -82,7 +82,7 @@ function Grader({ answer }: { readonly answer: Answer }) {
     : all.slice(at + 1, at + 2).map((each) => each.answerId);
 
   const openGrader = useOpenGrader();
-  /** Leads to the next answer that isn't graded, also of another question. After one that was, it leads to the next paper. */
+  /** Opens the next ungraded answer, even of another question. If this answer was already graded, it opens the next paper instead. */
   async function goOn() {
     if (answer.regradeRequests.some(({ state }) => state === "open")) return history.push(`${path}/grading`);
     const rest = upcoming.length > 0 || !isWaiting ? { answerIds: upcoming, withOthers: 0 } : await claim();

@@ -59,7 +59,7 @@ function Desk(props: GradeAnswerProps & { readonly onReset: () => void }) {
   const draft = `paper-grade:${answerId}`;
   useUnsavedGrade(examId, draft);
   const savedIds = answer.deductions.map(({ deductionId }) => deductionId);
-  // Boxes that couldn't be read, and answers without a picture, must not get full points by a reflex.
+  // Boxes that couldn't be read, and answers without a picture, must not get full points out of habit.
   const isDoubtful = answer.boxes.length > 0 || answer.pictures.length === 0;
   const [typed, setTyped] = useState(
     String(answer.points !== null ? answer.startPoints : isDoubtful ? "" : pointsMax),
@@ -85,7 +85,7 @@ function Desk(props: GradeAnswerProps & { readonly onReset: () => void }) {
     isGraded: answer.points !== null,
   });
   const { chosen, usesRubric } = rubric;
-  // As on the server, the same levels keep what they gave.
+  // If the chosen levels are worth the same as the saved ones, the saved points stay, as they do on the server.
   const hasSameWorth =
     JSON.stringify(criteria.map((each) => [pointsFor(each, chosen), rangeOf(each).max])) ===
     JSON.stringify(answer.levels.map((level) => [level.points, level.pointsMax]));
@@ -130,7 +130,7 @@ function Desk(props: GradeAnswerProps & { readonly onReset: () => void }) {
       await refresh();
       return notSent;
     }
-    // Coming back to it must show the new grade.
+    // Coming back to this answer must show the new grade.
     void queryClient.invalidateQueries(readQuery("paper-exams.getPaperAnswer", { answerId }));
     return finish();
   }

@@ -11,7 +11,7 @@ import { text } from "../../../ui/text.ts";
 const showOnReturn = (element: HTMLElement | null) => void element?.scrollIntoView({ block: "center" });
 
 export function Practice(question: Readonly<Record<"examId" | "questionId", string>>) {
-  // The grade is complete without it, so it shows neither a wait nor an error.
+  // The suggestion is optional, so there is no placeholder while it loads, and no error if it fails.
   const { passage, problem } = useRead("paper-exams.findPaperPractice", question, { live: false }).data ?? {};
   const { pathname, hash } = useLocation();
   const id = `practice-${question.questionId}`;

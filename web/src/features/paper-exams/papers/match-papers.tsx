@@ -170,18 +170,20 @@ function NameList({ listed, isProposed, onMore }: PapersProps & { readonly isPro
         )}
         {hasMore && <Button onPress={() => onMore(papers.at(-1)?.number ?? 0)}>{text("paper.next")}</Button>}
       </div>
-      <ConfirmDialog
-        title={text("paper.unmatchTitle")}
-        isOpen={wrong !== null}
-        confirmLabel={text("paper.unmatch")}
-        cancelLabel={text("cancel")}
-        onClose={() => setWrong(null)}
-        onConfirm={async (key) =>
-          void (await runCommand("paper-exams.unmatchPaper", { paperId: wrong?.paperId ?? "" }, key))
-        }
-      >
-        <p>{text("paper.unmatchText", { name: wrong?.student?.name ?? "" })}</p>
-      </ConfirmDialog>
+      {wrong !== null && (
+        <ConfirmDialog
+          title={text("paper.unmatchTitle")}
+          isOpen
+          confirmLabel={text("paper.unmatch")}
+          cancelLabel={text("cancel")}
+          onClose={() => setWrong(null)}
+          onConfirm={async (key) =>
+            void (await runCommand("paper-exams.unmatchPaper", { paperId: wrong.paperId }, key))
+          }
+        >
+          <p>{text("paper.unmatchText", { name: wrong.student?.name ?? "" })}</p>
+        </ConfirmDialog>
+      )}
     </div>
   );
 }
@@ -204,7 +206,7 @@ function OneByOne({ listed: { papers, withoutPaper, formerStudents, hasMore }, o
     );
   }
   function choose(item: Item, student: Student) {
-    // The next name shows while this one is saved.
+    // Move on to the next paper while this match is being saved.
     pass(item);
     orToast(
       match([[item, student]]).finally(() => setPassed((ids) => ids.filter((id) => id !== item.paperId))),

@@ -228,23 +228,25 @@ function SetAside({ pages }: { readonly pages: readonly Page[] }) {
         ))}
       </ul>
       {open?.to === "place" && <PlaceDialog page={open.page} file={open.page.file} onClose={close} />}
-      <ConfirmDialog
-        title={text("paper.deleteTitle")}
-        isOpen={open?.to === "delete"}
-        isDanger
-        confirmLabel={text("paper.delete")}
-        cancelLabel={text("cancel")}
-        onClose={close}
-        onConfirm={async (key) =>
-          void (await runCommand(
-            "paper-exams.discardScannedPages",
-            { examId, pageIds: [open?.page.pageId ?? ""], isPermanent: true },
-            key,
-          ))
-        }
-      >
-        <p>{text("paper.deleteText")}</p>
-      </ConfirmDialog>
+      {open?.to === "delete" && (
+        <ConfirmDialog
+          title={text("paper.deleteTitle")}
+          isOpen
+          isDanger
+          confirmLabel={text("paper.delete")}
+          cancelLabel={text("cancel")}
+          onClose={close}
+          onConfirm={async (key) =>
+            void (await runCommand(
+              "paper-exams.discardScannedPages",
+              { examId, pageIds: [open.page.pageId], isPermanent: true },
+              key,
+            ))
+          }
+        >
+          <p>{text("paper.deleteText")}</p>
+        </ConfirmDialog>
+      )}
     </>
   );
 }

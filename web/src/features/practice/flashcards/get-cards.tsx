@@ -104,7 +104,7 @@ function Flashcard({ courseId, card, onRate }: FlashcardProps) {
       setSending(false);
     });
   }
-  // A repeat doesn't change the schedule, so it only asks whether it has stuck.
+  // A card that is repeated within the session doesn't change its schedule, so it only offers "again" and "good".
   const choices = card.intervals.filter(
     ({ rating }) => !card.isRepeat || rating === "again" || rating === "good",
   );

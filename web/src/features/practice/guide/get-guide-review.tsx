@@ -25,7 +25,7 @@ import { DraftAll, MaterialRoles } from "./sources.tsx";
 import { type Changes, isIncluded, type Review, useChanges } from "./use-changes.ts";
 import { WaitingCards } from "./waiting.tsx";
 
-/** One round. A larger module needs a question for each topic. */
+/** The fewest questions that a module needs: enough for one round. A module with more topics needs one for each. */
 const questionsMin = 5;
 
 export function GuideReview(address: GuideAddress) {

@@ -39,7 +39,7 @@ export function MaterialRoles() {
 const questionsMax = 50;
 const questionsPerTopic = 2;
 
-/** With a model, one button. Without one, what to ask an AI assistant. */
+/** Drafts for all topics. With a chat model, this is one button. Without one, it shows what to ask an AI assistant. */
 export function DraftAll({ topicCount }: { readonly topicCount: number }) {
   const { courseId } = useCourse();
   const model = useRead("language-models.getCourseModel", { courseId, ability: "questions" }).data;

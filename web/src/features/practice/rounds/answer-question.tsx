@@ -44,7 +44,7 @@ export function AnswerQuestion(props: AnswerProps) {
   const [response, setResponse] = useKeptState<ItemResponse | null>({
     name: draft,
     field: "response",
-    // An ordering is an answer as it stands.
+    // An ordering question starts with an answer, because the order in which the options are shown is already one.
     initial: () =>
       item.type === "ordering"
         ? { optionIds: item.options.map(({ id }) => id), text: "", parts: [], fileIds: [] }

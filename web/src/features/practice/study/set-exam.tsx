@@ -17,7 +17,7 @@ type Plan = NonNullable<Study["plan"]>;
 
 /** `2027-01-31`, where the student is. */
 const dayOf = (at: number) => new Date(at).toLocaleDateString("sv");
-/** Noon, because the clocks can change before the exam. */
+/** Formats noon of the day, so that a daylight saving change before the exam can't shift the date. */
 const dayName = (startsAt: number) =>
   new Intl.DateTimeFormat(locale, { weekday: "long", day: "numeric", month: "short" }).format(
     startsAt + 12 * 3_600_000,

@@ -128,7 +128,7 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
     lastId: sheet.lastMarkId,
     onChange(next: readonly Mark[], example?: Mark) {
       change({ marks: inOrder(next), removed: [...removed, ...removedIn(marks, next)] });
-      // Typing the new mark's label keeps the proposal for it.
+      // Editing the new mark itself, such as its label, keeps the offer to mark similar lines. Changing any other mark ends it.
       const hasOthersChanged = next.some((mark) => mark.markId !== exampleId && !marks.includes(mark));
       if (example !== undefined || hasOthersChanged) setExampleId(example?.markId ?? null);
     },
@@ -186,7 +186,14 @@ function Editor({ sheet }: { readonly sheet: Sheet }) {
                         )
                       }
                     />
-                    {role === "solutions" && <IfOpen>{addSolutions}</IfOpen>}
+                    {role === "solutions" && (
+                      <IfOpen>
+                        <div className="sheet-replace stack-tight">
+                          <p className="soft">{text("sheet.beforeReplacing")}</p>
+                          {addSolutions}
+                        </div>
+                      </IfOpen>
+                    )}
                   </section>
                 ),
             )}

@@ -53,7 +53,7 @@ export function MarkBar({
   const [isOpened, setOpened] = useState(false);
   const nameId = useId();
   const set = (changes: Partial<Mark>) => onChange(withChange(marks, { ...mark, ...changes }));
-  /** For changes from which other lines can be marked. */
+  /** Changes the mark, and makes it the example from which similar lines can be marked. */
   const place = (changes: Partial<Mark>) => onChange(withChange(marks, { ...mark, ...changes }), mark);
   const kinds =
     mark.file === "problems"

@@ -112,7 +112,7 @@ export function withoutMark(marks: readonly Mark[], { markId }: Mark): Mark[] {
 export function removedIn(before: readonly Mark[], after: readonly Mark[]): Removed[] {
   const gone = before.find(({ markId }) => after.every((mark) => mark.markId !== markId));
   if (gone === undefined || after.length !== before.length - 1) return [];
-  // A proposal makes new objects of all marks.
+  // Tell a removal from an accepted proposal, which replaces all marks with new objects.
   const isProposal = before.some(
     (mark) => mark !== gone && mark.solves !== gone.markId && !after.includes(mark),
   );

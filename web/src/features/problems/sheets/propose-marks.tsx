@@ -11,7 +11,7 @@ import { changesBy, type Editing, type Mark, type Removed, type SheetFile, targe
 interface ProposalProps extends Pick<Editing, "marks" | "onChange"> {
   readonly sheetId: string;
   readonly files: Readonly<Record<Mark["file"], SheetFile>>;
-  /** Without one, the whole sheet is marked again by the course's other sheets. */
+  /** The mark that serves as the example. Without one, the whole sheet is marked again, following the course's other sheets. */
   readonly exampleId?: number;
   readonly removed: Removed[];
 }

@@ -19,7 +19,7 @@ interface SheetPieceProps extends Pick<Editing, "imageUrl"> {
   readonly onDivide: (place: Place) => void;
 }
 
-/** A share of the width. Nearer to the top of a piece, people mean the whole line. */
+/** The height of a line, as a share of the width. A click within that distance of a piece's top means the whole line. */
 const lineShare = 0.05;
 
 export function SheetPiece({ id, piece, pages, figures, isFirst, imageUrl, onDivide }: SheetPieceProps) {

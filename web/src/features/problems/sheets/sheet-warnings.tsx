@@ -28,7 +28,7 @@ export function Warnings({ warnings, files, marks, lastId, onChange, onLeave }: 
     const words = [...new Set(warning.strips.map((strip) => strip.text).filter(Boolean))].join(" · ");
     const excerpt = words.length > excerptLength ? `${words.slice(0, excerptLength).toWellFormed()}…` : words;
     if (warning.kind === "repeats") return text("sheet.warning.repeats", { count: warning.strips.length });
-    // These are folded away, so there is room for all their words.
+    // Running heads are in a collapsed list, so there is room for their full text.
     if (warning.kind === "runningHeads") return text("sheet.warning.leftOut", { excerpt: words });
     const hasDrawing = warning.strips.some(({ drawing, markdown }) => drawing || markdown.includes("]("));
     if (words === "") return text("sheet.warning.inkLeftOut");

@@ -20,7 +20,10 @@ import "../problems.css";
 type Problem = ReadOutput<"problems.getProblem">;
 type Address = Readonly<Record<"courseId" | "problemId", string>>;
 
-/** A picture of a page is small on a phone, and its text wraps. A picture that shows more than its text stays. */
+/**
+ * Replaces pictures of a page with their text, which wraps and so is easier to read on a phone. A picture that shows more than
+ * its text stays.
+ */
 function asText(source: string, texts: Problem["texts"]): string {
   return source.replaceAll(/^!\[.*\]\(image:([\w-]+)\)$/gm, (picture, id) => {
     const own = texts.find(({ imageId }) => imageId === id);

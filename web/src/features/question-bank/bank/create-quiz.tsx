@@ -1,4 +1,4 @@
-/** Quizzes and online exams in the first form, from the New menu or from questions of the bank. */
+/** How the short form for new work creates quizzes and online exams, from the New menu or from questions of the bank. */
 
 import { runCommand } from "../../../client/data.ts";
 import { quizPath } from "../../../shared/links/quiz-path.ts";

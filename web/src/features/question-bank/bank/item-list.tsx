@@ -49,7 +49,7 @@ export function ItemList(props: ItemListProps) {
   const current = useRef("");
   current.current = JSON.stringify(asked);
 
-  /** Also those that aren't loaded yet. Stops if people change the filter. */
+  /** Selects all matching questions, including those that aren't loaded yet. Stops if people change the filter. */
   async function selectAll() {
     const added: ListedItem[] = [];
     let cursor: string | undefined;

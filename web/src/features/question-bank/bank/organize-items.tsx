@@ -44,7 +44,7 @@ export function OrganizeDialog({ courseId, items, onDone, onClose }: OrganizeDia
       title={text("bank.organize")}
       onClose={onClose}
       submitLabel={text("bank.change", { count: items.length })}
-      // A draft would be applied to the next selection.
+      // The form keeps no draft, because it would be applied to the next selection.
       draft={null}
       onSubmit={save}
     >

@@ -90,7 +90,7 @@ function Editing({
       : router.history.push(`/courses/${courseId}/question-bank`);
 
   async function save(edited: NewItem, seen: number) {
-    // Saving a key from Lyceum 0.4, even unchanged, confirms how it's read now.
+    // Saving an answer key from Lyceum 0.4, even unchanged, confirms the way that it's interpreted now.
     const { type, variables } = item.content;
     const confirmed = (type === "math" || type === "steps") &&
       variables === undefined && { content: edited.content };

@@ -33,8 +33,8 @@ export const newPrompt = ({ id: optionId }: Option) => ({
 });
 
 /**
- * A key for each kind, so that people can switch between them. The server drops what isn't used.
- * Without an `answer`, no option is correct: one that was marked for the author could be saved by mistake.
+ * An answer key for each kind, so that people can switch kinds. The server drops what isn't used.
+ * Without an `answer`, no option is correct: a preselected one could be saved by mistake.
  */
 export function newKey(answer = "") {
   return {

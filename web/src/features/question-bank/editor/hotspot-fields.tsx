@@ -140,7 +140,7 @@ function Drawing({ image, regions }: { readonly image: string; readonly regions:
           }}
           onPointerMove={(event) => corners.length > 0 && setCursor(pointAt(event))}
           onPointerUp={(event) => shape !== "polygon" && corners.length === 1 && place(pointAt(event))}
-          // Enter and Space click without a count.
+          // A click from Enter or Space has a click count (`detail`) of 0.
           onClick={({ detail }) => detail === 0 && place(cursor)}
           onKeyDown={(event) =>
             event.key === "Escape" ? setCorners([]) : moveByKey(event, cursor, setCursor)

@@ -32,7 +32,7 @@ export interface ItemEditorProps {
   /** The name under which unsaved changes are kept. */
   readonly draft: string;
   readonly item: NewItem;
-  /** Shown until the editor has loaded its own. */
+  /** The question's images, shown until the editor has loaded them itself. */
   readonly images?: readonly ItemImage[];
   /** The version, if the item is already in the question bank. Its type can't be changed. */
   readonly version?: number;

@@ -26,7 +26,7 @@ export interface Tried {
   readonly readings: KeyReadings | null;
 }
 
-/** Asks the server. What its schema refuses is a problem like any other. */
+/** Has the server try the question. Input that the schema refuses is returned as a problem like any other. */
 export async function tryItem(
   input: StreamInput<"question-bank.tryItem">,
   signal = new AbortController().signal,
@@ -92,7 +92,7 @@ export function TryIt({ content, tried: { trial, problems, readings }, seed, onS
       </>
     );
   const { samples } = trial;
-  // Those about a key are shown under it.
+  // Warnings about an answer key are left out here, because they're shown under that key.
   const warnings = trial.warnings.filter(
     (each) => !readings?.keys.some((key) => key.warnings.includes(each)),
   );

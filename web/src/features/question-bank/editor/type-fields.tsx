@@ -169,7 +169,7 @@ function PairFields({ slot }: Props) {
   const options = entries(field(slot, "options"));
   const extras = content.options.filter(({ id }) => !content.prompts.some(({ optionId }) => optionId === id));
   const optionOf = (id: string) => options.find(({ value }) => value.id === id);
-  /** A pair's option comes and goes with it. */
+  /** Sets the pairs. A pair's option is added and removed along with its prompt. */
   function set(prompts: ItemContent["prompts"], others: Option[]) {
     const paired = prompts.map(({ optionId: id }) => optionOf(id)?.value ?? { ...newOption(), id });
     slot.set({ ...content, prompts, options: [...paired, ...others] });

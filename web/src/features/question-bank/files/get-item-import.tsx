@@ -9,7 +9,6 @@ import { usePages, useRead } from "../../../client/data.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { ImportPreview } from "../../../shared/imports/import-preview.tsx";
 import { AnotherFile, hasEndedEarly, ImportState, ImportView } from "../../../shared/imports/import-view.tsx";
-import { useJob } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { PageHead } from "../../../ui/elements.tsx";
 import { Checkbox } from "../../../ui/forms/choices.tsx";
@@ -28,7 +27,7 @@ interface Props {
 
 export function ItemImportPage() {
   const { courseId = "", importId = "" } = useParams({ strict: false });
-  const one = useJob("question-bank.getItemImport", { importId });
+  const one = useRead("question-bank.getItemImport", { importId });
   return (
     <>
       <PageHead

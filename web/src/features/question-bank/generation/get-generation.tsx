@@ -2,9 +2,9 @@
 import { useParams } from "@tanstack/react-router";
 import { useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
-import { useCommand } from "../../../client/data.ts";
+import { useCommand, useRead } from "../../../client/data.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
-import { JobProgress, useJob } from "../../../shared/job.tsx";
+import { JobProgress } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { EmptyState, PageHead } from "../../../ui/elements.tsx";
@@ -22,7 +22,7 @@ const formPath = ({ courseId, generationId }: Pick<Generation, "courseId" | "gen
 
 export function GenerationPage() {
   const { courseId = "", generationId = "" } = useParams({ strict: false });
-  const found = useJob("question-bank.getGeneration", { generationId });
+  const found = useRead("question-bank.getGeneration", { generationId });
   const [isCreatingQuiz, setCreatingQuiz] = useState(false);
   const { title = "", drafts = [], job = null } = found.data ?? {};
   const slots = drafts.flatMap(({ itemId, item }) =>

@@ -43,7 +43,7 @@ export function Review({ generation: { courseId, drafts, images } }: { readonly 
   }, [waitingId]);
   if (draft === undefined) return null;
   const { draftId, state, item, source, model, itemId } = draft;
-  // A decision moves on to the next draft, and people notice their slip there.
+  // Undo applies to the last decided draft if this one still waits, because people only notice a mistake after the page has moved on.
   const undoAt = state === "waiting" ? decidedAt : at;
   const toUndo = drafts[undoAt]?.state === "waiting" ? undefined : drafts[undoAt];
   const offered: Action[] = state === "waiting" ? ["accept", "edit", "replace", "reject"] : [];

@@ -14,7 +14,7 @@ export interface ControlProps {
   /** Replaces the whole response. Null if it can't be changed. */
   readonly answer: ((fields: Partial<ItemResponse>) => void) | null;
   readonly scores: ItemScore["parts"];
-  /** Has how the server read typed mathematics. */
+  /** How the server interpreted the mathematics that was typed. */
   readonly readings?: Pick<ItemScore, "reading" | "parts"> | null | undefined;
   readonly regions: ItemSolution["regions"];
   readonly imageUrl: (id: string) => string | null;

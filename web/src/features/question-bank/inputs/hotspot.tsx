@@ -22,7 +22,7 @@ export function Hotspot(props: ControlProps) {
   const pin = (x: number, y: number) => answer?.({ point: { x: onImage(x), y: onImage(y) } });
   function click({ currentTarget, clientX, clientY, detail }: MouseEvent) {
     const box = currentTarget.getBoundingClientRect();
-    // Enter and Space click without a position.
+    // A click from Enter or Space has no position, and a `detail` of 0.
     if (detail === 0) answer?.({ point: point ?? center });
     else pin((clientX - box.left) / box.width, (clientY - box.top) / box.height);
   }

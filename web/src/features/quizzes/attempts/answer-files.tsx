@@ -1,5 +1,6 @@
 /** The files of an answer. */
 import { useEffect, useState } from "react";
+import { removedFilesMax } from "../../../../../src/shared/questions/removed-files.ts";
 import { command, read } from "../../../client/client.ts";
 import { AttachmentList } from "../../../shared/attachments/attachment-list.tsx";
 import { UploadField } from "../../../shared/attachments/upload-field.tsx";
@@ -9,9 +10,6 @@ import { blankResponse } from "../../question-bank/inputs/control.tsx";
 import type { AnsweredQuestion } from "./answer-queue.ts";
 import type { OpenQuestionProps } from "./sitting.ts";
 import { tab } from "./this-tab.ts";
-
-/** As many as `quizzes.saveAnswer` takes. Every save repeats them, because an earlier one may never arrive. */
-const removedFilesMax = 100;
 
 interface FileListProps extends Pick<AnsweredQuestion, "files" | "response"> {
   readonly onRemove?: (file: { readonly fileId: string }) => Promise<void>;

@@ -136,7 +136,7 @@ export class AnswerQueue {
     if (newest?.sequence !== sequence) return newest?.done;
     this.#sending.delete(position);
     if (entry === undefined || entry.state === "saved") return;
-    // The tick is only for the answer that is on the screen.
+    // Only show "saved" or "refused" if that outcome is for the answer that is on the screen now.
     const applies = entry.answer.sequence === sequence || outcome.state === "waiting";
     this.#set({ answer: entry.answer, ...(applies ? outcome : { state: "saving" }) });
     if (outcome.state === "waiting") this.#planRetry();

@@ -7,10 +7,11 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { readQuery } from "../../../client/data.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
-import { PageHead } from "../../../ui/elements.tsx";
+import { dateTimeText, PageHead } from "../../../ui/elements.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { Form } from "../../../ui/forms/form.tsx";
 import { formFor } from "../../../ui/forms/form-for.ts";
+import { inOneLine } from "../../../ui/list-text.ts";
 import { text } from "../../../ui/text.ts";
 import { ExamTools, StaffMessages } from "../exams/during-exam.tsx";
 import { timeLimitText } from "../quiz/rules-text.ts";
@@ -42,13 +43,20 @@ export function AttemptPage() {
     return <Navigate to="/courses/$courseId/quizzes/$quizId/attempts/$attemptId" params={params} replace />;
   return (
     <Loaded of={status}>
-      {({ title, state, rules, needsPassword, needsProctor, isMonitored, messages }) => (
+      {({ title, state, rules, endsAt, needsPassword, needsProctor, isMonitored, messages }) => (
         <>
           <PageHead
             key={state}
             title={title}
             path={<BackToQuiz {...params} />}
-            lead={<p className="soft">{timeLimitText(rules)}</p>}
+            lead={
+              <p className="soft">
+                {inOneLine(
+                  (endsAt === null || rules.timeLimitMinutes !== null) && timeLimitText(rules),
+                  endsAt !== null && text("take.due", { date: dateTimeText(endsAt) }),
+                )}
+              </p>
+            }
           />
           <div className="stack">
             {state === "open" && <StaffMessages messages={messages} />}
@@ -108,28 +116,37 @@ function Elsewhere({
 type OpenProps = Pick<Sitting, "attemptId" | "clock">;
 
 function OpenAttempt(props: OpenProps) {
+  // Every command reloads the page's reads, and a submitted attempt would refuse this one.
+  const [isSubmitting, setSubmitting] = useState(false);
   // Not live, or the server would build all questions again after each answer.
   const paper = useQuery({
-    ...readQuery("quizzes.getAttempt", { attemptId: props.attemptId, tab }, { live: false }),
+    ...readQuery(
+      "quizzes.getAttempt",
+      { attemptId: props.attemptId, tab },
+      { live: false, enabled: !isSubmitting },
+    ),
     gcTime: 0,
     refetchOnWindowFocus: false,
   });
-  return <Loaded of={paper}>{(data) => <Paper {...props} paper={data} />}</Loaded>;
+  return (
+    <Loaded of={paper}>{(data) => <Paper {...props} paper={data} setSubmitting={setSubmitting} />}</Loaded>
+  );
 }
 
 function Paper({
   attemptId,
   clock,
   paper,
-}: OpenProps & { readonly paper: ReadOutput<"quizzes.getAttempt"> }) {
+  setSubmitting,
+}: OpenProps & Pick<Sitting, "setSubmitting"> & { readonly paper: ReadOutput<"quizzes.getAttempt"> }) {
   const { instructions, scoring, questions, images } = paper;
   const queue = queueOf(attemptId);
   const entries = useSyncExternalStore(queue.subscribe, queue.entries);
   useLayoutEffect(() => queue.adopt(questions), [queue, questions]);
   const [uploading, setUploading] = useState(0);
   const sitting = useMemo(
-    () => ({ attemptId, clock, queue, scoring, images, setUploading }),
-    [attemptId, clock, queue, scoring, images],
+    () => ({ attemptId, clock, queue, scoring, images, setUploading, setSubmitting }),
+    [attemptId, clock, queue, scoring, images, setSubmitting],
   );
   const answered = entries.filter(({ answer }) => answer.response !== null).length;
   const waiting = entries.filter(({ state }) => state === "waiting").length;

@@ -40,7 +40,7 @@ function Attempts({ place, mine }: { readonly place: QuizAddress; readonly mine:
   const open = attempts.find(({ submittedAt }) => submittedAt === null);
   const { start, isPending, error } = useStartAttempt(place);
   const isOver = !open && obstacle !== null && obstacle !== "quiz_not_open";
-  // Only a clock or a password needs a step of its own.
+  // Starting only asks for confirmation if there is a time limit or a password.
   const asksFirst = mine.rules.timeLimitMinutes !== null || mine.needsPassword;
   return (
     <div className="stack">
@@ -137,7 +137,7 @@ function StartDialog({
   );
 }
 
-/** A one-time code for the browser, so that it doesn't fill in or replace the account's password. */
+/** The quiz's password. It's declared as a one-time code, so that the browser doesn't fill in or replace the account's password. */
 export function PasswordField(props: FieldProps & { readonly autoFocus?: boolean }) {
   return (
     <TextField

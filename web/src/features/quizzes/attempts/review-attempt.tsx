@@ -141,7 +141,7 @@ function ReviewedQuestion({
   readonly question: Review["questions"][number];
 }) {
   const { answerId, response, result, correction, levels, comment, gradedBy: name } = question;
-  // The key's verdict would contradict a person who overruled it.
+  // The automatic verdict is hidden if a person graded the answer, because it could contradict their grade.
   const score = name === null ? (result?.score ?? null) : null;
   // It would also contradict the points of a question that was dropped, or that everyone gets.
   const hidesVerdict = correction !== null;

@@ -10,6 +10,7 @@ export interface Sitting extends Pick<ReadOutput<"quizzes.getAttempt">, "scoring
   readonly queue: AnswerQueue;
   /** Changes the number of files that are on their way. */
   readonly setUploading: (change: (count: number) => number) => void;
+  readonly setSubmitting: (isSubmitting: boolean) => void;
 }
 
 export interface OpenQuestionProps {

@@ -30,7 +30,8 @@ interface OverviewProps {
   readonly isUploading: boolean;
 }
 
-export function Overview({ sitting: { attemptId, queue }, questions, entries, isUploading }: OverviewProps) {
+export function Overview({ sitting, questions, entries, isUploading }: OverviewProps) {
+  const { attemptId, queue, setSubmitting } = sitting;
   const [isAsking, setAsking] = useState(false);
   const submitAttempt = useCommand("quizzes.submitAttempt");
   const isUnclear = useIsUnclear(questions.map(({ item }) => item));
@@ -40,7 +41,13 @@ export function Overview({ sitting: { attemptId, queue }, questions, entries, is
       ({ state }, at) => state !== "saved" && entries[at]?.state !== "refused",
     );
     if (unsaved !== undefined) throw unsaved.error;
-    await submitAttempt.run({ attemptId, tab }, key);
+    setSubmitting(true);
+    try {
+      await submitAttempt.run({ attemptId, tab }, key);
+    } catch (error) {
+      setSubmitting(false);
+      throw error;
+    }
   }
   function ask() {
     void queue.flush();

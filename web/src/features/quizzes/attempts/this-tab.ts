@@ -8,7 +8,10 @@ import { type Answer, AnswerQueue } from "./answer-queue.ts";
 const tabKey = "lyceum-tab";
 const queues = new Map<string, AnswerQueue>();
 
-/** Survives a reload. It's only stored in between, because a duplicated tab gets a copy of the storage. */
+/**
+ * This tab's id, which survives a reload. It's only in storage during the reload, because a duplicated tab gets a copy of the
+ * storage.
+ */
 export const tab = sessionStorage.getItem(tabKey) ?? crypto.randomUUID();
 sessionStorage.removeItem(tabKey);
 addEventListener("pagehide", () => sessionStorage.setItem(tabKey, tab));
@@ -37,7 +40,7 @@ function createQueue(attemptId: string): AnswerQueue {
   }
   const queue = new AnswerQueue({
     send,
-    // A login page of the Wi-Fi can answer with anything.
+    // Unknown errors count as temporary, because a Wi-Fi login page can answer with anything.
     isPassing: (error) =>
       !(error instanceof CallError) ||
       error.code === "unknown" ||

@@ -1,7 +1,6 @@
 /** The time left by the server's clock. Screen readers only hear the thresholds, even if it's hidden. */
 import { useEffect, useEffectEvent, useRef, useState } from "react";
 import { Button } from "../../../ui/button.tsx";
-import { dateTimeText } from "../../../ui/elements.tsx";
 import { Icon } from "../../../ui/icon.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
@@ -42,7 +41,8 @@ export function Timer({ clock, endsAt }: { readonly clock: AttemptClock; readonl
     sessionStorage.setItem(hiddenKey, String(!isHidden));
   }
   const seconds = Math.max(0, (endsAt - now) / 1_000);
-  if (seconds >= 86_400) return <p className="soft">{text("take.due", { date: dateTimeText(endsAt) })}</p>;
+  // Until the last day, the date at the top of the page is enough.
+  if (seconds >= 86_400) return null;
   const threshold = thresholds.find((each) => seconds <= each);
   return (
     <>

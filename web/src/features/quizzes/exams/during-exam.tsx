@@ -3,7 +3,7 @@
 import { useEffect, useRef } from "react";
 import type { ReadOutput } from "../../../client/contract.ts";
 import { useRead } from "../../../client/data.ts";
-import { useRoom } from "../../../client/rooms/use-room.ts";
+import { connectToRoom, type RoomClient } from "../../../client/rooms/room-client.ts";
 import { FormDialogButton } from "../../../shared/form-dialog.tsx";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
@@ -32,6 +32,7 @@ export function MessageList({ messages }: { readonly messages: Messages }) {
       <Markdown source={message.text} />
       <p className="faint">
         <DateTime at={message.at} />
+        {message.isForSomeSections && ` · ${text("take.someSections")}`}
       </p>
     </Notice>
   ));
@@ -64,15 +65,29 @@ export function NewMessages({ messages }: { readonly messages: Messages }) {
   return null;
 }
 
+let presence: RoomClient<"quizzes.presence"> | undefined;
+
+/** The connection outlasts the page, so that a student who reads an allowed material stays online. The room ends it with the attempt. */
+export function usePresence(quizId: string | null): void {
+  useEffect(() => {
+    if (quizId === null) return;
+    presence?.close();
+    presence = connectToRoom("quizzes.presence", { id: quizId }, { onChange() {} });
+  }, [quizId]);
+}
+
 interface Props {
   readonly courseId: string;
   readonly quizId: string;
   readonly title: string;
 }
 
-/** It also shows the proctor that the student is online, and tells the student so. */
+/**
+ * The student's tools during an exam. This component also reports to the proctor that the student is online, and tells the
+ * student so.
+ */
 export function ExamTools({ courseId, quizId, title }: Props) {
-  useRoom("quizzes.presence", { id: quizId });
+  usePresence(quizId);
   const open = useRead("materials.getOpenMaterials", { activityId: quizId }).data;
   return (
     <div className="stack-tight">

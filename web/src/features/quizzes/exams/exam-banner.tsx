@@ -5,7 +5,7 @@ import { useRead } from "../../../client/data.ts";
 import { DateTime } from "../../../ui/elements.tsx";
 import { text } from "../../../ui/text.ts";
 import { tab } from "../attempts/this-tab.ts";
-import { NewMessages } from "./during-exam.tsx";
+import { NewMessages, usePresence } from "./during-exam.tsx";
 import "../attempts/messages.ts";
 
 export function ExamBanner() {
@@ -16,7 +16,8 @@ export function ExamBanner() {
 
 function Banner({ exam }: { readonly exam: NonNullable<ReadOutput<"quizzes.getExamLock">["exam"]> }) {
   const status = useRead("quizzes.getAttemptStatus", { attemptId: exam.attemptId, tab }).data;
-  // Without a status, this isn't a place where it can be taken. The quiz's page says what is missing.
+  usePresence(status?.state === "open" ? exam.quizId : null);
+  // Without a status, the exam can't be taken here, so link to the quiz's page, which says what is missing.
   const to = status
     ? "/courses/$courseId/quizzes/$quizId/take/$attemptId"
     : "/courses/$courseId/quizzes/$quizId/{-$section}";

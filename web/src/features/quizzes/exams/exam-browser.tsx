@@ -42,7 +42,7 @@ export function QuitExamBrowser({ quizId }: { readonly quizId: string }) {
   return isInExamBrowser && <QuitLink quizId={quizId} />;
 }
 
-/** It quits without the proctor's password, so it's hidden while any attempt is open. */
+/** This link quits Safe Exam Browser without the proctor's password, so it's hidden while any attempt is open. */
 function QuitLink({ quizId }: { readonly quizId: string }) {
   const mine = useRead("quizzes.getMyAttempts", { quizId }).data;
   if (!mine?.attempts.every(({ submittedAt }) => submittedAt !== null)) return null;

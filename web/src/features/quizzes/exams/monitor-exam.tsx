@@ -14,6 +14,7 @@ import { TextField } from "../../../ui/forms/fields.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
 import { locale, text } from "../../../ui/text.ts";
+import { UnansweredThreads } from "../../forum/unanswered-threads.tsx";
 import { isInRoom, useQuiz } from "../quiz/quiz-context.ts";
 import { AddStudentTime } from "./add-student-time.tsx";
 import { MessageList } from "./during-exam.tsx";
@@ -38,7 +39,7 @@ const tones = {
 const tickMs = 10_000;
 
 export function ExamMonitor() {
-  const { quizId, courseId, isMonitored, settings } = useQuiz();
+  const { quizId, courseId, title, isMonitored, settings } = useQuiz();
   const isOpenCourse = useIsOpen();
   const [search, setSearch] = useState("");
   const exam = useRead("quizzes.monitorExam", { quizId, ...useSectionFilter(courseId) });
@@ -60,6 +61,7 @@ export function ExamMonitor() {
       {online === null && room.status !== "connecting" && (
         <Notice tone="warm">{text("monitor.unknown")}</Notice>
       )}
+      <UnansweredThreads courseId={courseId} title={title} heading={text("monitor.questions")} />
       <Loaded of={exam}>
         {({ students, hasMore, quitPassword, messages, now }) => (
           <>

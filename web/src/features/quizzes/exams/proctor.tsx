@@ -1,6 +1,7 @@
 /** What a proctor does during an exam: write to everyone, and help a student whose device has failed. */
 import { useState } from "react";
 import { useCommand } from "../../../client/data.ts";
+import { useIsLimited } from "../../../shared/course/if-open.tsx";
 import { FormDialogButton } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
@@ -15,11 +16,12 @@ import "./messages.ts";
 const form = formFor("quizzes.sendExamMessage", ["text"]);
 
 export function MessageEveryone() {
+  const isLimited = useIsLimited();
   const { quizId } = useQuiz();
   return (
     <FormDialogButton
       form={form}
-      title={text("monitor.message")}
+      title={text(isLimited ? "monitor.messageSections" : "monitor.message")}
       submitLabel={text("monitor.send")}
       draft={`exam-message:${quizId}`}
       given={{ quizId }}
@@ -28,7 +30,7 @@ export function MessageEveryone() {
       <TextField
         {...form.field("text")}
         label={text("monitor.messageLabel")}
-        hint={text("monitor.messageHint")}
+        hint={text(isLimited ? "monitor.messageSectionsHint" : "monitor.messageHint")}
         rows={4}
         autoFocus
       />

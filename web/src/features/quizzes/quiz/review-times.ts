@@ -5,7 +5,10 @@ import type { Quiz } from "./quiz-context.ts";
 const reviewTimes = ["after_submit", "after_close", "on_release", "never"] as const;
 type ReviewTime = (typeof reviewTimes)[number];
 
-/** Each part waits for the ones before it. Without a closing date, only a release shows what waits for one. */
+/**
+ * Answers never appear before the grade, nor solutions before the answers. Without a closing date, "after closing" becomes "on
+ * release".
+ */
 export function reviewTimesOf({ reviewGrade, reviewAnswers, reviewSolutions, closesAt }: Quiz["settings"]) {
   function latest(...times: ReviewTime[]): ReviewTime {
     const time = reviewTimes.findLast((each) => times.includes(each)) ?? "never";

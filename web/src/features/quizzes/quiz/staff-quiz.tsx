@@ -108,7 +108,9 @@ function BeforePublishing() {
       </dl>
       {warnings.length > 0 && (
         <Notice tone="warm" title={text("quiz.publish.warnings", { count: warnings.length })}>
-          {warnings[0]}
+          {[...new Set(warnings)].map((warning) => (
+            <p key={warning}>{warning}</p>
+          ))}
         </Notice>
       )}
       <p>{text("quiz.publish.hint")}</p>

@@ -11,6 +11,7 @@ import { changedFields, contestedFields } from "../../../ui/forms/changed-fields
 import { ConflictNotice } from "../../../ui/forms/conflict-notice.tsx";
 import { Form, notSent } from "../../../ui/forms/form.tsx";
 import type { ValuesOf } from "../../../ui/forms/form-for.ts";
+import { Notice } from "../../../ui/notice.tsx";
 import { locale, text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { settingsDraftOf, useQuiz } from "./quiz-context.ts";
@@ -28,6 +29,7 @@ export function QuizSettings() {
   const [resets, setResets] = useState(0);
   const [conflict, setConflict] = useState<{ theirs: Settings; names: (keyof Settings)[] } | null>(null);
   const draft = settingsDraftOf(quiz);
+  const hasShownKeys = quiz.isGraded && quiz.review.solutions && (quiz.counts?.submitted ?? 0) > 0;
 
   async function save({
     assignTo,
@@ -74,6 +76,7 @@ export function QuizSettings() {
   return (
     <div className="stack-wide work-form quiz-settings">
       <AssistantLimits courseId={courseId} kind="quiz" />
+      {hasShownKeys && <Notice tone="warm">{text("quiz.keysShown")}</Notice>}
       {conflict !== null && (
         <ConflictNotice
           title={text("quiz.conflict")}

@@ -74,7 +74,7 @@ export function GraderPage() {
   const [previous, next] = [goTo(previousId), goTo(nextId)];
   usePagingKeys(previous, next);
 
-  /** Leads to the next answer that waits for the same as this one did. */
+  /** After an ungraded answer, opens the next ungraded one. After one that was already graded, opens the next in order. */
   async function goOn(graded: Answer) {
     const { claimedId: id, withOthers } =
       graded.points === null

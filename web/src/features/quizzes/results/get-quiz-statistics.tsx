@@ -31,7 +31,7 @@ export function QuizStatistics() {
   const { quizId, counts, version } = useQuiz();
   const job = usePages("quizzes.listAskedItems", { quizId }).data?.pages[0]?.job ?? null;
   const found = useRead("quizzes.getQuizStatistics", { quizId });
-  // Heavy reads aren't live, so this one follows the counts and the regrading.
+  // Heavy reads aren't live, so this one is loaded again when the counts change or a regrade ends.
   const news = useSettled(job === null ? `${counts?.submitted} ${counts?.toGrade} ${version}` : null, 1_000);
   const { refetch } = found;
   useEffect(() => {

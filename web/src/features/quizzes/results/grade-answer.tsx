@@ -40,7 +40,7 @@ type Grade = Answer["grades"][number];
 interface Props {
   readonly answer: Answer;
   readonly part: Part;
-  /** The chosen section. Equal answers come from it. */
+  /** The chosen section. Equal answers are only looked for within it. */
   readonly section: { readonly sectionId?: string };
   readonly onSaved: () => Promise<void>;
 }
@@ -124,7 +124,7 @@ function Fields({ answer, part, section, onSaved, onReset }: Props & { readonly 
       await refresh();
       return notSent;
     }
-    // First, or the grade that was just saved would look like someone else's.
+    // Forget the draft first, or the grade that was just saved would look like someone else's change.
     forgetDraft(draft);
     reply.settle();
     await refresh();

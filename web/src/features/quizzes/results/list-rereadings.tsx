@@ -12,6 +12,7 @@ import { Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { ItemTitle } from "../../question-bank/item-title.tsx";
+import { acceptPreviewed } from "./accept-previewed.ts";
 import { ChangedGrades } from "./regrade-item.tsx";
 import "./messages.ts";
 
@@ -87,7 +88,7 @@ function QuizChanges({
   const { raised = 0, lowered = 0, pending = 0 } = preview.data?.pages[0] ?? {};
 
   function apply() {
-    regrade.run({ quizId }).then(
+    acceptPreviewed(quizId, preview.data, regrade.run({ quizId })).then(
       () => {
         toast(text("regrade.started"));
         onRegrade();

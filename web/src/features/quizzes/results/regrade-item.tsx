@@ -14,6 +14,7 @@ import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { ItemTitle } from "../../question-bank/item-title.tsx";
 import { useQuiz } from "../quiz/quiz-context.ts";
+import { acceptPreviewed } from "./accept-previewed.ts";
 import "./messages.ts";
 
 const actions = ["current_key", "full_credit", "dropped"] as const;
@@ -39,7 +40,7 @@ function Preview({ item: { itemId }, onClose }: Props & { readonly onClose: () =
   const { quizId, courseId, review } = useQuiz();
   const [action, setAction] = useState<(typeof actions)[number]>("current_key");
   const preview = usePages("quizzes.previewRegrade", { quizId, itemId, action }, { live: false });
-  // It isn't live, so an earlier preview must not appear again.
+  // The preview isn't a live read, so drop it from the cache, or an outdated one would appear next time.
   useEffect(
     () => () => queryClient.removeQueries({ queryKey: ["quizzes.previewRegrade"], type: "inactive" }),
     [],
@@ -58,7 +59,7 @@ function Preview({ item: { itemId }, onClose }: Props & { readonly onClose: () =
 
   function apply() {
     if (itemVersion === undefined) return;
-    regrade.run({ quizId, itemId, action, itemVersion }).then(
+    acceptPreviewed(quizId, preview.data, regrade.run({ quizId, itemId, action, itemVersion })).then(
       () => {
         toast(text("regrade.started"));
         onClose();

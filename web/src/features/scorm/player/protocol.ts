@@ -24,7 +24,10 @@ export interface Launch {
   readonly given: readonly Value[];
 }
 
-/** SCORM 2004 begins a new try after these. One that names no exit is kept, because many parts forget to. */
+/**
+ * Whether the part exited in a way after which SCORM 2004 begins a new try. Without an exit, the try goes on, because many parts
+ * forget to set one.
+ */
 export function hasEndedTry(values: readonly Value[]): boolean {
   return values.some(
     ({ name, value }) => name === "cmi.exit" && ["normal", "logout", "time-out"].includes(value),

@@ -18,7 +18,10 @@ export interface Runtime {
   given(launch: Launch): Record<string, string>;
 }
 
-/** As JSON. Some parts add all their answers again at each visit, which must not keep their score from being saved. */
+/**
+ * The most characters of answers, as JSON, that are kept. Some parts add all their answers again at each visit, which must not
+ * keep their score from being saved.
+ */
 const answersLengthMax = 300_000;
 const commentsLengthMax = 4_096;
 
@@ -47,12 +50,12 @@ export function startSession(runtime: Runtime, launch: Launch, onChange: (values
   const keepTime = () => keep(`${core}.total_time`, api.cmi.getCurrentTotalTime());
   api.on(calls.set, (name, given) => {
     const value = String(given);
-    // Some parts set the time every second, so it waits for a commit.
+    // Some parts set the session time every second, so it's only recorded at a commit.
     if (api.lastErrorCode !== "0" || name === `${core}.session_time`) return;
     if (name === `${core}.exit`) exit = value;
     else if (name === "adl.nav.request") suspendsAll = value === "suspendAll";
     else if (name === "cmi.comments") {
-      // SCORM 1.2 adds to them, which the library doesn't.
+      // SCORM 1.2 appends to the comments, which the library doesn't do.
       const all = ((values.get(name) ?? "") + value).slice(-commentsLengthMax);
       api.setCMIValue(name, all);
       keep(name, all);

@@ -21,7 +21,7 @@ type Task = ReadOutput<"skills.listSkillTasks">["items"][number];
 
 interface SkillTasksProps {
   readonly skills: readonly MappedSkill[];
-  /** Without it, those that test no skill. */
+  /** Without a skill, the list shows the questions and criteria that test no skill. */
   readonly skillId?: string | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** The way back for removed skills. */
+/** Lets instructors restore removed skills. */
 import { useCommand } from "../../../client/data.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
 import { Button } from "../../../ui/button.tsx";

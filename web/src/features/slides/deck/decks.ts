@@ -33,7 +33,7 @@ let lastDrawing: Promise<unknown> = Promise.resolve();
 function drawInTurn(deckId: string, slideIds: string[], signal: AbortSignal) {
   const drawing = lastDrawing.then(() => {
     signal.throwIfAborted();
-    // Without the signal, because leaving would end the process that the next read needs.
+    // The read gets no abort signal, because aborting would end the server process that the next read needs.
     return read("slides.drawSlides", { deckId, slideIds });
   });
   lastDrawing = drawing.catch(() => null);

@@ -65,7 +65,7 @@ export function OutlineEditor({ view: { deck, outline, repairs } }: { readonly v
       version,
       outline: ready.map(({ key: _, ...entry }) => entry),
     });
-    // Before the editor starts again with the saved outline.
+    // Forget the draft before the editor starts again with the saved outline.
     forgetDraft(draft);
     if (writesNow) await command("slides.writeSlides", { deckId, version: saved.version });
     else toast(text("slides.outlineSaved"));

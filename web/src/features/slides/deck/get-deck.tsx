@@ -4,7 +4,7 @@ import { useState } from "react";
 import { Loaded } from "../../../app/frame/loaded.tsx";
 import { useCommand, useRead } from "../../../client/data.ts";
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
-import { JobProgress, useJob } from "../../../shared/job.tsx";
+import { JobProgress } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Breadcrumbs } from "../../../ui/breadcrumbs.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -25,7 +25,7 @@ export function DeckPage() {
   const { deckId = "" } = useParams({ strict: false });
   const { slide = 1 } = useSearch({ strict: false });
   return (
-    <Loaded of={useJob("slides.getDeck", { deckId })}>
+    <Loaded of={useRead("slides.getDeck", { deckId })}>
       {(view) => (
         <>
           <DeckHead view={view} slide={slide} />

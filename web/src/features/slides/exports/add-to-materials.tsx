@@ -15,7 +15,7 @@ import type { Deck } from "../deck/decks.ts";
 interface AddProps {
   readonly deck: Deck;
   readonly fileName: string;
-  /** Then it's a draft, unless people decide otherwise. */
+  /** If the export has warnings, the material is a draft unless people decide otherwise. */
   readonly hasWarnings: boolean;
   readonly getUrl: () => Promise<string>;
   /** The other buttons. */

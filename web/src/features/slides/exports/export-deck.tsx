@@ -1,7 +1,8 @@
 /** Makes a file of a deck, to download or to give to students. */
 import { useEffect, useEffectEvent, useState } from "react";
 import { read } from "../../../client/client.ts";
-import { JobProgress, useJob } from "../../../shared/job.tsx";
+import { useRead } from "../../../client/data.ts";
+import { JobProgress } from "../../../shared/job.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
 import { bytesText } from "../../../ui/elements.tsx";
@@ -63,7 +64,7 @@ export function ExportDialog(props: ExportProps) {
 }
 
 function Export({ deck, isForStudents, onClose, exportId }: ExportProps & { readonly exportId: string }) {
-  const { data, error } = useJob("slides.getDeckExport", { exportId });
+  const { data, error } = useRead("slides.getDeckExport", { exportId });
   const [failure, setFailure] = useState<unknown>(null);
   const getUrl = async () => (await read("slides.downloadDeck", { exportId })).url;
   const file = data?.file;

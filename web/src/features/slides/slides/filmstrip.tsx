@@ -50,7 +50,7 @@ export function Filmstrip({ view, position, onSelect, onMove }: FilmstripProps) 
       selectionMode="single"
       selectionBehavior="replace"
       disallowEmptySelection
-      selectedKeys={[view.slides[position]?.slideId ?? ""]}
+      selectedKeys={view.slides.slice(position, position + 1).map(({ slideId }) => slideId)}
       onSelectionChange={([key]) => onSelect(positionOf(key))}
       dragAndDropHooks={dragAndDropHooks}
     >

@@ -34,7 +34,7 @@ export function Picture({ page }: { readonly page: Page | undefined }) {
 
 function Line({ text, x, y, size, face, color, align, isRtl }: Part["lines"][number]) {
   useEffect(() => {
-    // Even its list of files is large. If it fails, the device's own font is used.
+    // The Chinese font loads on demand, because even its list of files is large. If that fails, the device's own font is used.
     if (/\p{Script=Han}/u.test(text)) import("./chinese-font.ts").catch(() => {});
   }, [text]);
   const anchor = align === "center" ? "middle" : (align === "right") === isRtl ? "start" : "end";
@@ -53,7 +53,7 @@ function Line({ text, x, y, size, face, color, align, isRtl }: Part["lines"][num
   );
 }
 
-/** Links expire, so each time that it's shown asks for one. */
+/** Links expire, so a new one is requested each time that the image is shown. */
 export function useImageUrl(imageId: string): string | undefined {
   return useRead("slides.downloadDeckImage", { imageId }, { live: false, enabled: imageId !== "" }).data?.url;
 }

@@ -35,7 +35,7 @@ export function AnswerView({
     readOn ? "shown" : role,
   );
   const shown = citations.filter(({ readOn }) => readOn);
-  // Each of those has a block quote in the text, after the words that introduce it.
+  // Each shown passage has a block quote in the text, after the words that introduce it.
   const texts = shown.length === 0 ? [answer.text] : answer.text.split(/((?:^>.*\n?)+)/m);
   const closing = texts.slice(2 * shown.length).join("");
   const isOutside = verdict?.outcome === "outside";
@@ -176,7 +176,7 @@ function Lookups({ trace }: Pick<Answer, "trace">) {
   );
 }
 
-/** The server ends what was read with "page 3" or "pages 3–4". */
+/** Translates the English "page 3" or "pages 3–4" with which the server ends its description of what was read. */
 function withPagesTranslated(detail: string): string {
   const [, title, first = "", last] = /^(.*), pages? (\d{1,9})(?:–(\d{1,9}))?$/.exec(detail) ?? [];
   if (title === undefined) return detail;

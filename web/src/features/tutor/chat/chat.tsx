@@ -45,7 +45,7 @@ export function Chat({ courseId, about, opening }: ChatProps) {
   const stored = useRead("tutor.getConversation", conversationId === null ? null : { conversationId }, {
     enabled: !isStoring && !isLocked,
   });
-  // After a reload, the first answer may not be stored yet. A refused read isn't live, but the list is.
+  // After a reload, the first answer may not be stored yet. A failed read gets no live updates, so watch the list for the conversation.
   const isMissing = isNotFound(stored.error);
   const latest = usePages("tutor.listConversations", { courseId }, { enabled: isMissing }).data?.pages[0]
     ?.items[0];
@@ -142,7 +142,7 @@ function spokenText(markdown: string): string {
   return blocks.join("\n\n");
 }
 
-/** While the tutor is closed, students can't tell it how they are. So everyone gets the line of help. */
+/** While the tutor is closed, it can't recognize a student in distress. So everyone is told where to get help. */
 function Support({ contact }: { readonly contact: string }) {
   return (
     <>

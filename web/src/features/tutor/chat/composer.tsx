@@ -22,7 +22,7 @@ export interface ComposerProps {
   readonly courseId: string;
   readonly opening: Opening | null;
   readonly isRunning: boolean;
-  /** While only an explanation is still running, the next question can be sent. */
+  /** Whether a question can be sent now. Also true if a reply only waits for the chat model's explanation. */
   readonly mayAsk: boolean;
   readonly onAsk: (question: Question) => void;
   readonly onStop: () => void;

@@ -93,7 +93,7 @@ class ChatSession {
         { courseId: this.#courseId, stopKey },
         AbortSignal.timeout(stopMsMax),
       );
-      // If this fails, the conversation gets the whole answer.
+      // If stopping fails, the server finishes the answer and stores all of it.
       void readToEnd(stopping).catch(askIfSignedOut);
     }
   }

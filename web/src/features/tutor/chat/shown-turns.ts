@@ -17,7 +17,7 @@ export function shownTurns(storedTurns: readonly StoredTurn[], liveTurns: readon
   const recent = liveTurns.map((live) => {
     const stored = storedTurns.find(({ turnId }) => turnId === live.turnId);
     const arrived = wholeAnswer(live.chunks);
-    // Of the answers about dates and grades, the server only keeps what a model wrote.
+    // For answers about dates and grades, the server only stores text that a model wrote. Otherwise keep showing what arrived live.
     const isDropped =
       stored?.answer.verdict?.outcome === "school_facts" && stored.answer.text === "" && !stored.isWithdrawn;
     const isKept = stored !== undefined && live.hasEnded && !isDropped;

@@ -95,12 +95,12 @@ function SlideText({ title, markdown, quote }: Readonly<Record<"title" | "markdo
   );
 }
 
-/** Next to the picture, formulas and figures are only their text, which can be copied. */
+/** Replaces formulas and figures with their text, which can be copied. The picture of the slide already shows them. */
 function withoutPictures(markdown: string): string {
   return markdown.replaceAll(/!\[((?:\\.|[^\\[\]]){0,3000})\]\(image:[\w/-]{1,200}\)/g, "$1");
 }
 
-/** Steps go from passage to passage, so they skip the build steps of a slide. */
+/** Previous and Next move from passage to passage, so they skip the intermediate pages of a slide that is revealed bit by bit. */
 function useSteps({ courseId, citation, markdown }: PassageProps) {
   const first = { ...citation, markdown, passageId: citation.readOn?.passageId ?? "" };
   const [shown, setShown] = useState(first);

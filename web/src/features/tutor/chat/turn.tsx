@@ -109,7 +109,8 @@ function NextSteps({ turn, courseId, about, onAsk, onFollowLink }: TurnProps) {
   const offersInstructor =
     isStudent && (verdict?.offersInstructor === true || turn.stored?.rating === "unhelpful");
   const question = [turn.question, turn.selection.replaceAll(/^(?=.)/gm, "> ")].join("\n\n").trim();
-  // In the fragment, which no server or proxy logs. People in distress choose their own words.
+  // The question goes in the URL's fragment, which no server or proxy logs. People in distress get an empty form, to choose their
+  // own words.
   const filledIn = verdict?.outcome === "distress" ? "" : `#${new URLSearchParams({ question })}`;
   return (
     <div className="chat-choices">

@@ -15,7 +15,7 @@ import "../teaching.css";
 
 const ToTeaching = movedTo("/tutor/insights#answers");
 
-/** Only students have a page for them. */
+/** Only students have a separate page for course answers. Instructors are sent to their own page about the tutor. */
 export function CourseAnswersPage() {
   return useCourse().mayTeach ? <ToTeaching /> : <CourseAnswers />;
 }

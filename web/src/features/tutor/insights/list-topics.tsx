@@ -11,7 +11,7 @@ import { placeName } from "./place-name.ts";
 
 export function Topics(scope: ReadInput<"tutor.getInsights">) {
   const topics = usePages("tutor.listTopics", scope);
-  // Only one at a time, because each list is kept up to date.
+  // Only one topic is open at a time, because each open list is a live query.
   const [opened, setOpened] = useState<string | null>(null);
   return (
     <Paged of={topics}>

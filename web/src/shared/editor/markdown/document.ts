@@ -133,7 +133,7 @@ function findSpans(markdown: string): Span[] {
 
 const fingerprints = new WeakMap<Node, string>();
 
-/** The same for equal blocks, so that a block is also recognized after it was moved or a change was undone. */
+/** A string that is the same for equal blocks, so that a block is also recognized after it was moved or a change was undone. */
 function fingerprint(block: Node | undefined): string {
   if (block === undefined) return "";
   const known = fingerprints.get(block) ?? JSON.stringify(block);

@@ -92,7 +92,8 @@ function list(node: Node, caution: Caution): string {
   const separator = isLoose ? "\n\n" : "\n";
   const items = node.children.map((item) => blocks(item.children, caution, separator));
   const lastFilled = items.findLastIndex((item) => item !== "");
-  // Without an empty second item, the answer to question 3 would get the number 2.
+  // Numbered lists keep empty items before a filled one. Otherwise, if question 2 is skipped, the answer to question 3 would get
+  // the number 2.
   return items
     .filter((item, at) => item !== "" || (node.type === nodes.numberedList && at < lastFilled))
     .map((item, at) => {

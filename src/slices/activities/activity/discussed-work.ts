@@ -1,0 +1,8 @@
+/** A graded discussion is stored as an assignment, but people know it as a discussion. */
+
+import type { Database } from "#engines/store/port.ts";
+import { contributionPoint } from "#kernel/contributions/point.ts";
+
+/** Finds the ids of a course's activities that students do by replying in a discussion. */
+export const discussedWork =
+  contributionPoint<(database: Database, courseId: string) => Promise<readonly string[]>>();
