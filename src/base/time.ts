@@ -1,7 +1,7 @@
 /**
  * The current time, for code that read operations use too. A read never gets the time as a number. It asks with these functions,
- * and each question
- * notes when its answer will change. So the kernel knows how long the read's answer is right, and no date can be forgotten.
+ * and each question notes when its answer will change. So the kernel knows how long the read's answer is right, and no date can
+ * be forgotten.
  */
 import { Temporal } from "temporal-polyfill";
 import { dayMs } from "./time-units.ts";

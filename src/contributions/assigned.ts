@@ -26,6 +26,9 @@ export interface Assigned {
   allDates(id: string, activity: Partial<Dates>): Dates[];
   /** The assignees that cover a student. */
   assigneeIds(id: string, studentId: string): string[];
-  /** When the student got the activity through a change of sections, or 0. Work that was due before then doesn't count as missing. */
+  /**
+   * When the student got the activity through a change of sections, or 0. Work that was due before then doesn't count as missing.
+   * Infinity if it's optional for them.
+   */
   since(id: string, studentId: string): number;
 }

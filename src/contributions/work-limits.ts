@@ -49,12 +49,22 @@ export const staffMessages =
 
 /** What the courses slice has to know about activities. Their slices come after it, so it can't import them. */
 export const workProgress = contributionPoint<{
-  /** For each of these students and activities, by `gradeKey`: whether the student has started it, and their deadline. */
+  /**
+   * For each of these students and activities, by `gradeKey`: whether the student has started it, and their deadline. With
+   * `isStartSecret`, nothing that staff can see may depend on `isStarted`.
+   */
   ofStudents(
     looking: Looking,
     courseId: string,
     question: { readonly ids: ReadonlySet<string>; readonly studentIds: readonly string[] },
-  ): Promise<Iterable<readonly [string, { readonly isStarted: boolean; readonly deadline: number | null }]>>;
+  ): Promise<
+    Iterable<
+      readonly [
+        string,
+        { readonly isStarted: boolean; readonly isStartSecret: boolean; readonly deadline: number | null },
+      ]
+    >
+  >;
   /** Whether the activity is graded anonymously and anyone has started it. Staff must then not learn who has. */
   hidesWhoStarted(school: School, id: string): Promise<boolean>;
   /** The dates for everyone, if the id is an activity of the course. */

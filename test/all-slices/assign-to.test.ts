@@ -325,6 +325,47 @@ test("leaving students out of anonymous work doesn't reveal who has started it",
   await call("instructor", "assignments.updateAssignment", { assignmentId, version: 1, ...staggered() });
 });
 
+test("moving or removing a student doesn't reveal whether they have started anonymous work", async () => {
+  await move("classmate", early);
+  const ids = [
+    await assign({ isAnonymous: true, ...staggered() }),
+    await assign({ isAnonymous: true, ...onlyFor(section(early)) }),
+  ];
+  for (const id of ids) await submit("student", id);
+  const seen = () =>
+    Promise.all(
+      ids.map(async (assignmentId) => [
+        (await get("instructor", assignmentId)).counts,
+        (await call("instructor", "assignments.listSubmissions", { assignmentId })).items,
+      ]),
+    );
+  const before = await seen();
+  const both = ["student", "classmate"] as const;
+  for (const who of both) {
+    await move(who, late);
+    assert.deepEqual(await seen(), before, who);
+    assert.deepEqual(await Promise.all(ids.map(async (id) => (await get(who, id)).mine?.dueAt)), [
+      day(9),
+      day(5),
+    ]);
+  }
+
+  goTo(day(10));
+  const missing = async () =>
+    (await call("classmate", "grades.getStudentGrades", { courseId })).cells.filter((cell) => cell.isMissing)
+      .length;
+  assert.equal(await missing(), 1, "the work of the old section is optional");
+  await move("classmate", early);
+  assert.equal(await missing(), 2);
+
+  const { items } = await teach("courses.listEnrollments", {});
+  for (const who of both) {
+    const member = items.find(({ personId }) => personId === school.people[who].id);
+    await call("instructor", "courses.endEnrollment", { enrollmentId: member?.enrollmentId ?? "" });
+    assert.deepEqual(await seen(), before, who);
+  }
+});
+
 test("bad assignees and dates are refused, and change nothing", async () => {
   const assignmentId = await assign(staggered());
   await submit("student", assignmentId);

@@ -46,7 +46,7 @@ test("the text around a plot with over a million points is read, but not text un
   t.after(() => rm(folder, { recursive: true }));
   const path = join(folder, "file");
   const plot = `100 300 m ${"110 320 l 120 300 l ".repeat(750_000)} S`;
-  const box = "1 g 50 130 300 30 re f 0 g";
+  const box = "1 g 50 130 m 350 130 l 350 160 l 50 160 l h f 0 g";
   await writeFile(
     path,
     printedPdf([[plot, [60, 700, "The answer is 42."], box, [60, 600, "Noise looks like this."]]]),

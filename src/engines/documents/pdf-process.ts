@@ -34,8 +34,8 @@ async function inspect(): Promise<Finding> {
   try {
     if (does === "see")
       return await (await import("./visible/pdf.ts")).seenInPdf(await openPdf(bytes, picturePixelsMax));
-    // Use the text that the PDF claims for its glyphs (`ActualText`). Reading for graders, above, doesn't, because a file can
-    // claim any text.
+    // The changed parser limits a page's paths, and uses the text that the PDF claims for its glyphs (`ActualText`). Reading for
+    // graders, above, doesn't use it, because a file can claim any text.
     if (does !== "look") await (await import("./pages/changed-parser.ts")).loadChangedParser();
     const document = await openPdf(bytes, iconPixelsMax);
     if (does !== "look") {

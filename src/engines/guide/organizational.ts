@@ -6,8 +6,8 @@ import type { GuidePassage } from "./headings.ts";
 
 const subject = new RegExp(`(?<!\\p{L})${inAnyLanguage("organization")}(?!\\p{L})`, "iu");
 /**
- * How many other words an organizational title may have, such as the course's code and term. "Grading of tumors in children" has
- * more, and isn't a syllabus.
+ * How many other words of three or more letters an organizational title may have, such as the course's name. "Grading of brain
+ * tumors in young children" has more, and isn't a syllabus.
  */
 const otherWordsMax = 2;
 /** The share of a file's headings that must be about how the course is run. A first lecture has a few such slides, and then teaches. */

@@ -64,8 +64,7 @@ export interface OpenInExamRoom extends Pick<StaysOpen, "reason" | "when" | "dur
   readonly only: Named;
   /**
    * By default, only the browser that has the attempt gets access, in the exam's course. Anything opened wider must return
-   * nothing that a student
-   * wrote, or it would carry answers into the room.
+   * nothing that a student wrote, or it would carry answers into the room.
    */
   readonly alsoFor?: "other_sign_ins" | "other_sign_ins_and_courses";
   /** If set, these operations are refused in Safe Exam Browser while no attempt is running. */

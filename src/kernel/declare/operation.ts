@@ -247,8 +247,7 @@ export interface CommandSpec<
   readonly leavesWorkAlone?: true;
   /**
    * Without this, a teaching assistant is refused if the command changes a score or students' records. The tasks "give grades"
-   * and "give extensions" may change both.
-   * The task "sort papers" may only change scores that aren't released.
+   * and "give extensions" may change both. The task "sort papers" may only change scores that aren't released.
    */
   readonly assistantsMay?: AssistantTask;
   /**

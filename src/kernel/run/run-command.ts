@@ -256,7 +256,6 @@ interface Handled {
   /**
    * Only the handler's own events, for the audit trail. The events of a refused post would tell admins about a crisis, and those
    * of changed grades would tell them who was late.
-   * who was late.
    */
   readonly ownEvents: readonly NewEvent[];
   readonly who: Identified | null;

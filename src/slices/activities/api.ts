@@ -116,8 +116,10 @@ export { loadQueues, waitingRegradeRequests } from "./queue/queue.ts";
 export { categoryIdField, Replacement, replacesField, WorkCounts, WorkState } from "./schema.ts";
 export { cellsOfActivity, countWork, waitingWork } from "./standing/counts.ts";
 export {
+  afterClosingMs,
   assignedDates,
   atTimeOfDeadline,
+  closedForAllAt,
   closingDates,
   commonDates,
   type DatedActivity,
@@ -131,7 +133,7 @@ export {
   usualDates,
 } from "./standing/dates.ts";
 export { recordFacts, submittedActivityIds } from "./standing/facts.ts";
-export { loadClass } from "./standing/former-students.ts";
+export { expectedIfLeftFrom, loadClass } from "./standing/former-students.ts";
 export {
   LateCost,
   lateCostOf,

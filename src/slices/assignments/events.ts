@@ -3,7 +3,7 @@ import { eventType } from "#kernel/declare/event.ts";
 
 type AssignmentFacts = { assignmentId: string; courseId: string };
 export const assignmentCreated = eventType<AssignmentFacts>("assignment.created");
-export const assignmentUpdated = eventType<AssignmentFacts>("assignment.updated");
+export const assignmentUpdated = eventType<AssignmentFacts & { isRenamed?: true }>("assignment.updated");
 /** Students can see it from now on. */
 export const assignmentPublished = eventType<AssignmentFacts>("assignment.published");
 export const assignmentUnpublished = eventType<AssignmentFacts>("assignment.unpublished");

@@ -13,6 +13,7 @@ import { packFiles, UnusableFiles, unzip } from "#engines/sandbox/pack-files.ts"
 import type { Runner, RunnerStatus } from "#engines/sandbox/port.ts";
 import type { CallRead } from "#kernel/declare/stream.ts";
 import { openTestKernel } from "#kernel/testing.ts";
+import { afterClosingMs } from "#slices/activities/api.ts";
 import { activitiesSlice } from "#slices/activities/slice.ts";
 import { buildAssignment, buildGrade, buildSubmission } from "#slices/assignments/fixtures.ts";
 import { assignmentsSlice } from "#slices/assignments/slice.ts";
@@ -134,6 +135,8 @@ test("a hidden test runs last, and neither it nor the score is shown before its 
   assert.equal((await runOf("student", work)).score, null, "late work is still possible");
   const closing = { assignmentId, version: 1, untilAt: built.test.clock.now() };
   await built.test.must(built.people.instructor.token, "assignments.updateAssignment", closing);
+  assert.equal((await runOf("student", work)).score, null, "a submission may still be waiting");
+  await built.test.clock.advance(afterClosingMs);
   assert.equal((await runOf("student", work)).score, 7);
   const { course, people, test: school } = built;
   const closesAt = school.clock.now() + dayMs;
@@ -519,6 +522,7 @@ test("if it's unclear which file to run, the student sees that before submitting
     version: 1,
     untilAt: built.test.clock.now() - 1,
   });
+  await built.test.clock.advance(afterClosingMs);
   await assert.rejects(send("student", "chooseMainFile", choice), { code: "closed" });
   await send("instructor", "chooseMainFile", choice);
   assert.partialDeepStrictEqual(await runOf("instructor", work), { mainFile: "a.py", score: 7 });
@@ -559,7 +563,7 @@ test("tests that come with the grade also wait for a classmate's extension", asy
   await buildGrade(built, work, { points: 1 });
   await inAssignments("instructor", "releaseGrades", { assignmentId });
   assert.partialDeepStrictEqual(await runOf("student", work), { score: 1, hasHiddenTests: true });
-  await clock.advance(dayMs);
+  await clock.advance(dayMs + afterClosingMs);
   assert.equal((await runOf("student", work)).tests.length, 1);
 });
 

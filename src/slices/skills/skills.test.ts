@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { hourMs } from "#base/time-units.ts";
+import { afterClosingMs } from "#slices/activities/api.ts";
 import { assignmentsSlice } from "#slices/assignments/slice.ts";
 import { consentSlice } from "#slices/consent/slice.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
@@ -197,7 +198,7 @@ eachCourse("skills", [...used, skillsSlice], (built) => {
     await buildAttempt(built(), quizId, { responses: [{ text: "the Moon" }] });
     await settle();
     assert.equal(await counted(), "0 of 0");
-    await built().test.clock.advance(hourMs);
+    await built().test.clock.advance(hourMs + afterClosingMs);
     assert.equal(await counted(), "0 of 1");
     const content = { type: "short_text", text: "What pulls the tide?", answers: [{ text: "the Moon" }] };
     await call("question-bank.updateItem", { itemId, version: 1, content });

@@ -1,6 +1,7 @@
 /** All eleven types by keyboard, with tries and certainty, through a reload and a second tab, until the time is up. */
 import assert from "node:assert/strict";
 import { present } from "#base/assert.ts";
+import { afterClosingMs } from "#slices/activities/api.ts";
 import type { ItemContentInput } from "#slices/question-bank/api.ts";
 import { say } from "../../../web/test/app-text.ts";
 import { button, cardAt, confirm, enter, idInAddress, type Stage, shows } from "./stage.ts";
@@ -149,7 +150,9 @@ export async function everyType({ school, teach, signIn, shoot, keyOf }: Stage):
   await button(page, "take.hideTimer").click();
   await teach("quizzes.updateQuiz", { quizId, version: 1, closesAt: Date.now() + 8_000 });
   await shows(page, "take.secondsLeft", { count: 30 });
-  await page.getByText(say("take.automatically")).waitFor();
+  await shows(page, "take.submitting");
+  await shoot(page, "being-submitted");
+  await page.getByText(say("take.automatically")).waitFor({ timeout: 2 * afterClosingMs });
   await shoot(page, "time-is-up", { fullPage: true });
   const { questions } = await teach("quizzes.reviewAttempt", { attemptId });
   assert.deepEqual(

@@ -6,8 +6,8 @@ const actualText = `args[1] instanceof Dict ? stringToPDFString(String(args[1].g
 const buildPath = "self.buildPath(fn, args, stateManager.state);";
 /** A plot can have millions of steps in its paths, which don't fit into a reader's memory. The text around it doesn't need them. */
 const pathStepsMax = 200_000;
-/** Rectangles are counted separately, so that a box still hides its text after a dense plot. */
-const stepCount = `self[fn === OPS.rectangle ? "rectangles" : "steps"]`;
+/** Short paths are always kept, so that a box still hides its text after a dense plot. A step takes about three numbers. */
+const isKept = `(self.steps = (self.steps ?? 0) + 1) <= ${pathStepsMax} || stateManager.state.pathBuffer.length < 32`;
 
 /**
  * Keeps `ActualText`, which pdf.js drops, and limits the paths of a page. Call this before the process opens its first PDF,
@@ -22,7 +22,7 @@ export async function loadChangedParser(): Promise<void> {
       const { source } = loaded;
       const code = (typeof source === "string" ? source : new TextDecoder().decode(source))
         .replace(`${markedContent}];`, `${markedContent}, ${actualText}];`)
-        .replace(buildPath, `${stepCount} ??= 0; if (${stepCount}++ < ${pathStepsMax}) ${buildPath}`);
+        .replace(buildPath, `if (${isKept}) ${buildPath}`);
       return { ...loaded, source: code };
     },
   });

@@ -3,6 +3,8 @@
 import type { Database } from "#engines/store/port.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
 
-/** Finds the ids of a course's activities that students do by replying in a discussion. */
+/** Finds which of these activities of a course students do by replying in a discussion. */
 export const discussedWork =
-  contributionPoint<(database: Database, courseId: string) => Promise<readonly string[]>>();
+  contributionPoint<
+    (database: Database, courseId: string, ids: readonly string[]) => Promise<readonly string[]>
+  >();

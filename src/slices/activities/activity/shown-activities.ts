@@ -73,7 +73,13 @@ export async function shownActivities(
   const afterCurve = standingIn ? await gradebook?.loadAfterCurve(database, courseId) : undefined;
   const replacements = replacementsIn(isStaff ? await activitiesIn(database, [courseId]) : []);
   const suggestedOriginalOf = await loadSuggestedOriginals(database, isStaff ? rows : []);
-  const discussedIds = await gather(discussedWork.of(slices), (find) => find(database, courseId));
+  const discussedIds = await gather(discussedWork.of(slices), (find) =>
+    find(
+      database,
+      courseId,
+      rows.map(({ id }) => id),
+    ),
+  );
   const undatedIds = await gather(
     isStaff ? [...new Set(rows.map((row) => kindOf(slices, row)))] : [],
     async (kind) => (await kind.undatedIds?.(database, courseId)) ?? [],

@@ -30,7 +30,7 @@ export async function countWork(
   activities: readonly ActivityRow[],
 ): Promise<ReadonlyMap<string, WorkCounts>> {
   if (activities.length === 0) return new Map();
-  const { studentIds, isEnrolled, isCounted } = await loadVisibleClass(looking.database, found);
+  const { studentIds, isExpected, isCounted } = await loadVisibleClass(looking.database, found);
   const standings = await loadStandings(looking, activities, { studentIds, reader: "counter" });
   // Whether work that shows its grades on closing needs a release depends on the dates of all sections.
   const mayKnow = (row: ActivityRow) => !isLimited(found.access) || row.grade_release !== "after_close";
@@ -44,7 +44,7 @@ export async function countWork(
         const standing = standings(activity, studentId);
         const { ownerId, isAssigned, isExcused, isMissing } = standing;
         if (standing.isSubmitted) submitted.set(ownerId, together(standing, submitted.get(ownerId)));
-        else if (isEnrolled(studentId) && ownerId !== null && isAssigned && !isExcused) {
+        else if (isExpected(activity, studentId) && ownerId !== null && isAssigned && !isExcused) {
           expected.add(ownerId);
           if (isMissing) missing.add(ownerId);
         }

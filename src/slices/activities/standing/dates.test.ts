@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import type { Dates } from "#contributions/assigned.ts";
 import type { ActivityRow, ExtensionRow } from "../tables.ts";
-import { closingDates, shownDates, shownFrom, termsOf } from "./dates.ts";
+import { afterClosingMs, closedForAllAt, shownDates, shownFrom, termsOf } from "./dates.ts";
 import { activityWith, day, essay, extensionWith, quiz } from "./fixtures.ts";
 
 type Days = readonly [opens: number | null, due: number | null, closes: number | null];
@@ -77,7 +77,7 @@ test("ending work closes it for everyone, whatever their dates", () => {
 
 test("results that wait for the closing date wait for the last student, unless they're released", () => {
   const table = [
-    ["after_close", [7, 12], null, day(12)],
+    ["after_close", [7, 12], null, day(12) + afterClosingMs],
     ["after_close", [7, 12], 8, day(8)],
     ["after_close", [7, null], null, Infinity],
     ["after_close", [], null, Infinity],
@@ -86,8 +86,8 @@ test("results that wait for the closing date wait for the last student, unless t
     ["never", [7], 8, Infinity],
   ] as const;
   for (const [release, closings, released, from] of table) {
-    const all = closingDates(closings.map((closes) => dates([1, null, closes])));
-    const shown = shownFrom(release, { released_at: instant(released) }, () => all);
+    const all = closings.map((closes) => dates([1, null, closes]));
+    const shown = shownFrom(release, { released_at: instant(released) }, () => closedForAllAt(all));
     assert.equal(shown, from, JSON.stringify({ release, closings, released }));
   }
 });

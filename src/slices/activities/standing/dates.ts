@@ -119,17 +119,27 @@ export function closingDates(all: readonly Dates[]): number[] {
   return all.length === 0 ? [Infinity] : [...new Set(all.map(({ closesAt }) => closesAt ?? Infinity))];
 }
 
+/**
+ * How long grades and solutions stay hidden after work has closed. An answer that arrived in time can still be waiting in a
+ * queue. If a script could read the solution meanwhile, it could make a wrong answer fail, such as by signing out, and so keep
+ * an earlier one.
+ */
+export const afterClosingMs = minuteMs;
+
+/** When the work has closed for everyone, and what they sent in time has been saved. */
+export const closedForAllAt = (all: readonly Dates[]) => Math.max(...closingDates(all)) + afterClosingMs;
+
 /** From when students see what waits for `release`. Infinity if no such time is known. */
 export function shownFrom(
   release: GradeRelease,
   { released_at }: Pick<ActivityRow, "released_at">,
-  closings: () => readonly number[],
+  closedAt: () => number,
 ): number {
   if (release === "after_submit") return 0;
   if (release === "never") return Infinity;
   const released = released_at ?? Infinity;
   // `after_close` waits for the last closing date. Otherwise classmates could pass the answers to someone who has more time.
-  return release === "on_release" ? released : Math.min(released, Math.max(...closings()));
+  return release === "on_release" ? released : Math.min(released, closedAt());
 }
 
 /** The dates of students without any of their own. `parent` is for work that follows it. */

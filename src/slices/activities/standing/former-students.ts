@@ -3,9 +3,17 @@
  * because they may come back. It's in no total, queue or statistic of the class's grades. Records of what happened, such as
  * a game's ranking, a survey's responses and what each grader gave, don't change afterward.
  */
+import { timeOfId } from "#base/ids.ts";
 import type { Database } from "#engines/store/port.ts";
 import { studentsQuery } from "#slices/courses/api.ts";
 import type { ActivityRow } from "../tables.ts";
+
+/**
+ * Students who left at this time or later are still expected to submit. While names are hidden, that's everyone who may have
+ * submitted. Otherwise, ending an enrollment would show whether that student had.
+ */
+export const expectedIfLeftFrom = ({ id, hides_names }: Pick<ActivityRow, "id" | "hides_names">) =>
+  hides_names ? timeOfId(id) : Number.MAX_SAFE_INTEGER;
 
 /** Everyone who has ever been a student of the course, or those of them in `among`, and whose work is counted. */
 export async function loadClass(database: Database, courseId: string, among?: ReadonlySet<string>) {
@@ -15,9 +23,12 @@ export async function loadClass(database: Database, courseId: string, among?: Re
       .filter(({ personId }) => among?.has(personId) ?? true)
       .map((row) => [row.personId, row.isEnrolled === 1]),
   );
+  const leftAt = new Map(rows.map((row) => [row.personId, Number(row.leftAt)]));
   return {
     studentIds: [...isEnrolled.keys()],
     isEnrolled: (studentId: string) => isEnrolled.get(studentId) === true,
+    isExpected: (activity: ActivityRow, studentId: string) =>
+      isEnrolled.get(studentId) === true || (leftAt.get(studentId) ?? 0) >= expectedIfLeftFrom(activity),
     /** Anonymous work stays in the counts. Otherwise, ending an enrollment would show whether that student's is graded. */
     isCounted: (activity: Pick<ActivityRow, "hides_names">, studentId: string) =>
       isEnrolled.get(studentId) === true || (activity.hides_names && isEnrolled.has(studentId)),

@@ -24,7 +24,7 @@ import { loadKeptDuringUpdate } from "../kept-grades/old-calculation.ts";
 import type { CorrectedFacts } from "../kind.ts";
 import { kindsOf } from "../kind.ts";
 import type { ActivityRow, Facts, FactsRow } from "../tables.ts";
-import { closingDates, datesOfAll, shownFrom, termsOf } from "./dates.ts";
+import { closedForAllAt, datesOfAll, shownFrom, termsOf } from "./dates.ts";
 import { loadFacts, namedOwnersMax } from "./facts.ts";
 import { afterLateDays, coursesWithLateDays } from "./late-days.ts";
 import { loadMakeUps } from "./make-ups.ts";
@@ -104,9 +104,9 @@ export async function loadStandings(
   const prepared = new Map(
     all.map((activity) => {
       const kind = present(kinds.get(activity.kind), "the kind of an activity is declared");
-      const closings = () => closingDates(datesOfAll(kind, activity, assigned, extensions));
+      const closedAt = () => closedForAllAt(datesOfAll(kind, activity, assigned, extensions));
       const common = termsOf(kind, activity, [], []);
-      const shown = shownFrom(activity.grade_release, activity, closings);
+      const shown = shownFrom(activity.grade_release, activity, closedAt);
       return [activity.id, { kind, activity, common, shown }];
     }),
   );

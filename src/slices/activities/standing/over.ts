@@ -16,7 +16,7 @@ import { isVisibleToStudents } from "../activity/visibility.ts";
 import { extensionsIn } from "../extensions/extensions.ts";
 import { acceptsLateWork, kindOf } from "../kind.ts";
 import type { ActivityRow, ExtensionRow } from "../tables.ts";
-import { closingDates, datesOfAll, type Timing } from "./dates.ts";
+import { afterClosingMs, closingDates, datesOfAll, type Timing } from "./dates.ts";
 import { loadClass } from "./former-students.ts";
 import { loadStandings } from "./load-standings.ts";
 
@@ -28,14 +28,12 @@ export type EndingActivity = Pick<
 /**
  * When this activity alone is over, given `all` from `datesOfAll`. A due date ends nothing, because late work is accepted, and no
  * attempt outlasts its student's closing date. Work that never closes is over once an instructor releases the results of the
- * whole class.
+ * whole class. `waitMs` is added to a closing date, for work that is still in a queue then.
  */
-export function overAt(kind: Timing, activity: EndingActivity, all: readonly Dates[]): number {
+export function overAt(activity: EndingActivity, all: readonly Dates[], waitMs = afterClosingMs): number {
   if (!activity.published || activity.deleted_at !== null) return Infinity;
-  // Late work is still accepted in the last millisecond.
-  const lastMs = kind.dates.includes("dueAt") ? 1 : 0;
-  const ends = closingDates(all).map((at) => (at === Infinity ? (activity.released_at ?? at) : at + lastMs));
-  const end = Math.min(Math.max(...ends), activity.ended_at ?? Infinity);
+  const ends = closingDates(all).map((at) => (at === Infinity ? (activity.released_at ?? at) : at + waitMs));
+  const end = Math.min(Math.max(...ends), (activity.ended_at ?? Infinity) + waitMs);
   // A copy that ended before it was made still has last term's dates, so it isn't over.
   return end < (activity.copied_at ?? 0) ? Infinity : end;
 }
@@ -46,7 +44,7 @@ const anyTiming: Timing = { dates: ["closesAt"], isTimed: true };
 /** When it's over by its own dates, with these extensions. */
 export function endWith(work: ActivityRow, assigned: Assigned, extensions: readonly ExtensionRow[]): number {
   const byOwner = Map.groupBy(extensions, (row) => row.owner_id);
-  return overAt(anyTiming, { ...work, released_at: null }, datesOfAll(anyTiming, work, assigned, byOwner));
+  return overAt({ ...work, released_at: null }, datesOfAll(anyTiming, work, assigned, byOwner));
 }
 
 /**
@@ -80,7 +78,7 @@ export async function loadOver(
         ? 0
         : Infinity;
     // A release only shows results to students who have taken it. The others still can.
-    return overAt(kind, { ...work, released_at: null }, allDates(work, kind));
+    return overAt({ ...work, released_at: null }, allDates(work, kind));
   }
 
   /**
@@ -92,7 +90,7 @@ export async function loadOver(
     if (isRepeat && other.deleted_at === null) return endOf(other);
     if (!isRepeat && (asksSame === undefined || !other.published)) return 0;
     const releasedAt = idsWithHeldKeys.includes(other.id) ? null : other.released_at;
-    const end = overAt(anyTiming, { ...other, deleted_at: null, released_at: releasedAt }, allDates(other));
+    const end = overAt({ ...other, deleted_at: null, released_at: releasedAt }, allDates(other));
     if (isRepeat) return end === Infinity ? 0 : end;
     if ((end === Infinity && !other.is_exam) || hasCome(end, now)) return 0;
     if (!hasCome(opensAt(other), now) && !isOtherSitting(assigned, work, other)) return 0;

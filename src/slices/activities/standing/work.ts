@@ -4,10 +4,12 @@ import type { ContentsPosition } from "#contributions/contents.ts";
 import { gradeKey } from "#contributions/grades.ts";
 import type { Looking, School } from "#contributions/subject.ts";
 import { workProgress } from "#contributions/work-limits.ts";
+import { gather } from "#kernel/contributions/point.ts";
 import { positionOf } from "../activity/places.ts";
 import { activitiesByIds, activitiesIn } from "../activity/rows.ts";
 import { visibleToStudents } from "../activity/visibility.ts";
 import { isDue, isProgress, kindOf, kindsOf, pathsOf } from "../kind.ts";
+import type { ActivityRow } from "../tables.ts";
 import { settableDates, usualDates } from "./dates.ts";
 import { isStarted as isStartedByAnyone } from "./facts.ts";
 import { loadStandings } from "./load-standings.ts";
@@ -90,11 +92,18 @@ export async function workOfClass(looking: Looking, courseId: string, studentIds
   };
 }
 
+const hidesWhoStarted = async (school: School, row: ActivityRow) =>
+  row.hides_names && isStartedByAnyone(school, row, { withDrafts: true });
+
 /** Tells the courses slice what students have begun, so that a change of sections takes nothing from them. */
 export const progressOfWork = workProgress({
   async ofStudents(looking, courseId, { ids, studentIds }) {
     const activities = (await activitiesIn(looking.database, [courseId])).filter(({ id }) => ids.has(id));
     const standings = await loadStandings(looking, activities, { studentIds, reader: "counter" });
+    // Staff match papers with students, so they know who has one.
+    const secret = await gather(activities, async (row) =>
+      !kindOf(looking.slices, row).isInPerson && (await hidesWhoStarted(looking, row)) ? [row] : [],
+    );
     return activities.flatMap((activity) =>
       studentIds.map((studentId) => {
         const { isSubmitted, isInProgress, isOverride, hundredths, dueAt, closesAt } = standings(
@@ -102,13 +111,14 @@ export const progressOfWork = workProgress({
           studentId,
         );
         const isStarted = isSubmitted || isInProgress || (hundredths !== null && !isOverride);
-        return [gradeKey(activity.id, studentId), { isStarted, deadline: dueAt ?? closesAt }] as const;
+        const progress = { isStarted, isStartSecret: secret.includes(activity), deadline: dueAt ?? closesAt };
+        return [gradeKey(activity.id, studentId), progress] as const;
       }),
     );
   },
   async hidesWhoStarted(school, id) {
     const [row] = await activitiesByIds(school.database, [id]);
-    return row?.hides_names === true && isStartedByAnyone(school, row, { withDrafts: true });
+    return row !== undefined && hidesWhoStarted(school, row);
   },
   async mainDates({ database, slices }, courseId, id) {
     const [row] = await activitiesByIds(database, [id]);

@@ -105,7 +105,7 @@ export async function changeAssignment(
     published: isPublished,
   });
   const facts = { assignmentId: row.id, courseId: row.course_id };
-  emit(assignmentUpdated, facts);
+  emit(assignmentUpdated, { ...facts, ...(updated.title !== row.title && { isRenamed: true }) });
   const isForMore = await saveAssignTo(context, activityOf(updated), assignTo);
   if (isForMore && row.published) emit(assignmentAssigned, facts);
   // No one relied on the dates of a draft.

@@ -8,7 +8,7 @@ import { type Kysely, type RawBuilder, sql } from "kysely";
 import type { GradebookCell } from "#contributions/gradebook.ts";
 import type { School } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { cellsOfActivity } from "#slices/activities/api.ts";
+import { cellsOfActivity, expectedIfLeftFrom } from "#slices/activities/api.ts";
 import { everyoneElse, isAmong, studentsQuery } from "#slices/courses/api.ts";
 import { selectRequests } from "#slices/grading/api.ts";
 import { type Deadlines, dueAtInQuery, loadDeadlines } from "../deadlines/extensions.ts";
@@ -201,7 +201,7 @@ function workLines(db: Db, assignment: AssignmentsTable, hidesNames: boolean, de
     .$castTo<SubmissionListRow>();
 }
 
-/** Current students without a submission that counts, as defined in `belonging.ts`. */
+/** Expected students without a submission that counts, as defined in `belonging.ts`. */
 function missingLines(db: Db, assignment: AssignmentsTable, deadlineOf: Deadlines) {
   const { isAssigned } = deadlineOf(assignment, everyoneElse);
   const assignedKeys = isAssigned
@@ -211,7 +211,9 @@ function missingLines(db: Db, assignment: AssignmentsTable, deadlineOf: Deadline
   return (
     db
       .selectFrom(students)
-      .where("students.isEnrolled", "=", 1)
+      .where((each) =>
+        each("students.isEnrolled", "=", 1).or("students.leftAt", ">=", expectedIfLeftFrom(assignment)),
+      )
       .where(isAmong("students.personId", assignedKeys))
       // One query for all, not one for each.
       .where("students.personId", "not in", (each) =>

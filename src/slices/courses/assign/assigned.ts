@@ -59,6 +59,23 @@ export async function loadAssigned(
       .flatMap((assigneeId) => activity.dates.get(assigneeId) ?? []);
   }
 
+  /** Whether the student, or the whole group, only has the activity because someone kept it as optional. */
+  function isOptional(id: string, ownerId: string): boolean {
+    const activity = activities.get(id);
+    const members = activity?.teams?.get(ownerId) ?? [ownerId];
+    if (
+      activity === undefined ||
+      !members.some((each) => keptOf(id, each).some((change) => change.isOptional))
+    )
+      return false;
+    const required = members.flatMap((each) => [
+      each,
+      ...(sections.get(each) ?? []),
+      ...keptOf(id, each).flatMap((change) => (change.isOptional ? [] : change.assigneeIds)),
+    ]);
+    return ![everyoneElse, ...required].some((each) => activity.dates.has(each));
+  }
+
   const isFor = (id: string, ownerId: string) => of(id, ownerId).length > 0;
   const all: Assigned["all"] = (id, isWanted = () => true) =>
     activities
@@ -82,6 +99,7 @@ export async function loadAssigned(
     allDates: (id, activity) => all(id).map((own) => decideDates(activity, [own])),
     assigneeIds,
     since(id, studentId) {
+      if (isOptional(id, studentId)) return Infinity;
       const changes = keptOf(id, studentId);
       const lost = changes.findIndex(({ wasOverdue }) => wasOverdue);
       return Math.max(0, ...changes.slice(0, lost < 0 ? undefined : lost).map(({ since }) => since));

@@ -33,13 +33,18 @@ export async function keepingWork(
   await change();
   if (before.ids.size === 0) return;
   const after = await loadAssigned(tx, [courseId], studentIds);
-  const { started, isOverdue } = await loadProgress(step, courseId, { ids: before.ids, studentIds });
+  const { started, isStartSecret, isOverdue } = await loadProgress(step, courseId, {
+    ids: before.ids,
+    studentIds,
+  });
 
   function keptOf(id: string, studentId: string): KeptActivity[] {
     if (!before.isFor(id, studentId))
       return after.isFor(id, studentId) ? [{ id, assigneeIds: [], since: now }] : [];
     const [old, current] = [before.assigneeIds(id, studentId), after.assigneeIds(id, studentId)];
     if (old.join() === current.join()) return [];
+    // Anonymous work is kept whether or not it was started. Otherwise staff could move one student after the other to find out.
+    if (isStartSecret(id, studentId)) return [{ id, assigneeIds: old, since: 0, isOptional: true }];
     // Work that was started keeps its old dates. Later ones would extend an exam that is under way, or let a peer reviewer submit
     // again on time.
     if (started.has(gradeKey(id, studentId)) && old.length > 0)
@@ -103,6 +108,8 @@ export async function loadProgress(
   );
   return {
     started: new Set([...all].flatMap(([key, { isStarted }]) => (isStarted ? key : []))),
+    isStartSecret: (id: string, studentId: string) =>
+      all.get(gradeKey(id, studentId))?.isStartSecret === true,
     isOverdue: (id: string, studentId: string) =>
       (all.get(gradeKey(id, studentId))?.deadline ?? Infinity) <= now,
   };

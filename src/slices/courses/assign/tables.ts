@@ -9,6 +9,8 @@ export const KeptActivity = z.object({
   assigneeIds: z.array(z.string()).readonly(),
   /** The student had already started the activity, so their new sections give them no more time. */
   isStarted: z.literal(true).exactOptional(),
+  /** They may not have started it, so it's only missing if it's also for them without these assignees. */
+  isOptional: z.literal(true).exactOptional(),
   /** It was overdue when the change took it away, so it's as overdue if they get it back. */
   wasOverdue: z.literal(true).exactOptional(),
   /** When the change gave them the activity. 0 if they had it before. */

@@ -135,7 +135,7 @@ export async function studentsSince(
 }
 
 /**
- * Everyone who has ever taken the course, with 1 or 0 for whether they still do. A query to join, for lists with pages.
+ * Everyone who has ever taken the course, with 1 or 0 for whether they still do, and when they last left. A query to join, for lists with pages.
  */
 export function studentsQuery(database: Database, courseId: string) {
   return tablesOf<CoursesTables>(database)
@@ -143,6 +143,7 @@ export function studentsQuery(database: Database, courseId: string) {
     .select((each) => [
       "person_id as personId",
       each.fn.max<0 | 1>(each.case().when("ended_at", "is", null).then(1).else(0).end()).as("isEnrolled"),
+      each.fn.max("ended_at").as("leftAt"),
     ])
     .where("course_id", "=", courseId)
     .where("role", "=", "student")

@@ -9,17 +9,19 @@ import { isNotDeleted } from "../deleting/deleted-threads.ts";
 import { threadChanged } from "../events.ts";
 import type { ForumTables } from "../tables.ts";
 
-const gradedIn = (database: Database, courseId: string) =>
+const gradedIn = (database: Database, courseId: string, workIds: readonly string[]) =>
   tablesOf<ForumTables>(database)
     .selectFrom("threads")
     .select(["id", "title", "version", "assignment_id"])
     .where("course_id", "=", courseId)
     .where("kind", "=", "discussion")
-    .where("assignment_id", "is not", null)
+    // With the ids, a post in another thread doesn't make every list of work load again.
+    .where("assignment_id", "in", ["", ...workIds])
+    .where(isNotDeleted)
     .$narrowType<{ assignment_id: string }>();
 
-export const gradedDiscussions = discussedWork(async (database, courseId) =>
-  (await gradedIn(database, courseId).where(isNotDeleted).execute()).map((row) => row.assignment_id),
+export const gradedDiscussions = discussedWork(async (database, courseId, workIds) =>
+  (await gradedIn(database, courseId, workIds).execute()).map((row) => row.assignment_id),
 );
 
 const updated = on([assignmentUpdated], (facts) => facts);
@@ -30,11 +32,9 @@ export const followWorkTitle: Subscriber = {
   events: updated.events,
   async take({ database, event, inStep }) {
     const facts = updated.read(event);
-    if (facts === null) return;
+    if (facts?.isRenamed !== true) return;
     const { courseId, assignmentId } = facts;
-    const thread = await gradedIn(database, courseId)
-      .where("assignment_id", "=", assignmentId)
-      .executeTakeFirst();
+    const thread = await gradedIn(database, courseId, [assignmentId]).executeTakeFirst();
     if (thread === undefined) return;
     const [work] = await activitiesByIds(database, [assignmentId]);
     if (work === undefined || work.title === thread.title) return;

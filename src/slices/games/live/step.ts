@@ -186,7 +186,8 @@ function control(
     phase === "question" &&
     (input.type === "end" ||
       (input.type === "next" && input.data.phase === phase && input.data.number === number));
-  if (endsQuestion && game.row.graded && profile.isInstructor !== true && advancesAt(game) !== null)
+  const cutsPoints = endsQuestion && (input.type === "end" || currentQuestion(game).variant !== null);
+  if (cutsPoints && game.row.graded && profile.isInstructor !== true && advancesAt(game) !== null)
     throw new Refusal(
       "forbidden",
       "Students who haven't answered would lose points, so only an instructor can end this question early.",

@@ -11,8 +11,7 @@ const passagesMax = 100;
 
 /**
  * As many terms as fit into the model's prompt: the instructor's own, then those that the materials around the recording
- * introduce, nearest
- * first. Drafts are left out, because a model can write down a term that no one said.
+ * introduce, nearest first. Drafts are left out, because a model can write down a term that no one said.
  */
 export async function courseTerms(
   { read, services }: Pick<JobRun<MaterialsTables, unknown>, "read" | "services">,

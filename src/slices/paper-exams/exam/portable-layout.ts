@@ -1,4 +1,7 @@
-/** Checks an imported exam as `savePaperQuestions` does. Only a region that doesn't fit is left out, so no question or rubric is lost. */
+/**
+ * Checks the regions of an imported exam. If one doesn't fit, its question arrives without regions, boxes and correct boxes, but
+ * keeps its points and rubric.
+ */
 import { present } from "#base/assert.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { ArrivalStep } from "#kernel/imports/portable-part.ts";

@@ -12,6 +12,7 @@ import type { Database } from "#engines/store/port.ts";
 import type { DatedActivity, EndingActivity, ExtensionRow, Timing } from "#slices/activities/api.ts";
 import {
   assignedDates,
+  closedForAllAt,
   closingDates,
   datesOfAll,
   extensionsIn,
@@ -124,6 +125,8 @@ export interface ClassRules {
   readonly accommodatedIds: readonly string[];
   /** Each date on which the quiz closes for someone. Infinity means never. */
   closingDates(quiz: RuledQuiz): number[];
+  /** When the last of those has passed, and all answers that came in time have been saved. */
+  closedForAllAt(quiz: RuledQuiz): number;
   /** When no one can take it anymore. Infinity if no such time is known. */
   overAt(quiz: RuledQuiz & EndingActivity): number;
   /** When someone last got an accommodation for the quiz after it had closed. 0 for never. */
@@ -158,7 +161,8 @@ export function classRulesOf(assigned: Assigned, rows: readonly ExtensionRow[]):
           )
           .map((row) => row.updated_at),
       ),
-    overAt: (quiz) => overAt(quizTiming, quiz, datesOfAll(quizTiming, quiz, assigned, byStudent)),
+    overAt: (quiz) => overAt(quiz, datesOfAll(quizTiming, quiz, assigned, byStudent)),
+    closedForAllAt: (quiz) => closedForAllAt(datesOfAll(quizTiming, quiz, assigned, byStudent)),
     closingDates: (quiz) => closingDates(datesOfAll(quizTiming, quiz, assigned, byStudent)),
   };
 }

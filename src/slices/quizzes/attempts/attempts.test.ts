@@ -12,7 +12,7 @@ import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { withStalledCommit } from "#engines/store/testing/stalled-commit.ts";
 import type { AuditTables } from "#kernel/audit/audit.ts";
 import { restOf } from "#kernel/testing/rest-of.ts";
-import { activityKind } from "#slices/activities/api.ts";
+import { activityKind, afterClosingMs } from "#slices/activities/api.ts";
 import type { BuiltCourse } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { materialsSlice } from "../../materials/slice.ts";
@@ -192,7 +192,7 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
       return value?.some(({ id }) => id === quizId);
     };
     await teach("quizzes.setAccommodation", { courseId, quizId, studentId: student.id, timeFactor: 2 });
-    assert.deepEqual(await restOf(submitOverdue, kernel, clock.now()), { until: endsAt });
+    assert.deepEqual(await restOf(submitOverdue, kernel, clock.now()), { until: endsAt + afterClosingMs });
     clock.advance(119_999);
     await kernel.settle();
     assert.equal(await save(1, "Mars"), "done");
@@ -202,7 +202,7 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
     assert.equal(await save(1, "Mars"), "done");
     assert.equal(await limitsTutor(), false);
     assert.partialDeepStrictEqual(await review(), { submittedAt: null, isTimeUp: true });
-    clock.advance(2_000);
+    clock.advance(afterClosingMs + 2_000);
     await kernel.settle();
     assert.partialDeepStrictEqual(await review(), { submittedAt: endsAt, ranOutOfTime: true, points: 3 });
   });
@@ -216,7 +216,7 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
     ] as const) {
       const { attemptId, review } = await sit(built(), { timeLimitMinutes: 1 }, content);
       const endsAt = clock.now() + 60_000;
-      clock.advance(65_000);
+      clock.advance(65_000 + afterClosingMs);
       await kernel.settle();
       assert.partialDeepStrictEqual(await review(), { submittedAt: endsAt, points: 0 });
       const save = (receivedAt: number) =>
@@ -233,9 +233,33 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
     }
   });
 
+  onSqlite().test("for a minute after a deadline, no result shows, because an answer may still be waiting", async () => {
+    const { clock, kernel } = built().test;
+    for (const shown of ["after_submit", "after_close"]) {
+      const settings = { closesAt: clock.now() + 60_000, reviewGrade: shown, reviewSolutions: shown };
+      const { attemptId, save, review } = await sit(built(), settings);
+      await save(1, "Mars");
+      clock.advance(119_999);
+      await kernel.settle();
+      await built().test.must(built().people.student.token, "quizzes.submitAttempt", { attemptId });
+      assert.partialDeepStrictEqual(await review(), { points: null });
+      assert.doesNotMatch(JSON.stringify(await review()), /Mars/);
+      clock.advance(2_001);
+      await kernel.settle();
+      assert.partialDeepStrictEqual(await review(), { submittedAt: settings.closesAt, points: 3 });
+    }
+    const { quizId } = await sit(built(), { timeLimitMinutes: 1, attemptsMax: 2 });
+    clock.advance(61_000);
+    const start = () => outcomeOf(built(), built().people.student.token, "startAttempt", { quizId });
+    assert.equal(await start(), "attempt_time_up");
+    clock.advance(60_000);
+    assert.equal(await start(), "done");
+  });
+
   test("after an outage, added time reopens what ran out of time, unless it's been graded", async () => {
     const { clock, kernel } = built().test;
-    const settings = { timeLimitMinutes: 1, closesAt: clock.now() + 60_000 };
+    // Without a result to hold back, attempts are submitted as soon as their time is up.
+    const settings = { timeLimitMinutes: 1, closesAt: clock.now() + 60_000, isGraded: false };
     const { save, review, quizId, itemId } = await sit(built(), settings);
     await buildAttempt(built(), quizId, { as: "classmate" });
     async function addTimeAfter(waitMs: number, minutes: number) {
@@ -457,7 +481,7 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
   onSqlite().test("a file that arrived in time counts, also if the page had no time left to name it", async () => {
     const { test: school, people } = built();
     const { token, id } = people.student;
-    for (const waitMs of [0, 65_000]) {
+    for (const waitMs of [0, 65_000 + afterClosingMs]) {
       const question = { type: "file_upload", text: "Your log" };
       const { attemptId, review } = await sit(built(), { timeLimitMinutes: 1 }, question);
       const uploadId = await school.upload(`person:${id}`, "log.txt", Buffer.from("Day one"));
@@ -465,7 +489,7 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
       school.clock.advance(waitMs);
       await school.kernel.settle();
       await school.must(token, "quizzes.addAnswerFile", { attemptId, position: 0, uploadId }, { receivedAt });
-      school.clock.advance(65_000);
+      school.clock.advance(65_000 + afterClosingMs);
       await school.kernel.settle();
       const flagged = { attemptId, position: 0, sequence: 1, response: null, isFlagged: true };
       await school.must(token, "quizzes.saveAnswer", flagged, { receivedAt });
@@ -477,7 +501,7 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
   onSqlite().test("a file that was removed in time stays removed, and its replacement counts", async () => {
     const { test: school, people } = built();
     const { token, id } = people.student;
-    for (const waitMs of [0, 65_000]) {
+    for (const waitMs of [0, 65_000 + afterClosingMs]) {
       const question = { type: "file_upload", text: "Your log" };
       const { attemptId, review } = await sit(built(), { timeLimitMinutes: 1 }, question);
       const receivedAt = school.clock.now();
@@ -491,7 +515,7 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
       school.clock.advance(waitMs);
       await school.kernel.settle();
       await send("quizzes.saveAnswer", { sequence: 2, response: null, removedFileIds: [fileId] });
-      school.clock.advance(65_000);
+      school.clock.advance(65_000 + afterClosingMs);
       await school.kernel.settle();
       assert.partialDeepStrictEqual(await review(), { points: 0 });
       await send("quizzes.addAnswerFile", right);

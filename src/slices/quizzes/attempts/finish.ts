@@ -7,7 +7,12 @@ import { NeedsFacts } from "#kernel/declare/errors.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { type ActivityRow, gradesSharingLateDays, withActivities } from "#slices/activities/api.ts";
+import {
+  type ActivityRow,
+  afterClosingMs,
+  gradesSharingLateDays,
+  withActivities,
+} from "#slices/activities/api.ts";
 import { archivedSince } from "#slices/courses/api.ts";
 import { deadlineOf, loadClassRules, loadRules, type QuizRules } from "../accommodations/rules.ts";
 import { attemptSubmitted } from "../events.ts";
@@ -21,6 +26,32 @@ import { isUnscored, scoreAttemptJob } from "./unscored-answers.ts";
 /** How many overdue attempts are submitted in one commit. More would hold up the answers of students who still have time. */
 const submittedTogether = 10;
 
+type Releasing = Pick<ActivityRow, "graded" | "grade_release" | "released_at">;
+
+/**
+ * When an attempt that runs out of time is submitted. If the student would see the result right away, that's only after
+ * `afterClosingMs`, because their last answers can still be waiting in a queue.
+ */
+function submitsAt(quiz: Releasing, rules: QuizRules, startedAt: number): number {
+  const showsResult = quiz.graded && (quiz.grade_release === "after_submit" || quiz.released_at !== null);
+  return (deadlineOf(rules, startedAt) ?? Infinity) + (showsResult ? afterClosingMs : 0);
+}
+
+/** Whether the attempt's time is up, but it's too early to submit it. The schedule will. */
+export const awaitsLastAnswers = (
+  quiz: Releasing,
+  attempt: QuizAttemptsTable,
+  rules: QuizRules,
+  now: number,
+) =>
+  attempt.submitted_at === null &&
+  !isRunning(attempt, rules, now) &&
+  now < submitsAt(quiz, rules, attempt.started_at);
+
+/** The time at which an attempt counts as submitted. An instructor can move the closing date to before its start. */
+export const submittedAtOf = ({ started_at }: QuizAttemptsTable, rules: QuizRules, now: number) =>
+  Math.max(started_at, Math.min(now, deadlineOf(rules, started_at) ?? Infinity));
+
 /** Submits and scores an attempt, unless that has happened. Returns when it counts as submitted. */
 export async function finishAttempt(
   step: Step<QuizzesTables>,
@@ -28,7 +59,7 @@ export async function finishAttempt(
   rules: QuizRules,
   { canPrepare = false } = {},
 ): Promise<number> {
-  const { id, started_at, submitted_at } = attempt;
+  const { id, submitted_at } = attempt;
   if (submitted_at !== null) return submitted_at;
   const by = isRunning(attempt, rules, step.now) ? "student" : "deadline";
   if (by === "deadline") await nameWaitingFiles(step.tx, id);
@@ -37,8 +68,7 @@ export async function finishAttempt(
     if (canPrepare) throw new NeedsFacts();
     await step.enqueue(scoreAttemptJob, { attemptId: id }, { courseId: attempt.course_id });
   }
-  // An instructor can move the closing date to before the start.
-  const at = Math.max(started_at, Math.min(step.now, deadlineOf(rules, started_at) ?? Infinity));
+  const at = submittedAtOf(attempt, rules, step.now);
   await step.tx
     .updateTable("quiz_attempts")
     .set({ submitted_at: at, submitted_by: by })
@@ -90,7 +120,7 @@ async function endsOfOpenAttempts(db: Kysely<QuizzesTables>): Promise<{ id: stri
     if (quiz === undefined) return [];
     return {
       id,
-      at: archived.get(course_id) ?? deadlineOf(rules.of(quiz, student_id), started_at) ?? Infinity,
+      at: archived.get(course_id) ?? submitsAt(quiz, rules.of(quiz, student_id), started_at),
     };
   });
 }

@@ -14,7 +14,7 @@ import { operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
 import { attemptsOf } from "./attempts.ts";
 import { drawItems, drawRefusals } from "./draw.ts";
 import { recordAttempts } from "./facts.ts";
-import { finishAttempt, gradesOfFinishing } from "./finish.ts";
+import { awaitsLastAnswers, finishAttempt, gradesOfFinishing } from "./finish.ts";
 import { holderOf, isInSession, isRunning } from "./holder.ts";
 import { limitGuesses, passwordRefusals, requirePassword } from "./password.ts";
 import { startsAttempt } from "./policy.ts";
@@ -47,6 +47,7 @@ export const startAttempt = operation({
     quiz_not_open: "failed_precondition",
     quiz_closed: "failed_precondition",
     no_attempts_left: "failed_precondition",
+    attempt_time_up: "failed_precondition",
   },
   // Check the dates and attempts before the password. Otherwise the limit on guesses would reveal whether a guess was right, even
   // when the quiz can't be started.
@@ -73,6 +74,11 @@ export const startAttempt = operation({
     const { rules, earlier, running } = await requireStartable(tx, quiz, { studentId: personId, now });
     if (running !== undefined) return { attemptId: running.id };
     requirePassword(quiz, input.password);
+    if (earlier.some((attempt) => awaitsLastAnswers(quiz, attempt, rules, now)))
+      throw new Refusal(
+        "attempt_time_up",
+        "Your last attempt is still being submitted. Try again in a minute.",
+      );
     for (const attempt of earlier) await finishAttempt(context, attempt, rules);
 
     const drawn = await drawItems(tx, quiz, { random, seen: await seenBy(tx, personId, quiz.course_id) });

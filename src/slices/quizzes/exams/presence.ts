@@ -1,4 +1,4 @@
-/** Who has an exam on their screen. It's a room, so it works across nodes, and coming and going writes nothing. */
+/** Who has the app open during an exam. It's a room, so it works across nodes, and coming and going writes nothing. */
 
 import { tablesOf } from "#engines/store/port.ts";
 import { changedBy } from "#kernel/declare/actor.ts";

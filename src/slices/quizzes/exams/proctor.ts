@@ -103,7 +103,7 @@ export const sendExamMessage = operation({
     if (sectionIds?.length === 0)
       throw invalidField("text", "You have no section to write to. Ask an instructor.");
     const messages = [...(row.messages ?? []), { at: now, text, ...(sectionIds && { sectionIds }) }];
-    // Each room has its own limit, so that assistants can't use up the instructors' messages.
+    // Each set of sections has its own limit, so that assistants can't use up the instructors' messages.
     if (messages.filter((each) => each.sectionIds?.join() === sectionIds?.join()).length > messagesMax)
       throw new Refusal("too_many_messages", `A quiz can have at most ${messagesMax} messages.`);
     await tx.updateTable("quizzes").set({ messages }).where("id", "=", row.id).execute();

@@ -174,7 +174,7 @@ async function sharesItemWithOpenAttempt(
 
 /** From when students see their grades. Infinity if no such time is known. */
 export function gradeShownFrom(quiz: ReviewedQuiz, rules: ClassRules): number {
-  return shownFrom(quiz.grade_release, quiz, () => rules.closingDates(quiz));
+  return shownFrom(quiz.grade_release, quiz, () => rules.closedForAllAt(quiz));
 }
 
 /** From when students see which of their answers were right. */
@@ -234,4 +234,4 @@ function needsRelease(time: ReviewTime, quiz: ReviewedQuiz, rules: ClassRules): 
 }
 
 const shownAt = (time: ReviewTime, quiz: ReviewedQuiz, rules: ClassRules) =>
-  shownFrom(time, quiz, () => [rules.overAt(quiz)]);
+  shownFrom(time, quiz, () => rules.overAt(quiz));

@@ -1,5 +1,6 @@
 /** The unanswered private questions with one title. Students' questions during an exam have the exam's title. */
 import { usePages } from "../../client/data.ts";
+import { useWhole } from "../../shared/use-whole.ts";
 import { ThreadRow } from "./thread-row.tsx";
 
 interface Props {
@@ -9,15 +10,16 @@ interface Props {
 }
 
 export function UnansweredThreads({ courseId, title, heading }: Props) {
-  const latest = usePages("forum.listThreads", {
+  const open = usePages("forum.listThreads", {
     courseId,
     state: "open",
     kind: "question",
     order: "recent",
   });
-  const threads = (latest.data?.pages[0]?.items ?? []).filter(
-    (thread) => thread.visibility === "staff" && thread.title === title,
-  );
+  useWhole(open);
+  const threads = (open.data?.pages ?? [])
+    .flatMap(({ items }) => items)
+    .filter((thread) => thread.visibility === "staff" && thread.title === title);
   if (threads.length === 0) return null;
   return (
     <section className="stack-tight" aria-label={heading}>

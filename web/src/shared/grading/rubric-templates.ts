@@ -23,7 +23,10 @@ const defaultLevels = [
 /** Below this, the levels of a criterion would round to the same whole number. */
 const wholePointsMin = 9;
 
-/** The best levels add up to `points`, or to 100 if that isn't a usable total. Code tests already grade correctness. */
+/**
+ * The best levels add up to `points`, or to 100 if that isn't a usable total. With code tests, the criterion for correctness is
+ * left out, because they grade that.
+ */
 export function rubricFromTemplate(template: Template, points: number, hasTests: boolean): CriterionDraft[] {
   const total = points >= 1 ? Math.round(points * 100) : 10_000;
   const unit = total >= wholePointsMin * 100 ? 100 : 1;

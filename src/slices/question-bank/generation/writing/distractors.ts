@@ -88,8 +88,8 @@ export function rivalsAmong(facts: readonly Fact[], vocabulary: Vocabulary, embe
 
 /**
  * Whether a term may be a wrong option. A question about a term that was detected with certainty only gets such terms. Other
- * questions are drafts that a person reviews. Even there, an
- * entry can be a label such as "Proof", so it's only offered among entries.
+ * questions are drafts that a person reviews. Even there, an entry can be a label such as "Proof",
+ * so it's only offered among entries.
  */
 function mayBeOption({ term }: Fact, { term: asked }: Fact): boolean {
   if (term.isCertain || asked.isCertain) return term.isCertain;

@@ -176,9 +176,9 @@ function isAllSubmitted({ submission, draft }: MySubmission, assignmentId: strin
   return submission?.isSubmitted === true && isEmpty;
 }
 
-/** A discussion's replies are submitted automatically. It only needs a form for files, or if it's group work or anonymous. */
-const takesReplies = ({ acceptsText, filesMax, groupSetId, isAnonymous }: Assignment) =>
-  acceptsText && filesMax === 0 && groupSetId === null && !isAnonymous;
+/** A discussion's replies are submitted automatically, with their files. Only group work and anonymous work need a form. */
+const takesReplies = ({ acceptsText, groupSetId, isAnonymous }: Assignment) =>
+  acceptsText && groupSetId === null && !isAnonymous;
 
 /** Whether the server has this text. If not, it must stay on the screen, also when another window submits or the assignment closes. */
 function isKept({ submission, draft }: MySubmission, written: string): boolean {

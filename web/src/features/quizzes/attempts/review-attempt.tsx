@@ -119,7 +119,7 @@ function Receipt({ review }: { readonly review: Review }) {
           </>
         )}
       </dl>
-      {review.hiddenUntil !== null && (
+      {review.hiddenUntil !== null && !review.isTimeUp && (
         <p className="soft">
           {text(review.questions.length === 0 ? "take.answersHidden" : "take.solutionsHidden")}{" "}
           {review.hiddenUntil === "close" && review.closesAt === null
