@@ -18,7 +18,8 @@ export async function visitSettled(page: Page, path: string): Promise<void> {
   await settledAfter(page, () => follow(page, path));
 }
 
-async function settledAfter(page: Page, navigate: () => Promise<unknown>): Promise<void> {
+/** Waits in the same way after anything else that makes the page load something. */
+export async function settledAfter(page: Page, navigate: () => Promise<unknown>): Promise<void> {
   const open = new Set<Request>();
   let asked = 0;
   const onRequest = (request: Request) => {

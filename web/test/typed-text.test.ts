@@ -10,10 +10,10 @@ import type { BrowserContext, Page } from "playwright-core";
 import { pagesOf } from "./all-pages.ts";
 import { type Demo, openDemo } from "./demo.ts";
 import { type Fields, fillIn, formOn, go, secret, valuesIn, type Way, waysFrom } from "./forms.ts";
-import { openSettled, visitSettled } from "./settled.ts";
+import { openSettled, settledAfter, visitSettled } from "./settled.ts";
 
-/** Who signs in types an address and a password; a password manager keeps those, and a shared browser should not. */
-const keepsNothing = ["sign-in"];
+/** These pages ask for an address, a password or a join code, which a shared browser should not keep. */
+const keepsNothing = ["sign-in", "sign-up"];
 /** It has no fields. Its buttons open a window and fill the screen, and this test then waits forever. */
 const presenter = "deck-presenter";
 /** A list in a dialog may open a form in its turn. */
@@ -94,10 +94,27 @@ async function lostOn(page: Page, path: string, seen: Set<string>): Promise<stri
   if (inDialogs.length > 0) await openSettled(page, path);
   for (const typed of inDialogs) {
     await go(page, typed.way);
-    lost.push(...(await differences(page, typed)));
+    if ((await differences(page, typed)).length > 0) lost.push(...(await lostAlone(page, path, typed.way)));
     await leave(page, path);
   }
   return [...lost, ...(await forget(page, []))];
+}
+
+/**
+ * Checks one dialog again, from a fresh page and without hurry. The quick way can find another dialog after the reload, because
+ * earlier presses had added a button with the same name, or none, because it was still loading.
+ */
+async function lostAlone(page: Page, path: string, way: Way): Promise<string[]> {
+  async function open() {
+    await openSettled(page, path);
+    for (const name of way) await settledAfter(page, () => go(page, [name]));
+  }
+  await open();
+  const fields = await fillIn(page);
+  assert.notDeepEqual(fields, {}, `${way.join(" › ")} opens its form again`);
+  await page.keyboard.press("Escape");
+  await open();
+  return differences(page, { way, fields });
 }
 
 /** Types into the fields on the page itself, loads it again, and compares. Leaves the page as it was. */
