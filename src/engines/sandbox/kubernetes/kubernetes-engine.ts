@@ -25,13 +25,15 @@ const copySeconds = 600;
 
 /**
  * The command arrives as the first line of the input, which keeps it out of the cluster's audit log. Kubernetes only reports
- * its end once no process has its output open and its input has been read.
+ * its end once no process has its output open and its input has been read. The script runs in this very shell, as
+ * with Podman, because its own `kill -1` would end any shell above it. So it must not replace the shell with `exec`.
+ * `cat` only starts if input is left, because a program may have used up the limit of processes.
  */
 const launcher = [
   "sh",
   "-c",
-  `n='\n'; read -r command; exec 3>&2 2> /dev/null; (exec 2>&3 3>&-; eval "$command")
-  status=$?; kill -KILL -1; cat > /dev/null; exit $status`,
+  `trap 'status=$?; kill -KILL -1 2> /dev/null; read -r rest && cat > /dev/null; exit $status' EXIT
+  n='\n'; read -r command; eval "$command"`,
 ];
 const quoted = (word: string) => `'${word.replaceAll("'", "'\\''").replaceAll("\n", `'"$n"'`)}'`;
 
@@ -45,7 +47,7 @@ function commandsIn(api: KubernetesApi, job: Job, limits: string, signal: AbortS
     const output = collectOutput(options);
     const ended = (ending: Execution["ending"], status: number) => ({ ending, status, ...output.texts() });
     async function* allInput() {
-      yield Buffer.from(`${limits} exec sh -c ${[script, "sh", ...args].map(quoted).join(" ")}\n`);
+      yield Buffer.from(`${limits} set -- ${args.map(quoted).join(" ")}; eval ${quoted(script)}\n`);
       yield typeof stdin === "string" ? Buffer.from(stdin) : stdin;
       yield* input;
     }
