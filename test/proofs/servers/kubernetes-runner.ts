@@ -85,7 +85,7 @@ async function trySubmissions(url: string, admin: Session, print: ProofOptions["
     assignment,
   );
 
-  async function expectScore(source: string, score: number): Promise<void> {
+  async function expectScore(source: string, score: number) {
     const work = { assignmentId, uploadId: await student.upload("add.py", Buffer.from(source)) };
     const { submissionId } = await student.call<{ submissionId: string }>(
       "assignments.submitAssignment",
@@ -98,11 +98,15 @@ async function trySubmissions(url: string, admin: Session, print: ProofOptions["
       return run?.state === "done" ? run : undefined;
     }, waitMsMax);
     assert.equal(finished.score, score, JSON.stringify(finished));
+    return finished;
   }
 
   const program = { language: "python", tests: [{ name: "1 + 2", input: "1 2", expected: "3" }] };
-  await admin.call("autograders.setTests", { assignmentId, version: 0, program });
+  await admin.call("autograders.setTests", { assignmentId, version: 0, program, seconds: 3 });
   print(`a test from the form: passed in ${await duration(() => expectScore(adders.python[1], 1))}`);
+  for (const source of ["while True: pass", "import time\ntime.sleep(60)\nprint(3)"])
+    assert.equal((await expectScore(source, 0)).tests[0]?.failure, "time", source);
+  print("an endless loop and a program that only waits both run out of time");
   const uploadId = await admin.upload(
     "autograder.zip",
     Buffer.from(await autograderZip(protectedAutograder)),
