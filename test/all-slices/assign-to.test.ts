@@ -172,13 +172,13 @@ test("answers wait for the last section and its extra time, even after a release
   await school.test.kernel.settle();
   assert.equal((await getQuiz("student", quizId)).mine?.state, "graded", "the section's deadline submits it");
   await call("instructor", "quizzes.releaseResults", { quizId });
-  goTo(day(7) + 89 * minuteMs);
+  goTo(day(7) + 90 * minuteMs);
   assert.deepEqual((await getQuiz("student", quizId)).review, {
     grade: true,
     answers: false,
     solutions: false,
   });
-  goTo(day(7) + 90 * minuteMs);
+  goTo(day(7) + 91 * minuteMs);
   assert((await getQuiz("student", quizId)).review.solutions);
 });
 
@@ -356,7 +356,7 @@ test("moving or removing a student doesn't reveal whether they have started anon
       .length;
   assert.equal(await missing(), 1, "the work of the old section is optional");
   await move("classmate", early);
-  assert.equal(await missing(), 2);
+  assert.equal(await missing(), 1, "it was optional when it was due");
 
   const { items } = await teach("courses.listEnrollments", {});
   for (const who of both) {
@@ -364,6 +364,23 @@ test("moving or removing a student doesn't reveal whether they have started anon
     await call("instructor", "courses.endEnrollment", { enrollmentId: member?.enrollmentId ?? "" });
     assert.deepEqual(await seen(), before, who);
   }
+});
+
+test("anonymous work has the later dates after a move, and stays required if its section is deleted", async () => {
+  await move("classmate", early);
+  await move("outsider", early);
+  const forAll = await assign({ isAnonymous: true, ...also(section(early, { dueAt: day(2) })) });
+  const forEarly = await assign({ isAnonymous: true, ...onlyFor(section(early)) });
+  for (const id of [forAll, forEarly]) await submit("student", id);
+  await move("classmate", late);
+  assert.deepEqual(await dueDates(forAll), [day(2), day(5), day(2)]);
+  await call("instructor", "courses.deleteSection", { sectionId: early });
+  goTo(day(6));
+  const { cells } = await call("outsider", "grades.getStudentGrades", { courseId });
+  assert.deepEqual(
+    cells.map((cell) => cell.isMissing),
+    [true, true],
+  );
 });
 
 test("bad assignees and dates are refused, and change nothing", async () => {

@@ -8,6 +8,7 @@ import type { JsonObject } from "#base/json.ts";
 import { hourMs } from "#base/time-units.ts";
 import { restMsMin } from "#kernel/live/checks.ts";
 import { connectMember } from "#kernel/rooms/testing/members.ts";
+import { afterClosingMs } from "#slices/activities/api.ts";
 import { buildSubmission } from "#slices/assignments/fixtures.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
 import { eachCourse } from "#slices/courses/testing.ts";
@@ -367,7 +368,7 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
 
     const missed = await newItem();
     const quizId = await buildQuiz(built(), [missed], { closesAt: inAnHour() });
-    clock.advance(hourMs);
+    clock.advance(hourMs + afterClosingMs);
     const makeUp = inCourse({ quizId, studentId: built().people.student.id, closesAt: inAnHour() });
     await pausesAfter(missed.itemId, () => call("quizzes.setAccommodation", makeUp));
 

@@ -116,7 +116,7 @@ eachCourse(
         [[end, 1]],
       );
       assert.equal(await gradeOf(quizId, "classmate"), null);
-      clock.advance(minuteMs);
+      clock.advance(2 * minuteMs);
       assert.equal(await gradeOf(quizId, "classmate"), 1);
       await call("quizzes.removeAccommodation", { accommodationId });
     });

@@ -47,12 +47,12 @@ export function encodeMessage(message: StreamMessage): Uint8Array {
   );
 }
 
-/** Null for a kind of frame that this version does not know. Payloads are views of `bytes`. */
-export function decodeFrame(bytes: Uint8Array, from: NodeId, to: NodeId): Frame | null {
+/** Null for a kind of frame that this version does not know, and for a message before the sender is known. Payloads are views of `bytes`. */
+export function decodeFrame(bytes: Uint8Array, from: NodeId | null, to: NodeId): Frame | null {
   const { frame } = parsed(bytes);
   if (frame.case === undefined) return null;
   if (frame.case === "hello") return { hello: frame.value };
-  const message = messageOf(frame.value, from, to);
+  const message = from === null ? null : messageOf(frame.value, from, to);
   return message === null ? null : { message };
 }
 

@@ -60,10 +60,10 @@ export function createInboundStreams(options: InboundOptions): InboundStreams {
     stream.on("close", cancelWait);
     const frames = createFrameStream(stream, {
       message(bytes) {
-        const frame = decodeFrame(bytes, peerId ?? "", selfId);
+        const frame = decodeFrame(bytes, peerId, selfId);
         if (frame === null) return;
         if ("message" in frame) {
-          if (peerId !== null) options.onMessage(frame.message);
+          options.onMessage(frame.message);
           return;
         }
         if (isIntroduced) return;

@@ -67,7 +67,8 @@ export interface PortableItems<Tables, Row, Carried> extends PortableRows<Tables
 export interface PortableDetails<Tables, Row, Carried> extends PortableRows<Tables, Row, Carried> {
   /** The kinds of items that have such rows. With `any`, they can also belong to another detail. */
   readonly owners: readonly string[] | "any";
-  ownerOf(row: Carried): string;
+  /** Null if the row names none. An import then refuses it. */
+  ownerOf(row: Carried): string | null;
   /** Set if it has nothing that teaching assistants can't see. Their exports have no other rows. */
   readonly isForAssistants?: true;
   /** The id of an item without which this row would no longer keep students out. If the file lacks it, the owner is a draft. */

@@ -141,7 +141,7 @@ export function portableActivity<Tables, Row extends ActivityRow>(
         path: about.path,
         remove: (step, id) => removeImported(step, id, table),
       }
-    : { ...rows, owners: [parent], ownerOf: ({ row }) => row.parent_id ?? "" };
+    : { ...rows, owners: [parent], ownerOf: ({ row }) => row.parent_id };
 }
 
 /** The `replaces` setting of a copy: it names the copies of the activities that the original replaces. */

@@ -32,6 +32,10 @@ export async function countWork(
   if (activities.length === 0) return new Map();
   const { studentIds, isExpected, isCounted } = await loadVisibleClass(looking.database, found);
   const standings = await loadStandings(looking, activities, { studentIds, reader: "counter" });
+  // A submission stays with its group when the members leave. So to tell nothing, anonymous work expects the groups as they are now.
+  const anonymous = activities.filter((row) => row.hides_names && row.group_set_id !== null);
+  const concealed =
+    anonymous.length === 0 ? null : await loadStandings(looking, anonymous, { studentIds, reader: "staff" });
   // Whether work that shows its grades on closing needs a release depends on the dates of all sections.
   const mayKnow = (row: ActivityRow) => !isLimited(found.access) || row.grade_release !== "after_close";
   const held = await awaitingRelease(looking, activities.filter(mayKnow));
@@ -49,12 +53,20 @@ export async function countWork(
           if (isMissing) missing.add(ownerId);
         }
       }
+      const owners =
+        concealed && anonymous.includes(activity)
+          ? new Set(
+              studentIds
+                .map((id) => concealed(activity, id))
+                .flatMap(({ isAssigned, ownerId }) => (isAssigned ? (ownerId ?? []) : [])),
+            )
+          : expected.union(submitted);
       const work = [...submitted.values()];
       const withoutStudent = unmatched.get(activity.id) ?? 0;
       // Grades that appear by themselves when the work closes, or never, don't wait for anyone.
       const needsRelease = activity.grade_release === "after_submit" || held.includes(activity);
       const counts = {
-        expected: Math.max(expected.union(submitted).size, submitted.size + withoutStudent),
+        expected: Math.max(owners.size, submitted.size + withoutStudent),
         submitted: submitted.size + withoutStudent,
         late: work.filter(({ isLate }) => isLate).length,
         toGrade: sumOf(work, ({ toGrade }) => toGrade) + withoutStudent,

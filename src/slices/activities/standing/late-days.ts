@@ -3,6 +3,7 @@
  * them, and `src/shared/grade-totals/late-days.ts` has the rule.
  */
 
+import { lookUp } from "#base/look-up.ts";
 import { gradebookFacts } from "#contributions/gradebook.ts";
 import type { School } from "#contributions/subject.ts";
 import { gather } from "#kernel/contributions/point.ts";
@@ -71,8 +72,8 @@ export function afterLateDays(courses: ReadonlyMap<string, CourseLateDays>, befo
   );
   const known = new Map<string, ReadonlyMap<string, Standing>>();
   return (activityId, studentId) => {
-    const courseId = courseOf.get(activityId) ?? "";
-    const course = courses.get(courseId);
+    const courseId = courseOf.get(activityId);
+    const course = lookUp(courses, courseId);
     if (course === undefined) return before(activityId, studentId);
     const key = `${courseId} ${studentId}`;
     if (!known.has(key)) {

@@ -57,7 +57,7 @@ export async function loadStandings(
   // Counts don't depend on points.
   const lateDays = await coursesWithLateDays(looking, reader === "counter" ? [] : asked);
   const related = [...lateDays.values()].flatMap((course) => course.activities);
-  const makeUps = await loadMakeUps(looking, asked, reader);
+  const makeUps = await loadMakeUps(looking, asked, { reader, studentIds });
   const byId = await withParents(database, [...makeUps.related, ...related, ...asked]);
   const all = [...byId.values()];
   const courseIds = [...new Set(all.map((row) => row.course_id))].sort();

@@ -64,14 +64,14 @@ async function makeUpsIn(school: School, courseIds: readonly string[]) {
 export async function loadMakeUps(
   school: School,
   activities: readonly ActivityRow[],
-  reader: Reader,
+  { reader, studentIds }: { readonly reader: Reader; readonly studentIds: readonly string[] },
 ): Promise<{ readonly related: readonly ActivityRow[]; apply(before: StandingIn): StandingIn }> {
   const courseIds = [
     ...new Set(activities.flatMap((row) => (row.graded || row.parent_id !== null ? row.course_id : []))),
   ].sort();
   const makeUps = courseIds.length === 0 ? [] : await makeUpsIn(school, courseIds);
   if (makeUps.length === 0) return { related: [], apply: (before) => before };
-  const assigned = await loadAssigned(school.database, courseIds, []);
+  const assigned = await loadAssigned(school.database, courseIds, studentIds);
   const byOriginal = Map.groupBy(
     makeUps.filter(({ isOriginalThere }) => isOriginalThere),
     ({ original }) => original.id,
@@ -82,11 +82,13 @@ export async function loadMakeUps(
     activities.map((row) => [row.id, row.due_after_ms === null ? row.id : topIdOf(row)]),
   );
 
-  function isUntaken(row: ActivityRow, { isSubmitted, hundredths, isZeroForMissing }: Standing): boolean {
+  function isUntaken(row: ActivityRow, studentId: string, standing: Standing): boolean {
+    const { isSubmitted, hundredths, isZeroForMissing } = standing;
     const hasGrade = hundredths !== null && !isZeroForMissing;
     // Counts treat an anonymous make-up as not taken. Otherwise the original's counts would tell who has submitted it.
     const hasTaken = (isSubmitted || hasGrade) && !(reader === "counter" && row.hides_names);
-    return assigned.isFor(topIdOf(row), everyoneElse) && !hasTaken;
+    const id = topIdOf(row);
+    return (assigned.isFor(id, everyoneElse) || assigned.since(id, studentId) === Infinity) && !hasTaken;
   }
 
   const apply =
@@ -94,12 +96,14 @@ export async function loadMakeUps(
     (id, studentId) => {
       const standing = before(id, studentId);
       const own = byId.get(id);
-      if (own !== undefined && isUntaken(own.row, standing)) return optional(standing);
+      if (own !== undefined && isUntaken(own.row, studentId, standing)) return optional(standing);
       // No one owes the peer review of a make-up that they didn't have to take.
       const followed = own === undefined ? byId.get(followedIds.get(id) ?? id) : undefined;
       if (
         followed &&
-        [before(followed.row.id, studentId), standing].every((each) => isUntaken(followed.row, each))
+        [before(followed.row.id, studentId), standing].every((each) =>
+          isUntaken(followed.row, studentId, each),
+        )
       )
         return optional(standing);
       const isTheirs = (each: Standing) => each.isAssigned || each.hundredths !== null;
@@ -110,7 +114,7 @@ export async function loadMakeUps(
         .find(({ row, original }) => {
           const theirs = before(row.id, studentId);
           const hasBoth = isTheirs(theirs) && isTheirs(before(original.id, studentId));
-          return hasBoth && !theirs.isExcused && !isUntaken(row, theirs);
+          return hasBoth && !theirs.isExcused && !isUntaken(row, studentId, theirs);
         });
       return counting === undefined || counting === (own ?? followed)
         ? standing

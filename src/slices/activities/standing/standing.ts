@@ -171,14 +171,16 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   const wasOwed = kind.isInPerson
     ? situation.isAssigned && !isConcealed && (deadline === null || hasCome(deadline - dayMs, now))
     : isExpected && isOverdue;
-  const isAbsent = wasOwed && !facts.is_submitted && facts.hundredths === null;
+  // An attempt whose time is up is about to be submitted.
+  const isTaking = kind.isTimed === true && facts.is_in_progress;
+  const isAbsent = wasOwed && !isTaking && !facts.is_submitted && facts.hundredths === null;
   const entered = cell?.is_for_missing && !isAbsent ? null : (cell?.hundredths ?? null);
   const override = isStudents && !activity.posted ? null : entered;
   const isReleased = activity.posted && (override !== null || isShown);
   const isExcused = cell?.excused === true;
   const isZeroForMissing = override !== null && cell?.is_for_missing === true;
   const isDone = facts.is_submitted || facts.hundredths !== null || override !== null || isExcused;
-  const isMissing = isExpected && isOverdue && !isDone;
+  const isMissing = isExpected && isOverdue && !isDone && !isTaking;
   // The group that submitted it. The student may be in another one now.
   const ownerId = facts.group_id ?? situation.ownerId;
   const held = facts.group_id === null ? own : ownDates(situation, facts, ownerId);
@@ -194,7 +196,7 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
 
   // The order of the checks matters.
   function stateOf(): WorkState {
-    if (kind.isTimed && facts.is_in_progress) return "draft";
+    if (isTaking) return "draft";
     if (isExcused && isZeroForMissing) return "excused";
     if (override !== null || isShown) return "graded";
     if (facts.is_submitted) return isLate ? "late" : "submitted";

@@ -89,7 +89,8 @@ export async function roomNames(
   const partners = await partnersIn(database, directIds, personIdOf(actor));
   const nameOf = await namesOf(database, partners.values());
   return (room) => {
-    if (room.kind === "direct") return nameOf(partners.get(room.id) ?? "") || "Former member";
+    const partnerId = partners.get(room.id);
+    if (room.kind === "direct") return (partnerId && nameOf(partnerId)) || "Former member";
     return room.name || (lookUp(groups, room.group_id)?.name ?? "Former group");
   };
 }

@@ -90,7 +90,8 @@ export async function audienceOf(
   personId: string,
 ): Promise<Audience> {
   if (room.kind !== "direct") return "live";
-  const partner = (await partnersIn(database, [room.id], personId)).get(room.id) ?? "";
+  const partner = (await partnersIn(database, [room.id], personId)).get(room.id);
+  if (partner === undefined) return "none";
   return (await roleOf(database, room.course_id, partner)) === "student" ? "private" : "none";
 }
 

@@ -53,8 +53,10 @@ export async function listItems(
       const row: JsonObject = carriedOf(part, stored);
       const id = part.idOf(row as never);
       if ("ownerOf" in portable) {
-        if (portable.isForNamedStudents?.(row)) forNamedStudents.push(portable.ownerOf(row));
-        if (isGiven) details.push({ part: name, row, id, ownerId: portable.ownerOf(row) });
+        const ownerId = portable.ownerOf(row);
+        if (ownerId === null) continue;
+        if (portable.isForNamedStudents?.(row)) forNamedStudents.push(ownerId);
+        if (isGiven) details.push({ part: name, row, id, ownerId });
         continue;
       }
       // Settings have no id, so their key is made from their name.

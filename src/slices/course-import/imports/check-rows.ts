@@ -46,6 +46,7 @@ export function checkRows(
       return;
     }
     const ownerId = portable.ownerOf(row);
+    if (ownerId === null) throw foreign;
     const isOwn =
       portable.owners === "any"
         ? isItem(ownerId) || detailIds.has(ownerId)

@@ -43,5 +43,5 @@ export const portableAnnouncementFiles: PortablePart<CoursesTables, FileRow, Fil
   schema: rowSchema(coursesTables.announcement_files, { bytes: z.int().max(announcementFileBytesMax) }),
   max: announcementFilesMax,
   owners: ["announcement"],
-  ownerOf: (row) => row.announcement_id ?? "",
+  ownerOf: (row) => row.announcement_id,
 };

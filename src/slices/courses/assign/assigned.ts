@@ -42,13 +42,16 @@ export async function loadAssigned(
       (each) => each.isStarted && each.assigneeIds.some((old) => dates.has(old)),
     );
     const current = isStarted ? [] : (sections.get(studentId) ?? []);
-    const earlier = keptOf(id, studentId).flatMap((each) => each.assigneeIds);
+    const earlier = keptOf(id, studentId).flatMap((each) => (each.isOptional ? [] : each.assigneeIds));
+    const optional = keptOf(id, studentId).flatMap((each) => (each.isOptional ? each.assigneeIds : []));
     const hasDates = (each: string) => Object.values(dates.get(each) ?? noDates).some((at) => at !== null);
     // Sections with dates win over sections without. Otherwise a lecture section that is listed without dates would cancel the
     // dates of all its labs.
     const deciding = [...current, ...earlier].some(hasDates) ? current.filter(hasDates) : current;
     const own = [...deciding, ...earlier].filter((each) => dates.has(each));
-    return own.length === 0 && dates.has(everyoneElse) ? [everyoneElse] : [...new Set(own)];
+    return [...new Set([...(own.length === 0 ? [everyoneElse] : own), ...optional])].filter((each) =>
+      dates.has(each),
+    );
   }
 
   function of(id: string, ownerId: string): readonly Dates[] {

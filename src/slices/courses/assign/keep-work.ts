@@ -42,9 +42,17 @@ export async function keepingWork(
     if (!before.isFor(id, studentId))
       return after.isFor(id, studentId) ? [{ id, assigneeIds: [], since: now }] : [];
     const [old, current] = [before.assigneeIds(id, studentId), after.assigneeIds(id, studentId)];
+    // Optional work that a new section requires is like work that they have just been given.
+    const isRequiredAgain =
+      before.since(id, studentId) === Infinity && after.since(id, studentId) !== Infinity;
+    if (isRequiredAgain) return [{ id, assigneeIds: [], since: now }];
     if (old.join() === current.join()) return [];
     // Anonymous work is kept whether or not it was started. Otherwise staff could move one student after the other to find out.
-    if (isStartSecret(id, studentId)) return [{ id, assigneeIds: old, since: 0, isOptional: true }];
+    if (isStartSecret(id, studentId)) {
+      if (deletedId !== undefined && old.includes(deletedId)) return [{ id, assigneeIds: old, since: 0 }];
+      const wasOverdue = !after.isFor(id, studentId) && isOverdue(id, studentId);
+      return [{ id, assigneeIds: old, since: 0, isOptional: true, ...(wasOverdue && { wasOverdue }) }];
+    }
     // Work that was started keeps its old dates. Later ones would extend an exam that is under way, or let a peer reviewer submit
     // again on time.
     if (started.has(gradeKey(id, studentId)) && old.length > 0)

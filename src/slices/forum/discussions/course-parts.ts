@@ -101,7 +101,8 @@ const discussions = part({
     // An ungraded discussion needs nothing but itself.
     requiredIdOf: (row) => row.assignment_id ?? row.id,
     async complete({ tx, newIdIfCopied }, { id, assignment_id, ...row }) {
-      const named = await activitiesByIds(tx, [newIdIfCopied(assignment_id) ?? ""]);
+      const copiedId = newIdIfCopied(assignment_id);
+      const named = copiedId === null ? [] : await activitiesByIds(tx, [copiedId]);
       const assignment = named.find(({ kind }) => kind === "assignment");
       // A draft assignment already hides its discussion, so the thread can be set to "class". It then appears when the assignment
       // is published.
@@ -156,7 +157,7 @@ const files = part({
     }),
     max: attachmentsMax,
     owners: ["discussion"],
-    ownerOf: (row) => row.thread_id ?? "",
+    ownerOf: (row) => row.thread_id,
   },
   async write(step, rows) {
     for (const row of rows)

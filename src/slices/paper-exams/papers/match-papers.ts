@@ -1,6 +1,7 @@
 /** Whose paper is it? Lyceum only proposes, because one wrong digit can be a classmate's number. A person confirms. */
 
 import { z } from "zod";
+import { lookUp } from "#base/look-up.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { gradesIn, loadClass } from "#slices/activities/api.ts";
@@ -153,7 +154,7 @@ export const listToMatch = operation({
           // Use a neutral file name, because the stored one contains part of the page's id.
           file: file && { ...file, fileName: "name.jpg" },
           digits: page?.grid_digits ?? "",
-          student: students.get(student_id ?? proposals.get(id) ?? "") ?? null,
+          student: lookUp(students, student_id ?? proposals.get(id)) ?? null,
         };
       }),
       hasMore: rest.length > shown.length,

@@ -200,10 +200,11 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
     clock.advance(1);
     assert.equal(await save(2, "Venus"), "attempt_time_up");
     assert.equal(await save(1, "Mars"), "done");
-    assert.equal(await limitsTutor(), false);
+    assert.equal(await limitsTutor(), true, "its last answers may still be waiting");
     assert.partialDeepStrictEqual(await review(), { submittedAt: null, isTimeUp: true });
     clock.advance(afterClosingMs + 2_000);
     await kernel.settle();
+    assert.equal(await limitsTutor(), false);
     assert.partialDeepStrictEqual(await review(), { submittedAt: endsAt, ranOutOfTime: true, points: 3 });
   });
 
@@ -237,13 +238,15 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
     const { clock, kernel } = built().test;
     for (const shown of ["after_submit", "after_close"]) {
       const settings = { closesAt: clock.now() + 60_000, reviewGrade: shown, reviewSolutions: shown };
-      const { attemptId, save, review } = await sit(built(), settings);
+      const { attemptId, quizId, save, review } = await sit(built(), settings);
       await save(1, "Mars");
       clock.advance(119_999);
       await kernel.settle();
       await built().test.must(built().people.student.token, "quizzes.submitAttempt", { attemptId });
       assert.partialDeepStrictEqual(await review(), { points: null });
       assert.doesNotMatch(JSON.stringify(await review()), /Mars/);
+      const { counts } = await teach("activities.getActivity", { activityId: quizId });
+      assert.partialDeepStrictEqual(counts, { missing: 1 }, "only the classmate's is missing");
       clock.advance(2_001);
       await kernel.settle();
       assert.partialDeepStrictEqual(await review(), { submittedAt: settings.closesAt, points: 3 });
@@ -258,7 +261,7 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
 
   test("after an outage, added time reopens what ran out of time, unless it's been graded", async () => {
     const { clock, kernel } = built().test;
-    // Without a result to hold back, attempts are submitted as soon as their time is up.
+    // In a practice quiz, attempts are submitted as soon as their time is up.
     const settings = { timeLimitMinutes: 1, closesAt: clock.now() + 60_000, isGraded: false };
     const { save, review, quizId, itemId } = await sit(built(), settings);
     await buildAttempt(built(), quizId, { as: "classmate" });

@@ -26,24 +26,18 @@ import { isUnscored, scoreAttemptJob } from "./unscored-answers.ts";
 /** How many overdue attempts are submitted in one commit. More would hold up the answers of students who still have time. */
 const submittedTogether = 10;
 
-type Releasing = Pick<ActivityRow, "graded" | "grade_release" | "released_at">;
+type Graded = Pick<ActivityRow, "graded">;
 
 /**
- * When an attempt that runs out of time is submitted. If the student would see the result right away, that's only after
- * `afterClosingMs`, because their last answers can still be waiting in a queue.
+ * When an attempt that runs out of time is submitted. In a graded quiz, that's only after `afterClosingMs`, because its last
+ * answers can still be waiting in a queue. Until then it has no result, and its questions stay secret everywhere.
  */
-function submitsAt(quiz: Releasing, rules: QuizRules, startedAt: number): number {
-  const showsResult = quiz.graded && (quiz.grade_release === "after_submit" || quiz.released_at !== null);
-  return (deadlineOf(rules, startedAt) ?? Infinity) + (showsResult ? afterClosingMs : 0);
+export function submitsAt(quiz: Graded, rules: QuizRules, startedAt: number): number {
+  return (deadlineOf(rules, startedAt) ?? Infinity) + (quiz.graded ? afterClosingMs : 0);
 }
 
 /** Whether the attempt's time is up, but it's too early to submit it. The schedule will. */
-export const awaitsLastAnswers = (
-  quiz: Releasing,
-  attempt: QuizAttemptsTable,
-  rules: QuizRules,
-  now: number,
-) =>
+export const awaitsLastAnswers = (quiz: Graded, attempt: QuizAttemptsTable, rules: QuizRules, now: number) =>
   attempt.submitted_at === null &&
   !isRunning(attempt, rules, now) &&
   now < submitsAt(quiz, rules, attempt.started_at);

@@ -17,6 +17,7 @@ import { quizzesByIds } from "../quiz/quizzes.ts";
 import { loadContents } from "../results/answers.ts";
 import type { QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
 import { attemptsOf } from "./attempts.ts";
+import { submitsAt } from "./finish.ts";
 import { isRunning } from "./holder.ts";
 import { obstacleOf } from "./start-attempt.ts";
 
@@ -99,6 +100,9 @@ function openPeriod(quiz: QuizzesTable, { rules, attempts, now }: Taking): Omit<
   const attempt = running === undefined ? "unused" : "running";
   if (hasAnother && !isEndless) return { attempt, endsAt: rules.closesAt };
   if (running !== undefined) return { attempt, endsAt: deadlineOf(rules, running.started_at) };
+  const waiting = quiz.graded ? attempts.find(({ submitted_at }) => submitted_at === null) : undefined;
+  if (waiting !== undefined)
+    return { attempt: "running", endsAt: submitsAt(quiz, rules, waiting.started_at) };
   // A graded quiz that can always be retaken is treated like late work: the tutor's help stays limited, but isn't paused forever.
   return hasAnother && quiz.graded ? { attempt, endsAt: 0 } : null;
 }

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { exactTime } from "#base/time.ts";
+import { exactTime, hasCome } from "#base/time.ts";
 import {
   isLimited,
   onlyAmong,
@@ -81,14 +81,20 @@ export const monitorExam = operation({
       const rules = classRules.of(quiz, studentId);
       const own = byStudent.get(studentId) ?? [];
       const attempt = own.find((row) => row.submitted_by === null) ?? own.at(-1);
+      const endsAt = attempt === undefined ? null : deadlineOf(rules, attempt.started_at);
+      // An attempt is only submitted a minute after its time is up.
+      const endedBy = attempt?.submitted_by ?? (hasCome(endsAt ?? Infinity, now) ? "deadline" : "open");
       return {
         studentId,
         name,
-        state: attempt === undefined ? "not_started" : states[attempt.submitted_by ?? "open"],
-        endsAt: attempt === undefined ? null : deadlineOf(rules, attempt.started_at),
+        state: attempt === undefined ? "not_started" : states[endedBy],
+        endsAt,
         extraMinutes: rules.extraMinutes,
         hasChangedDevice: own.some(hasChangedDevice),
-        isLocked: attempt?.submitted_by === null && isInRoom(quiz) ? isLocking(attempt, quiz, now) : null,
+        isLocked:
+          attempt !== undefined && endedBy === "open" && isInRoom(quiz)
+            ? isLocking(attempt, quiz, now)
+            : null,
       };
     });
     const messages = isLimited(access)
