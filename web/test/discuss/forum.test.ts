@@ -80,3 +80,18 @@ test("an instructor sees their own discussion while questions are waiting, and w
   await follow(teacher, `/courses/${courseId}/work`);
   await row.getByText(`${say("new.graded_discussion")} ·`).waitFor();
 });
+
+test("a graded discussion has no form of its own, also if its assignment allows files", async () => {
+  const { courseId } = demo;
+  const discussion = { courseId, title: "Neap tides", body: "When?", grading: { pointsMax: 5 } };
+  const { threadId, assignmentId } = await demo.call<{ threadId: string; assignmentId: string }>(
+    "ines",
+    "forum.startDiscussion",
+    discussion,
+  );
+  await demo.call("ines", "assignments.updateAssignment", { assignmentId, version: 1, filesMax: 2 });
+  const page = await demo.openAs("mira", `/courses/${courseId}/assignments/${assignmentId}`, phone);
+  await page.getByText(say("submit.noReply")).waitFor();
+  await demo.call("mira", "forum.replyToThread", { threadId, body: "At half moon." });
+  await page.getByText(say("submit.receipt"), { exact: true }).first().waitFor();
+});
