@@ -245,8 +245,8 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
       await built().test.must(built().people.student.token, "quizzes.submitAttempt", { attemptId });
       assert.partialDeepStrictEqual(await review(), { points: null });
       assert.doesNotMatch(JSON.stringify(await review()), /Mars/);
-      const { counts } = await teach("activities.getActivity", { activityId: quizId });
-      assert.partialDeepStrictEqual(counts, { missing: 1 }, "only the classmate's is missing");
+      const work = await teach("activities.getActivity", { activityId: quizId });
+      assert.partialDeepStrictEqual(work, { counts: { missing: 1 } }, "only the classmate's is missing");
       clock.advance(2_001);
       await kernel.settle();
       assert.partialDeepStrictEqual(await review(), { submittedAt: settings.closesAt, points: 3 });
