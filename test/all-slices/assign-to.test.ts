@@ -383,6 +383,44 @@ test("anonymous work has the later dates after a move, and stays required if its
   );
 });
 
+test("an anonymous make-up that a student has only kept doesn't replace the original", async () => {
+  await move("classmate", early);
+  const original = await assign({});
+  const activityId = await assign({ isAnonymous: true, ...onlyFor(section(early)) });
+  const replaces = { rule: "make_up", activityIds: [original] };
+  await call("instructor", "activities.updateActivity", { activityId, replaces });
+  await submit("student", activityId);
+  await move("classmate", late);
+  goTo(day(6));
+  assert.equal((await get("classmate", original)).mine?.state, "missing");
+});
+
+test("the number of groups that owe anonymous work doesn't tell which has submitted", async () => {
+  const { groupSetId } = await teach("courses.createGroupSet", { name: "Alone" });
+  for (const who of students) {
+    const { items } = await call("instructor", "courses.addGroups", { groupSetId, name: who });
+    const groupId = String(items[0]?.groupId);
+    await call("instructor", "courses.setGroupOfPerson", {
+      groupSetId,
+      groupId,
+      personId: school.people[who].id,
+    });
+  }
+  const assignmentId = await assign({ isAnonymous: true, groupSetId });
+  await submit("student", assignmentId);
+  for (const [who, expected] of [
+    ["student", 2],
+    ["classmate", 1],
+  ] as const) {
+    await call("instructor", "courses.setGroupOfPerson", {
+      groupSetId,
+      groupId: null,
+      personId: school.people[who].id,
+    });
+    assert.equal((await get("instructor", assignmentId)).counts?.expected, expected, who);
+  }
+});
+
 test("bad assignees and dates are refused, and change nothing", async () => {
   const assignmentId = await assign(staggered());
   await submit("student", assignmentId);

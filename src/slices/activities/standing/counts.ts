@@ -32,10 +32,7 @@ export async function countWork(
   if (activities.length === 0) return new Map();
   const { studentIds, isExpected, isCounted } = await loadVisibleClass(looking.database, found);
   const standings = await loadStandings(looking, activities, { studentIds, reader: "counter" });
-  // A submission stays with its group when the members leave. So to tell nothing, anonymous work expects the groups as they are now.
-  const anonymous = activities.filter((row) => row.hides_names && row.group_set_id !== null);
-  const concealed =
-    anonymous.length === 0 ? null : await loadStandings(looking, anonymous, { studentIds, reader: "staff" });
+  const groups = await groupsOfAnonymousWork(looking, activities, studentIds);
   // Whether work that shows its grades on closing needs a release depends on the dates of all sections.
   const mayKnow = (row: ActivityRow) => !isLimited(found.access) || row.grade_release !== "after_close";
   const held = await awaitingRelease(looking, activities.filter(mayKnow));
@@ -53,14 +50,7 @@ export async function countWork(
           if (isMissing) missing.add(ownerId);
         }
       }
-      const owners =
-        concealed && anonymous.includes(activity)
-          ? new Set(
-              studentIds
-                .map((id) => concealed(activity, id))
-                .flatMap(({ isAssigned, ownerId }) => (isAssigned ? (ownerId ?? []) : [])),
-            )
-          : expected.union(submitted);
+      const owners = groups.get(activity.id) ?? expected.union(submitted);
       const work = [...submitted.values()];
       const withoutStudent = unmatched.get(activity.id) ?? 0;
       // Grades that appear by themselves when the work closes, or never, don't wait for anyone.
@@ -81,6 +71,26 @@ export async function countWork(
 
 const isUnreleased = ({ toGrade, givenHundredths, releasedAt }: Standing) =>
   toGrade === 0 && givenHundredths !== null && releasedAt === null;
+
+/**
+ * The groups that have to submit anonymous work, by activity, as staff may know them. A group that has submitted would otherwise
+ * still be counted after its members have left, which would tell that it has.
+ */
+async function groupsOfAnonymousWork(
+  looking: Looking,
+  activities: readonly ActivityRow[],
+  studentIds: readonly string[],
+) {
+  const anonymous = activities.filter((row) => row.hides_names && row.group_set_id !== null);
+  if (anonymous.length === 0) return new Map<string, Set<string>>();
+  const standings = await loadStandings(looking, anonymous, { studentIds, reader: "staff" });
+  return new Map(
+    anonymous.map((activity) => {
+      const assigned = studentIds.map((id) => standings(activity, id)).filter(({ isAssigned }) => isAssigned);
+      return [activity.id, new Set(assigned.flatMap(({ ownerId }) => ownerId ?? []))];
+    }),
+  );
+}
 
 /** How much work has no student yet, by activity. It's in no section, so limited assistants don't count it. */
 async function countUnmatched({ database, slices }: School, activities: readonly ActivityRow[]) {

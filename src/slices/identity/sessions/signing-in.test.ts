@@ -1,6 +1,7 @@
 /** Sessions and access tokens over time: how long they are valid, what ends them, and the limits on guessing. */
 
 import assert from "node:assert/strict";
+import crypto from "node:crypto";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
@@ -231,17 +232,26 @@ eachEngine("signing in", (engine) => {
     clock.advance(15 * 60_000);
     assert.equal(codeOf(await from("192.0.2.204")), "done");
 
-    let answered = 0;
+    // The flood's hashes only end once the known device has signed in, which it can't do if it waits behind them.
+    const [isFull, mayEnd] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    const { argon2 } = crypto;
+    let held = 0;
+    t.mock.method(crypto, "argon2", (...given: Parameters<typeof argon2>) => {
+      if (given[1].message !== "a guess in a flood") return argon2(...given);
+      if (++held === 2) isFull.resolve();
+      void mayEnd.promise.then(() => argon2(...given));
+    });
     const flood = Array.from({ length: 12 }, (_, at) =>
       call(
         null,
         "identity.signIn",
-        { ...wrong, email: `nobody${at}@example.org` },
+        { email: `nobody${at}@example.org`, password: "a guess in a flood" },
         { address: "192.0.2.9" },
-      ).then(() => answered++),
+      ),
     );
-    await from("192.0.2.9", home.deviceToken);
-    assert(answered < 10, "a known device doesn't wait behind a flood from its network");
+    await isFull.promise;
+    assert.equal(codeOf(await from("192.0.2.9", home.deviceToken)), "done");
+    mayEnd.resolve();
     await Promise.all(flood);
   });
 
