@@ -383,6 +383,35 @@ test("anonymous work has the later dates after a move, and stays required if its
   );
 });
 
+test("moving away and back doesn't undo having missed anonymous work", async () => {
+  await move("classmate", early);
+  const assignmentId = await assign({ isAnonymous: true, ...onlyFor(section(early)) });
+  await submit("student", assignmentId);
+  for (const at of [day(1), day(6)]) {
+    goTo(at);
+    await move("classmate", late);
+    await move("classmate", early);
+  }
+  assert.equal((await get("classmate", assignmentId)).mine?.state, "missing");
+  await call("instructor", "courses.deleteSection", { sectionId: early });
+  assert.equal((await get("classmate", assignmentId)).mine?.state, "missing");
+});
+
+test("a member's new section gives anonymous group work its dates, also after it was submitted", async () => {
+  const { groupSetId } = await teach("courses.createGroupSet", { name: "Pairs" });
+  const groupId = String((await call("instructor", "courses.addGroups", { groupSetId })).items[0]?.groupId);
+  for (const who of ["student", "outsider"] as const)
+    await call("instructor", "courses.setGroupOfPerson", {
+      groupSetId,
+      groupId,
+      personId: school.people[who].id,
+    });
+  const assignmentId = await assign({ isAnonymous: true, groupSetId, ...staggered() });
+  await submit("student", assignmentId);
+  await move("student", late);
+  assert.deepEqual(await dueDates(assignmentId), [day(9), day(9), day(9)]);
+});
+
 test("an anonymous make-up that a student has only kept doesn't replace the original", async () => {
   await move("classmate", early);
   const original = await assign({});

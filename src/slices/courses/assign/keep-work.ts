@@ -42,17 +42,18 @@ export async function keepingWork(
     if (!before.isFor(id, studentId))
       return after.isFor(id, studentId) ? [{ id, assigneeIds: [], since: now }] : [];
     const [old, current] = [before.assigneeIds(id, studentId), after.assigneeIds(id, studentId)];
+    const [wasOptional, isOptional] = [before, after].map((each) => each.since(id, studentId) === Infinity);
     // Optional work that a new section requires is like work that they have just been given.
-    const isRequiredAgain =
-      before.since(id, studentId) === Infinity && after.since(id, studentId) !== Infinity;
-    if (isRequiredAgain) return [{ id, assigneeIds: [], since: now }];
-    if (old.join() === current.join()) return [];
+    if (wasOptional && !isOptional) return [{ id, assigneeIds: [], since: now }];
+    const isLost = !after.isFor(id, studentId) || (isOptional && !wasOptional);
+    if (old.join() === current.join() && !isLost) return [];
+    const isSecret = isStartSecret(id, studentId);
+    if ((isSecret || isOptional) && deletedId !== undefined && old.includes(deletedId))
+      return [{ id, assigneeIds: old, since: 0 }];
+    const wasOverdue = isLost && isOverdue(id, studentId);
     // Anonymous work is kept whether or not it was started. Otherwise staff could move one student after the other to find out.
-    if (isStartSecret(id, studentId)) {
-      if (deletedId !== undefined && old.includes(deletedId)) return [{ id, assigneeIds: old, since: 0 }];
-      const wasOverdue = !after.isFor(id, studentId) && isOverdue(id, studentId);
+    if (isSecret)
       return [{ id, assigneeIds: old, since: 0, isOptional: true, ...(wasOverdue && { wasOverdue }) }];
-    }
     // Work that was started keeps its old dates. Later ones would extend an exam that is under way, or let a peer reviewer submit
     // again on time.
     if (started.has(gradeKey(id, studentId)) && old.length > 0)
@@ -60,9 +61,7 @@ export async function keepingWork(
     const keepsAll = after.isFor(id, studentId) && isOverdue(id, studentId);
     const assigneeIds = old.filter((each) => !current.includes(each) && (keepsAll || each === deletedId));
     if (assigneeIds.length > 0) return [{ id, assigneeIds, since: 0 }];
-    return !after.isFor(id, studentId) && isOverdue(id, studentId)
-      ? [{ id, assigneeIds, since: 0, wasOverdue: true }]
-      : [];
+    return wasOverdue ? [{ id, assigneeIds, since: 0, wasOverdue }] : [];
   }
 
   for (const studentId of studentIds) {
@@ -77,16 +76,22 @@ export async function keepingWork(
  */
 export async function keepGroupWork(
   step: Pick<AssignStep, "tx" | "newId">,
-  { id, course_id: courseId }: { readonly id: string; readonly course_id: string },
+  {
+    id,
+    course_id: courseId,
+    hides_names,
+  }: { readonly id: string; readonly course_id: string; readonly hides_names: boolean },
   memberIds: readonly string[],
 ): Promise<void> {
   const assigned = await loadAssigned(step.tx, [courseId], memberIds);
   const assigneeIds = [...new Set(memberIds.flatMap((each) => assigned.assigneeIds(id, each)))];
+  // In anonymous work, a new section's dates must apply whether or not the group has submitted.
+  const kept = { id, assigneeIds, since: 0, ...(!hides_names && { isStarted: true as const }) };
   for (const studentId of memberIds) {
     const own = assigned.assigneeIds(id, studentId);
     // Dates by name always win, so there is nothing to keep for those students.
     if (own.length < assigneeIds.length && !own.includes(studentId))
-      await keep(step, courseId, studentId, [{ id, assigneeIds, since: 0, isStarted: true }]);
+      await keep(step, courseId, studentId, [kept]);
   }
 }
 

@@ -22,6 +22,7 @@ import { quizzesSlice } from "../slice.ts";
 import { distinctChoices } from "./draw.ts";
 import { submitOverdue } from "./finish.ts";
 import type { getAttempt } from "./get-attempt.ts";
+import { openQuizzes } from "./open-work.ts";
 import type { reviewAttempt } from "./review-attempt.ts";
 import type { AnswerResult } from "./schema.ts";
 
@@ -255,6 +256,13 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
     clock.advance(61_000);
     const start = () => outcomeOf(built(), built().people.student.token, "startAttempt", { quizId });
     assert.equal(await start(), "attempt_time_up");
+    const { value: open } = await kernel.store.read((database) =>
+      openQuizzes(
+        { database, actor: built().people.student.actor, now: clock.now() },
+        built().course.courseId,
+      ),
+    );
+    assert.equal(open.find(({ id }) => id === quizId)?.attempt, "running", "its keys stay secret in games");
     clock.advance(60_000);
     assert.equal(await start(), "done");
   });

@@ -97,12 +97,12 @@ function openPeriod(quiz: QuizzesTable, { rules, attempts, now }: Taking): Omit<
   const running = attempts.find((attempt) => isRunning(attempt, rules, now));
   const hasAnother = ["quiz_not_open", null].includes(obstacleOf(rules, attempts.length, now));
   const isEndless = rules.closesAt === null && (rules.attemptsMax === null || !quiz.graded);
-  const attempt = running === undefined ? "unused" : "running";
+  // The last answers of an attempt whose time is up can still be waiting in a queue.
+  const waiting = quiz.graded ? attempts.find(({ submitted_at }) => submitted_at === null) : undefined;
+  const attempt = (running ?? waiting) === undefined ? "unused" : "running";
   if (hasAnother && !isEndless) return { attempt, endsAt: rules.closesAt };
   if (running !== undefined) return { attempt, endsAt: deadlineOf(rules, running.started_at) };
-  const waiting = quiz.graded ? attempts.find(({ submitted_at }) => submitted_at === null) : undefined;
-  if (waiting !== undefined)
-    return { attempt: "running", endsAt: submitsAt(quiz, rules, waiting.started_at) };
+  if (waiting !== undefined) return { attempt, endsAt: submitsAt(quiz, rules, waiting.started_at) };
   // A graded quiz that can always be retaken is treated like late work: the tutor's help stays limited, but isn't paused forever.
   return hasAnother && quiz.graded ? { attempt, endsAt: 0 } : null;
 }
