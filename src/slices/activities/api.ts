@@ -133,7 +133,7 @@ export {
   usualDates,
 } from "./standing/dates.ts";
 export { recordFacts, submittedActivityIds } from "./standing/facts.ts";
-export { expectedIfLeftFrom, loadClass } from "./standing/former-students.ts";
+export { expectedIfLeftAfter, loadClass } from "./standing/former-students.ts";
 export {
   LateCost,
   lateCostOf,

@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
+import { afterClosingMs } from "#slices/activities/api.ts";
 import { buildGame, numberQuestion } from "#slices/games/fixtures.ts";
 import { buildPaper, buildPaperExam } from "#slices/paper-exams/fixtures.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
@@ -290,7 +291,7 @@ test("staff see until when a solution is locked, and are told when an extension 
   await solutions.material(activityId);
   const waits = async (as: "instructor" | "student" = "instructor") =>
     (await call("materials.getCourseContents", { courseId }, as)).items[0]?.waitsFor;
-  assert.deepEqual(await waits(), [{ title: "Homework", until: inHours(1) + 1 }]);
+  assert.deepEqual(await waits(), [{ title: "Homework", until: inHours(1) + afterClosingMs }]);
   assert.equal(await waits("student"), undefined);
   await wait(2);
   assert.equal(await waits(), undefined);

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { afterClosingMs } from "#slices/activities/api.ts";
 import { exportedFile, importsInto } from "#slices/course-import/testing/imports.ts";
 import { numberQuestion } from "#slices/games/fixtures.ts";
 import { buildPaperExam } from "#slices/paper-exams/fixtures.ts";
@@ -88,7 +89,7 @@ test("it waits for an extension, a duplicate with the same task, and copies with
     ...dates,
   });
   await wait(2);
-  assert.partialDeepStrictEqual(await waitsIn(), [{ until: dates.closesAt + 1 }]);
+  assert.partialDeepStrictEqual(await waitsIn(), [{ until: dates.closesAt + afterClosingMs }]);
   await wait(2);
   assert.equal(await isOpen(), true);
   const exported = await exportedFile(built.test, built.people.instructor.token, courseId);
@@ -183,7 +184,7 @@ test("a quiz's keys wait for a duplicate with its questions, unless they are rel
     (await call("quizzes.reviewAttempt", { attemptId }, "student")).showsSolutions;
   await wait(2);
   assert.partialDeepStrictEqual(await call("quizzes.getQuiz", { quizId }), {
-    keysWaitFor: { until: inHours(1) },
+    keysWaitFor: { until: inHours(1) + afterClosingMs },
   });
   assert.partialDeepStrictEqual(await call("quizzes.getQuiz", { quizId }, "student"), { keysWaitFor: null });
   for (const released of [true, false]) {

@@ -9,10 +9,10 @@ import { studentsQuery } from "#slices/courses/api.ts";
 import type { ActivityRow } from "../tables.ts";
 
 /**
- * Students who left at this time or later are still expected to submit. While names are hidden, that's everyone who may have
+ * Students who left after this time are still expected to submit. While names are hidden, that's everyone who may have
  * submitted. Otherwise, ending an enrollment would show whether that student had.
  */
-export const expectedIfLeftFrom = ({ id, hides_names }: Pick<ActivityRow, "id" | "hides_names">) =>
+export const expectedIfLeftAfter = ({ id, hides_names }: Pick<ActivityRow, "id" | "hides_names">) =>
   hides_names ? timeOfId(id) : Number.MAX_SAFE_INTEGER;
 
 /** Everyone who has ever been a student of the course, or those of them in `among`, and whose work is counted. */
@@ -28,7 +28,7 @@ export async function loadClass(database: Database, courseId: string, among?: Re
     studentIds: [...isEnrolled.keys()],
     isEnrolled: (studentId: string) => isEnrolled.get(studentId) === true,
     isExpected: (activity: ActivityRow, studentId: string) =>
-      isEnrolled.get(studentId) === true || (leftAt.get(studentId) ?? 0) >= expectedIfLeftFrom(activity),
+      isEnrolled.get(studentId) === true || (leftAt.get(studentId) ?? 0) > expectedIfLeftAfter(activity),
     /** Anonymous work stays in the counts. Otherwise, ending an enrollment would show whether that student's is graded. */
     isCounted: (activity: Pick<ActivityRow, "hides_names">, studentId: string) =>
       isEnrolled.get(studentId) === true || (activity.hides_names && isEnrolled.has(studentId)),

@@ -39,8 +39,6 @@ eachCourse(
     test("anonymous work is still counted, so that the counts don't tell whose work is graded", async () => {
       const { test: kernel, people, studentEnrollment } = built();
       const { enrollmentId } = studentEnrollment;
-      // Students who left before the work was made aren't expected.
-      kernel.clock.advance(1);
       const assignment = await setting(built(), { isAnonymous: true });
       await buildSubmission(built(), assignment);
       await buildSubmission(built(), assignment, { as: "classmate" });

@@ -8,7 +8,7 @@ import { type Kysely, type RawBuilder, sql } from "kysely";
 import type { GradebookCell } from "#contributions/gradebook.ts";
 import type { School } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { cellsOfActivity, expectedIfLeftFrom } from "#slices/activities/api.ts";
+import { cellsOfActivity, expectedIfLeftAfter } from "#slices/activities/api.ts";
 import { everyoneElse, isAmong, studentsQuery } from "#slices/courses/api.ts";
 import { selectRequests } from "#slices/grading/api.ts";
 import { type Deadlines, dueAtInQuery, loadDeadlines } from "../deadlines/extensions.ts";
@@ -212,7 +212,7 @@ function missingLines(db: Db, assignment: AssignmentsTable, deadlineOf: Deadline
     db
       .selectFrom(students)
       .where((each) =>
-        each("students.isEnrolled", "=", 1).or("students.leftAt", ">=", expectedIfLeftFrom(assignment)),
+        each("students.isEnrolled", "=", 1).or("students.leftAt", ">", expectedIfLeftAfter(assignment)),
       )
       .where(isAmong("students.personId", assignedKeys))
       // One query for all, not one for each.
