@@ -51,6 +51,8 @@ const deadline: Rush = {
   durationMs: 120_000,
   async prepare(group, durationMs) {
     const workOf = await workFor(group);
+    // The students know the new assignment's address without having been told, so their node may not have it yet.
+    await group.untilIdle();
     await inTurn(group.students, async (student) => {
       const { assignmentId } = workOf(student);
       // The first time, that costs a request which no page makes.
