@@ -24,11 +24,9 @@ export interface Assigned {
   datesOf(id: string, ownerId: string, activity: Partial<Dates>): Dates;
   /** The dates of each assignee, and of everyone else. */
   allDates(id: string, activity: Partial<Dates>): Dates[];
-  /** The assignees that cover a student. */
-  assigneeIds(id: string, studentId: string): string[];
   /**
-   * When the student got the activity through a change of sections, or 0. Work that was due before then doesn't count as missing.
-   * Infinity if it's optional for them.
+   * When the student got the activity through a change of sections or groups, or 0. Work that was due before then doesn't
+   * count as missing. Infinity if it's optional for them.
    */
   since(id: string, studentId: string): number;
 }

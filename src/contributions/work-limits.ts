@@ -47,24 +47,26 @@ export const staffMessages =
     ) => Promise<readonly { readonly at: number; readonly text: string; readonly isReply?: boolean }[]>
   >();
 
+/** How far one student is with one activity. */
+export interface WorkProgress {
+  readonly isStarted: boolean;
+  /** Also true if it was graded and then withdrawn. */
+  readonly isSubmitted: boolean;
+  /** The student, or the group with which they have submitted it. Before that, their current group. */
+  readonly ownerId: string | null;
+  /** If so, nothing that staff can see may depend on the fields above. */
+  readonly isStartSecret: boolean;
+  readonly deadline: number | null;
+}
+
 /** What the courses slice has to know about activities. Their slices come after it, so it can't import them. */
 export const workProgress = contributionPoint<{
-  /**
-   * For each of these students and activities, by `gradeKey`: whether the student has started it, and their deadline. With
-   * `isStartSecret`, nothing that staff can see may depend on `isStarted`.
-   */
+  /** The progress of each of these students in each of these activities, by `gradeKey`. */
   ofStudents(
     looking: Looking,
     courseId: string,
     question: { readonly ids: ReadonlySet<string>; readonly studentIds: readonly string[] },
-  ): Promise<
-    Iterable<
-      readonly [
-        string,
-        { readonly isStarted: boolean; readonly isStartSecret: boolean; readonly deadline: number | null },
-      ]
-    >
-  >;
+  ): Promise<Iterable<readonly [string, WorkProgress]>>;
   /** Whether the activity is graded anonymously and anyone has started it. Staff must then not learn who has. */
   hidesWhoStarted(school: School, id: string): Promise<boolean>;
   /** The dates for everyone, if the id is an activity of the course. */

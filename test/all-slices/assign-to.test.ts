@@ -3,11 +3,13 @@ import assert from "node:assert/strict";
 import { after, before, beforeEach, test } from "node:test";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
+import { seededRandom } from "#base/random.ts";
 import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
 import { openTestKernel } from "#kernel/testing.ts";
 import type { Assignment } from "#slices/assignments/schema.ts";
 import { type BuiltCourse, buildBareCourse, buildCourse, type Persona } from "#slices/courses/fixtures.ts";
 import { numberQuestion } from "#slices/games/fixtures.ts";
+import { buildPerson } from "#slices/identity/fixtures.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 import type { Quiz } from "#slices/quizzes/quiz/get-quiz.ts";
 
@@ -17,6 +19,7 @@ type Rows = Record<"items" | "cells" | "columns" | "assignees", JsonObject[]>;
 let school: BuiltCourse;
 let courseId: string;
 let courseCount = 0;
+let setCount = 0;
 let start: number;
 /** `student` is in the early section, `classmate` in the late one, and `outsider` in none. */
 let early: string;
@@ -33,6 +36,7 @@ const move = (who: Persona, ...sectionIds: string[]) =>
 const day = (count: number) => start + count * dayMs;
 const goTo = (at: number) => school.test.clock.advance(at - school.test.clock.now());
 const section = (id: string, dates: JsonObject = {}) => ({ kind: "section", id, ...dates });
+const named = (who: Persona) => ({ kind: "student", id: school.people[who].id });
 const onlyFor = (...assignees: JsonObject[]) => ({ assignTo: { everyoneElse: false, assignees } });
 const also = (...assignees: JsonObject[]) => ({ assignTo: { everyoneElse: true, assignees } });
 const staggered = () => also(section(early, { dueAt: day(2) }), section(late, { dueAt: day(9) }));
@@ -252,22 +256,211 @@ test("staff see each distinct date in lists and on the calendar", async () => {
 });
 
 test("a group across sections shares the latest date of its members, and keeps what it has submitted", async () => {
-  const { groupSetId } = await teach("courses.createGroupSet", { name: "Pairs" });
-  await call("instructor", "courses.addGroups", { groupSetId });
-  const [group] = (await call("instructor", "courses.listGroups", { groupSetId })).items;
-  for (const who of ["student", "classmate"] as const)
-    await call("instructor", "courses.setGroupOfPerson", {
-      groupSetId,
-      groupId: String(group?.groupId),
-      personId: school.people[who].id,
-    });
+  const { groupSetId, groupId } = await pair("student", "classmate");
   const shared = await assign({ ...staggered(), groupSetId });
   assert.deepEqual(await dueDates(shared), [day(9), day(9), day(5)]);
   const borrowed = await assign({ ...onlyFor(section(late)), groupSetId });
   goTo(day(3));
   for (const id of [shared, borrowed]) await submit("student", id);
-  await call("instructor", "courses.removeGroup", { groupId: String(group?.groupId) });
+  await call("instructor", "courses.removeGroup", { groupId });
   for (const id of [shared, borrowed]) assert.equal((await get("student", id)).mine?.state, "submitted");
+});
+
+const addGroup = async (groupSetId: string, name: string) =>
+  String((await call("instructor", "courses.addGroups", { groupSetId, name })).items[0]?.groupId);
+
+async function pair(...members: Persona[]) {
+  const { groupSetId } = await teach("courses.createGroupSet", { name: `Pairs ${++setCount}` });
+  const groupId = await addGroup(groupSetId, "Pair");
+  const place = (who: Persona, id: string | null) =>
+    call("instructor", "courses.setGroupOfPerson", {
+      groupSetId,
+      groupId: id,
+      personId: school.people[who].id,
+    });
+  for (const who of members) await place(who, groupId);
+  return { groupSetId, groupId, place };
+}
+
+const lateIn = async (assignmentId: string) => [
+  (await get("instructor", assignmentId)).counts?.late,
+  (await call("instructor", "assignments.listSubmissions", { assignmentId, filter: "late" })).items.length,
+];
+
+for (const [who, at, expected] of [
+  ["classmate", 7, 0],
+  ["student", 3, 1],
+] as const)
+  for (const change of ["is removed", "gets other members"])
+    test(`a group's submission stays ${expected ? "late" : "on time"} when the group ${change}`, async () => {
+      const { groupSetId, groupId, place } = await pair(who);
+      await move("outsider", early);
+      const assignmentId = await assign({ ...staggered(), groupSetId });
+      goTo(day(at));
+      await submit(who, assignmentId);
+      assert.deepEqual(await lateIn(assignmentId), [expected, expected]);
+      if (change === "is removed") await call("instructor", "courses.removeGroup", { groupId });
+      else {
+        await place(who, null);
+        await place("outsider", groupId);
+      }
+      assert.deepEqual(await lateIn(assignmentId), [expected, expected]);
+    });
+
+const isMissing = async (who: Persona) =>
+  (await call(who, "grades.getStudentGrades", { courseId })).cells.map((cell) => cell.isMissing);
+
+test("a member who moves to a section with later dates doesn't make their group's submission on time", async () => {
+  const { groupSetId } = await pair("student", "outsider");
+  const assignmentId = await assign({
+    groupSetId,
+    ...onlyFor(section(early), section(late, { dueAt: day(9) })),
+  });
+  goTo(day(7));
+  await submit("outsider", assignmentId);
+  await move("outsider", late);
+  assert.deepEqual(await lateIn(assignmentId), [1, 1]);
+});
+
+for (const [how, get] of [
+  ["joining a group", (place) => place("outsider", true)],
+  ["a new member", (place) => place("student", false)],
+  ["a member's new section", () => move("classmate", early)],
+] satisfies [string, (place: (who: Persona, isFirst: boolean) => Promise<unknown>) => Promise<unknown>][])
+  test(`group work that a student gets through ${how} after its deadline isn't missing`, async () => {
+    const { groupSetId, groupId, place } = await pair("student");
+    const otherId = await addGroup(groupSetId, "Other");
+    for (const who of ["classmate", "outsider"] as const) await place(who, otherId);
+    await assign({ groupSetId, ...onlyFor(section(early)) });
+    goTo(day(6));
+    await get((who, isFirst) => place(who, isFirst ? groupId : otherId));
+    assert.deepEqual([await isMissing("student"), await isMissing("outsider")], [[true], [false]]);
+    await move("outsider", early);
+    assert.deepEqual(await isMissing("outsider"), [false]);
+  });
+
+test("whether work was missed before a move depends on the old section's deadline", async () => {
+  await assign(onlyFor(section(early, { dueAt: day(2) }), section(late, { dueAt: day(9) })));
+  goTo(day(3));
+  await move("student");
+  await move("student", early);
+  goTo(day(6));
+  await move("classmate");
+  goTo(day(10));
+  await move("classmate", late);
+  assert.deepEqual([await isMissing("student"), await isMissing("classmate")], [[true], [false]]);
+});
+
+test("leaving a group and coming back doesn't undo having missed its work", async () => {
+  const { groupSetId, groupId, place } = await pair("student", "outsider");
+  await assign({ groupSetId, ...onlyFor(section(early)) });
+  goTo(day(6));
+  await place("outsider", null);
+  await place("outsider", groupId);
+  assert.deepEqual(await isMissing("outsider"), [true]);
+});
+
+test("a visitor with later dates leaves no trace in a group, even if they have submitted with another", async () => {
+  const { groupSetId, groupId, place } = await pair("student");
+  const otherId = await addGroup(groupSetId, "Other");
+  await place("classmate", otherId);
+  const assignmentId = await assign({ groupSetId, ...staggered() });
+  goTo(day(3));
+  for (const who of ["student", "classmate"] as const) await submit(who, assignmentId);
+  await place("classmate", groupId);
+  await place("classmate", otherId);
+  assert.deepEqual(await lateIn(assignmentId), [1, 1]);
+});
+
+test("work doesn't become overdue when the member with later dates leaves", async () => {
+  const { groupSetId, place } = await pair("student", "classmate");
+  await assign({ groupSetId, ...staggered() });
+  goTo(day(5));
+  await place("classmate", null);
+  assert.deepEqual(await isMissing("student"), [false]);
+});
+
+const newcomer = (name: string) =>
+  buildPerson(school.test, { name, email: `${name}@example.org`, roles: ["student"] }, seededRandom(name.length));
+
+test("a group keeps the dates of a member whose account is erased", async () => {
+  const { id: personId, email } = await newcomer("erin");
+  const { groupSetId, groupId } = await pair("student");
+  await teach("courses.enrollPerson", { email, role: "student" });
+  await teach("courses.setSectionsOfPeople", { people: [{ personId, sectionIds: [late] }] });
+  await call("instructor", "courses.setGroupOfPerson", { groupSetId, groupId, personId });
+  const assignmentId = await assign({ groupSetId, ...staggered() });
+  goTo(day(7));
+  await submit("student", assignmentId);
+  await call("admin", "identity.setPersonActive", { personId, active: false });
+  const { id } = await call<{ id: string }>("admin", "identity.previewErasure", { personId });
+  await school.test.kernel.settle();
+  await call("admin", "identity.erasePerson", { erasureId: id, confirmEmail: email });
+  await school.test.kernel.settle();
+  assert.deepEqual(await lateIn(assignmentId), [0, 0]);
+});
+
+test("a group keeps the dates of a named member whose account is merged into another", async () => {
+  const [old, kept] = [await newcomer("bo"), await newcomer("bob")];
+  const { groupSetId, groupId } = await pair("student");
+  await teach("courses.enrollPerson", { email: old.email, role: "student" });
+  const place = (id: string | null) =>
+    call("instructor", "courses.setGroupOfPerson", { groupSetId, groupId: id, personId: old.id });
+  await place(groupId);
+  const assignmentId = await assign({ groupSetId, ...also({ kind: "student", id: old.id, dueAt: day(9) }) });
+  goTo(day(7));
+  await submit("student", assignmentId);
+  await place(null);
+  await call("admin", "identity.mergePeople", { fromId: old.id, intoId: kept.id, confirmName: old.name });
+  await school.test.kernel.settle();
+  assert.deepEqual(await lateIn(assignmentId), [0, 0]);
+});
+
+test("taking a member out of a group doesn't reveal whether it has submitted anonymous work", async () => {
+  const seen = [];
+  for (const submitter of ["student", "outsider"] as const) {
+    const { groupSetId, place } = await pair("student", "classmate");
+    await place("outsider", await addGroup(groupSetId, "Other"));
+    const shared = await assign({ isAnonymous: true, groupSetId, ...staggered() });
+    const borrowed = await assign({
+      isAnonymous: true,
+      groupSetId,
+      ...onlyFor(section(late), named("outsider")),
+    });
+    for (const id of [shared, borrowed]) await submit(submitter, id);
+    await place("classmate", null);
+    seen.push([await dueDates(shared), await dueDates(borrowed)]);
+  }
+  assert.deepEqual(seen[0], seen[1]);
+  goTo(day(6));
+  const { cells } = await call("student", "grades.getStudentGrades", { courseId });
+  assert.deepEqual(
+    cells.filter((cell) => cell.isMissing),
+    [],
+    "work that they only had through the other member is optional",
+  );
+});
+
+test("anonymous group work stays on time if a member leaves the course after names are shown", async () => {
+  const { groupSetId } = await pair("student", "classmate");
+  const assignmentId = await assign({ isAnonymous: true, groupSetId, ...staggered() });
+  goTo(day(7));
+  await submit("student", assignmentId);
+  await call("instructor", "assignments.showNames", { assignmentId, reason: "A question of authorship" });
+  const { items } = await teach("courses.listEnrollments", {});
+  const member = items.find(({ personId }) => personId === school.people.classmate.id);
+  await call("instructor", "courses.endEnrollment", { enrollmentId: String(member?.enrollmentId) });
+  assert.deepEqual(await lateIn(assignmentId), [0, 0]);
+});
+
+test("giving anonymous work to one more student doesn't show their pseudonym", async () => {
+  const assignmentId = await assign({ isAnonymous: true, ...onlyFor(section(early)) });
+  await submit("student", assignmentId);
+  const listed = async () =>
+    (await call("instructor", "assignments.listSubmissions", { assignmentId })).items;
+  const before = await listed();
+  await move("outsider", early);
+  assert.deepEqual(await listed(), before);
 });
 
 test("sections with their own time get their own classes and announcements", async () => {
@@ -293,9 +486,7 @@ test("sections with their own time get their own classes and announcements", asy
 });
 
 test("a copy of the course shifts the dates of sections, and drops named students", async () => {
-  await assign(
-    onlyFor(section(early, { dueAt: day(2) }), { kind: "student", id: school.people.outsider.id }),
-  );
+  await assign(onlyFor(section(early, { dueAt: day(2) }), named("outsider")));
   await teach("courses.copyCourse", { code: "COPY", term: "Next", shiftDays: 7 });
   await school.test.kernel.settle();
   const copy = (await call("instructor", "courses.listCourses", {})).items.find(
@@ -398,14 +589,7 @@ test("moving away and back doesn't undo having missed anonymous work", async () 
 });
 
 test("a member's new section gives anonymous group work its dates, also after it was submitted", async () => {
-  const { groupSetId } = await teach("courses.createGroupSet", { name: "Pairs" });
-  const groupId = String((await call("instructor", "courses.addGroups", { groupSetId })).items[0]?.groupId);
-  for (const who of ["student", "outsider"] as const)
-    await call("instructor", "courses.setGroupOfPerson", {
-      groupSetId,
-      groupId,
-      personId: school.people[who].id,
-    });
+  const { groupSetId } = await pair("student", "outsider");
   const assignmentId = await assign({ isAnonymous: true, groupSetId, ...staggered() });
   await submit("student", assignmentId);
   await move("student", late);

@@ -150,6 +150,11 @@ export interface EraseStep<Tables> extends Step<Tables> {
   readonly count: (done: { readonly rows?: number; readonly files?: number }) => void;
 }
 
+/** What merging needs: a step, and the slices, to ask them about the person's work. */
+export interface MergeStep<Tables> extends Step<Tables> {
+  readonly slices: Contributors;
+}
+
 export interface PersonLifeSpec<Tables> {
   /** For rows that need more than deleting when the person is erased, by table. */
   readonly erase?: { readonly [Table in keyof Tables]?: RowErasure };
@@ -163,7 +168,7 @@ export interface PersonLifeSpec<Tables> {
    * Combines what both accounts have but only one can keep, such as enrollments or submissions. Changes at most 400
    * rows and returns whether there is more to do. Safe to repeat. Runs before the tables are merged.
    */
-  merge?(step: Step<Tables>, merge: AccountMerge): Promise<boolean>;
+  merge?(step: MergeStep<Tables>, merge: AccountMerge): Promise<boolean>;
   /** The first `conflictsShownMax` conflicts that `merge` would resolve. */
   mergeConflicts?(db: Kysely<Tables>, merge: AccountMerge): Promise<readonly MergeConflict[]>;
 }

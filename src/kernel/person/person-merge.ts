@@ -43,9 +43,12 @@ export async function mergePerson(
 }
 
 async function mergeSlice(dependencies: MergeDependencies, slice: Slice): Promise<MergedShare> {
-  const { steps, merge, signal } = dependencies;
+  const { steps, merge, signal, slices } = dependencies;
   const { person } = slice;
-  while (person !== undefined && (await steps.write((step) => person.merge(step as never, merge))))
+  while (
+    person !== undefined &&
+    (await steps.write((step) => person.merge({ ...step, slices } as never, merge)))
+  )
     signal.throwIfAborted();
   for await (const rows of findPrivateRows(steps.read as Read, [slice], merge.from))
     await steps.write((step) => erasePrivateRows(step, [slice], rows));

@@ -27,7 +27,6 @@ export { loadAccessByCourse, loadCourseAccess } from "./access/load-course-acces
 export { everyoneElse, loadAssigned } from "./assign/assigned.ts";
 export { areInOrder, loadIsOwn } from "./assign/checks.ts";
 export { decideDates } from "./assign/dates.ts";
-export { keepGroupWork } from "./assign/keep-work.ts";
 export {
   assignedDeadlines,
   assignedStudents,

@@ -127,18 +127,6 @@ export const coursesTables = declareTables({
     personal: [],
   }),
 
-  /** The students and staff of sections. A row outlasts the enrollment, so that a restored enrollment gets its sections back. */
-  section_members: table({
-    columns: { section_id: text, person_id: text, course_id: text },
-    key: ["section_id", "person_id"],
-    indexes: {
-      section_members_by_course: ["course_id"],
-      section_members_by_person: ["person_id", "course_id"],
-    },
-    personal: ["person_id"],
-    person: { theirs: ["person_id"], shown: { by: "sections" }, inView: true },
-  }),
-
   ...signUpTables,
 
   ...announcementTables,
@@ -193,7 +181,20 @@ export const coursesTables = declareTables({
     person: { authored: ["updated_by"], inView: true },
   }),
 
+  // Tables are erased in this order, and a group keeps the dates of an erased member's sections. So groups come first.
   ...groupTables,
+
+  /** The students and staff of sections. A row outlasts the enrollment, so that a restored enrollment gets its sections back. */
+  section_members: table({
+    columns: { section_id: text, person_id: text, course_id: text },
+    key: ["section_id", "person_id"],
+    indexes: {
+      section_members_by_course: ["course_id"],
+      section_members_by_person: ["person_id", "course_id"],
+    },
+    personal: ["person_id"],
+    person: { theirs: ["person_id"], shown: { by: "sections" }, inView: true },
+  }),
 
   terms: table({
     columns: {

@@ -134,7 +134,7 @@ export async function loadStandings(
       ownerId,
       formerGroups:
         setId !== null && ownerId === null ? (formerGroups.get(gradeKey(setId, studentId)) ?? []) : [],
-      since: Math.max(corrected?.since?.get(studentId) ?? since, assigned.since(topId, ownerId ?? studentId)),
+      since: Math.max(corrected?.since?.get(studentId) ?? since, assigned.since(topId, studentId)),
       absences,
       stoppedAt,
       facts: hasGroupDraft ? { ...own, is_in_progress: true } : own,

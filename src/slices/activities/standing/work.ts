@@ -106,12 +106,15 @@ export const progressOfWork = workProgress({
     );
     return activities.flatMap((activity) =>
       studentIds.map((studentId) => {
-        const { isSubmitted, isInProgress, isOverride, hundredths, dueAt, closesAt } = standings(
-          activity,
-          studentId,
-        );
-        const isStarted = isSubmitted || isInProgress || (hundredths !== null && !isOverride);
-        const progress = { isStarted, isStartSecret: secret.includes(activity), deadline: dueAt ?? closesAt };
+        const standing = standings(activity, studentId);
+        const isSubmitted = standing.isSubmitted || (standing.hundredths !== null && !standing.isOverride);
+        const progress = {
+          isStarted: isSubmitted || standing.isInProgress,
+          isSubmitted,
+          ownerId: standing.ownerId,
+          isStartSecret: secret.includes(activity),
+          deadline: standing.dueAt ?? standing.closesAt,
+        };
         return [gradeKey(activity.id, studentId), progress] as const;
       }),
     );

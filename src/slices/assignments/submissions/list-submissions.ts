@@ -32,7 +32,7 @@ export const submissionListFields = {
     .meta({ description: "Part of a name or email address, or of a pseudonym while names are hidden." }),
 } as const;
 
-/** Lists all students or groups with the state of their work, including students without a submission. */
+/** Lists all students or groups with the state of their work, including students without a submission, unless names are hidden. */
 export const listSubmissions = operation({
   name: "assignments.listSubmissions",
   summary:

@@ -68,7 +68,7 @@ export async function submissionListLines(
   return db
     .selectFrom(
       workLines(db, assignment, hidesNames, deadlineOf)
-        .unionAll(missingLines(db, assignment, deadlineOf))
+        .unionAll(missingLines(db, assignment, hidesNames, deadlineOf))
         .as("line"),
     )
     .selectAll("line")
@@ -201,13 +201,17 @@ function workLines(db: Db, assignment: AssignmentsTable, hidesNames: boolean, de
     .$castTo<SubmissionListRow>();
 }
 
-/** Expected students without a submission that counts, as defined in `belonging.ts`. */
-function missingLines(db: Db, assignment: AssignmentsTable, deadlineOf: Deadlines) {
+/**
+ * Expected students without a submission that counts, as defined in `belonging.ts`. While names are hidden, only those with a
+ * draft. Otherwise, adding a student to the course, a section or the assignment would show which pseudonym is theirs.
+ */
+function missingLines(db: Db, assignment: AssignmentsTable, hidesNames: boolean, deadlineOf: Deadlines) {
   const { isAssigned } = deadlineOf(assignment, everyoneElse);
   const assignedKeys = isAssigned
     ? undefined
     : new Set(deadlineOf.ownerKeys().filter((key) => deadlineOf(assignment, key).isAssigned));
   const students = studentsQuery(db, assignment.course_id).as("students");
+  const hasOwnDraft = hasDraft(db, assignment.id, sql<string>`"students"."personId"`);
   return (
     db
       .selectFrom(students)
@@ -215,6 +219,7 @@ function missingLines(db: Db, assignment: AssignmentsTable, deadlineOf: Deadline
         each("students.isEnrolled", "=", 1).or("students.leftAt", ">", expectedIfLeftAfter(assignment)),
       )
       .where(isAmong("students.personId", assignedKeys))
+      .$if(hidesNames, (all) => all.where(hasOwnDraft))
       // One query for all, not one for each.
       .where("students.personId", "not in", (each) =>
         each
@@ -239,13 +244,7 @@ function missingLines(db: Db, assignment: AssignmentsTable, deadlineOf: Deadline
         sql<Flag>`1`.as("isEnrolled"),
         sql<Flag>`0`.as("isLate"),
         sql<Flag>`0`.as("hasRegradeRequest"),
-        each
-          .case()
-          .when(hasDraft(db, assignment.id, sql<string>`"students"."personId"`))
-          .then(sql<Flag>`1`)
-          .else(sql<Flag>`0`)
-          .end()
-          .as("hasDraft"),
+        each.case().when(hasOwnDraft).then(sql<Flag>`1`).else(sql<Flag>`0`).end().as("hasDraft"),
         sql<number>`1`.as("members"),
         sql<number>`0`.as("grades_given"),
         sql<number | null>`null`.as("gradeAttempt"),

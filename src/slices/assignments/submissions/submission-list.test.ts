@@ -88,7 +88,7 @@ eachCourse("the list of submissions", [materialsSlice, assignmentsSlice], (built
       else assert.equal(byTime[0]?.state, "graded");
       const { test: kernel } = built();
       for (const { nextCursor } of [
-        await must<List>("assistant", "listSubmissions", { assignmentId, filter: "missing", limit: 1 }),
+        await must<List>("assistant", "listSubmissions", { assignmentId, limit: 1 }),
       ]) {
         const text = Buffer.from(nextCursor ?? "", "base64url").toString();
         const ids = (

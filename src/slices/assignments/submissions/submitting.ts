@@ -14,7 +14,6 @@ import { Refusal } from "#kernel/declare/errors.ts";
 import type { CommandContext } from "#kernel/declare/operation.ts";
 import type { HeldBlobs } from "#kernel/files/held-blobs.ts";
 import type { ExtensionRow } from "#slices/activities/api.ts";
-import { keepGroupWork } from "#slices/courses/api.ts";
 import { scoresOfWork } from "#slices/grading/api.ts";
 import { isLate, windowAt } from "../deadlines/dates.ts";
 import { type Deadline, loadDeadline } from "../deadlines/extensions.ts";
@@ -200,8 +199,7 @@ export async function addAttempt(
   });
   for (const [at, file] of further.entries())
     await furtherFiles.insert(step, { ...ofAttempt, place: at + 2, ...fileColumnsOf(file) });
-  if (owner.groupId !== null) {
-    await keepGroupWork({ tx, newId }, assignment, owner.memberIds);
+  if (owner.groupId !== null)
     await tx
       .insertInto("submission_members")
       .values(
@@ -213,7 +211,6 @@ export async function addAttempt(
         })),
       )
       .execute();
-  }
   emit(submissionReceived, {
     assignmentId: assignment.id,
     courseId: assignment.course_id,

@@ -3,7 +3,6 @@
 import type { Assigned, Dates } from "#contributions/assigned.ts";
 import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { membersBySet } from "../groups/groups-of-people.ts";
 import { sectionIdsByPerson } from "../sections/sections-of-people.ts";
 import type { CoursesTables } from "../tables.ts";
 import { decideDates, noDates } from "./dates.ts";
@@ -19,12 +18,22 @@ export const datesOfAssignee = (row: AssigneesTable): Dates => ({
   closesAt: row.closes_at,
 });
 
+/** Also says why an activity is for someone, which decides what they keep after a change. */
+export interface AssignedWithReasons extends Assigned {
+  /** The assignees that cover a student, without those of their group. */
+  assigneeIds(id: string, studentId: string): string[];
+  /** The assignees whose dates the owner has, including those of their group. */
+  sharedAssigneeIds(id: string, ownerId: string): string[];
+  /** Whether the student has to do the activity even without their group. */
+  isOwn(id: string, studentId: string): boolean;
+}
+
 /** Loads who the activities of these courses are for. With `studentIds`, the result can only answer for those students and for groups. */
 export async function loadAssigned(
   database: Database,
   courseIds: readonly string[],
   studentIds?: readonly string[],
-): Promise<Assigned> {
+): Promise<AssignedWithReasons> {
   const activities = await loadActivities(database, courseIds);
   const hasGroups = activities.values().some(({ teams }) => teams !== undefined);
   const { sections, kept } = await loadStudents(
@@ -54,29 +63,56 @@ export async function loadAssigned(
     );
   }
 
-  function of(id: string, ownerId: string): readonly Dates[] {
-    const activity = activities.get(id);
-    if (activity === undefined) return forEveryone;
-    return (activity.teams?.get(ownerId) ?? [ownerId])
-      .flatMap((studentId) => assigneeIds(id, studentId))
-      .flatMap((assigneeId) => activity.dates.get(assigneeId) ?? []);
+  const membersWith = (id: string, ownerId: string) => [
+    ...(activities.get(id)?.teams?.get(ownerId)?.keys() ?? [ownerId]),
+  ];
+
+  function sharedAssigneeIds(id: string, ownerId: string): string[] {
+    const members = membersWith(id, ownerId);
+    // A group's submissions also have the dates of those who have left it.
+    const former = members.includes(ownerId) ? [] : keptOf(id, ownerId).flatMap((each) => each.assigneeIds);
+    return [...new Set([...members.flatMap((studentId) => assigneeIds(id, studentId)), ...former])];
   }
 
-  /** Whether the student, or the whole group, only has the activity because someone kept it as optional. */
-  function isOptional(id: string, ownerId: string): boolean {
-    const activity = activities.get(id);
-    const members = activity?.teams?.get(ownerId) ?? [ownerId];
-    if (
-      activity === undefined ||
-      !members.some((each) => keptOf(id, each).some((change) => change.isOptional))
-    )
-      return false;
-    const required = members.flatMap((each) => [
-      each,
-      ...(sections.get(each) ?? []),
-      ...keptOf(id, each).flatMap((change) => (change.isOptional ? [] : change.assigneeIds)),
-    ]);
-    return ![everyoneElse, ...required].some((each) => activity.dates.has(each));
+  function of(id: string, ownerId: string): readonly Dates[] {
+    const dates = activities.get(id)?.dates;
+    return dates === undefined
+      ? forEveryone
+      : sharedAssigneeIds(id, ownerId).flatMap((each) => dates.get(each) ?? []);
+  }
+
+  function isOwn(id: string, studentId: string): boolean {
+    const dates = activities.get(id)?.dates;
+    const earlier = keptOf(id, studentId).flatMap((each) => (each.isOptional ? [] : each.assigneeIds));
+    return (
+      dates === undefined ||
+      [everyoneElse, studentId, ...(sections.get(studentId) ?? []), ...earlier].some((each) =>
+        dates.has(each),
+      )
+    );
+  }
+
+  /** When a change of their own sections gave the student the activity. Losing and regaining overdue work doesn't count. */
+  function ownSince(id: string, studentId: string): number {
+    const changes = keptOf(id, studentId);
+    const lost = changes.findIndex(({ wasOverdue }) => wasOverdue);
+    return Math.max(0, ...changes.slice(0, lost < 0 ? undefined : lost).map(({ since }) => since));
+  }
+
+  function since(id: string, studentId: string): number {
+    if (!activities.has(id)) return 0;
+    const members = membersWith(id, studentId);
+    const required = members.filter((each) => isOwn(id, each));
+    if (required.length === 0) {
+      const isOptional = members.some((each) => keptOf(id, each).some((change) => change.isOptional));
+      return isOptional ? Infinity : ownSince(id, studentId);
+    }
+    if (keptOf(id, studentId).some(({ wasOverdue }) => wasOverdue)) return ownSince(id, studentId);
+    const joinedAt = (memberId: string) => activities.get(id)?.teams?.get(studentId)?.get(memberId) ?? 0;
+    // Work that they have through another member is theirs since both have been in the group.
+    const togetherSince = (each: string) =>
+      each === studentId ? 0 : Math.max(joinedAt(each), joinedAt(studentId));
+    return Math.min(...required.map((each) => Math.max(ownSince(id, each), togetherSince(each))));
   }
 
   const isFor = (id: string, ownerId: string) => of(id, ownerId).length > 0;
@@ -101,12 +137,9 @@ export async function loadAssigned(
     datesOf: (id, ownerId, activity) => decideDates(activity, of(id, ownerId)),
     allDates: (id, activity) => all(id).map((own) => decideDates(activity, [own])),
     assigneeIds,
-    since(id, studentId) {
-      if (isOptional(id, studentId)) return Infinity;
-      const changes = keptOf(id, studentId);
-      const lost = changes.findIndex(({ wasOverdue }) => wasOverdue);
-      return Math.max(0, ...changes.slice(0, lost < 0 ? undefined : lost).map(({ since }) => since));
-    },
+    sharedAssigneeIds,
+    isOwn,
+    since,
   };
 }
 
@@ -116,8 +149,8 @@ interface Activity {
   readonly dates: ReadonlyMap<string, Dates>;
   /** The students among the assignees. */
   readonly namedIds: readonly string[];
-  /** For group work: the members of each group, by its id and by each of theirs. */
-  readonly teams: ReadonlyMap<string, readonly string[]> | undefined;
+  /** For group work: the members of each group and when they joined it, by the group's id and by each member's. */
+  readonly teams: ReadonlyMap<string, ReadonlyMap<string, number>> | undefined;
 }
 
 const loadActivities = oncePerSnapshot(
@@ -136,13 +169,8 @@ const loadActivities = oncePerSnapshot(
       (row) => row.activity_id,
     );
     const teams = new Map<string | null, Activity["teams"]>();
-    for (const setId of new Set(rows.flatMap((row) => row.group_set_id ?? []))) {
-      const groups = [...(await membersBySet(db, setId))];
-      teams.set(
-        setId,
-        new Map(groups.flatMap(([groupId, members]) => [groupId, ...members].map((id) => [id, members]))),
-      );
-    }
+    for (const setId of new Set(rows.flatMap((row) => row.group_set_id ?? [])))
+      teams.set(setId, await loadTeams(database, setId));
     return new Map(
       rows.map((row) => {
         const own = assignees.get(row.id) ?? [];
@@ -154,6 +182,21 @@ const loadActivities = oncePerSnapshot(
     );
   },
 );
+
+async function loadTeams(database: Database, groupSetId: string): Promise<Activity["teams"]> {
+  const rows = await tablesOf<CoursesTables>(database)
+    .selectFrom("group_members")
+    .select(["group_id", "person_id", "since"])
+    .where("group_set_id", "=", groupSetId)
+    .orderBy("person_id")
+    .execute();
+  return new Map(
+    [...Map.groupBy(rows, (row) => row.group_id)].flatMap(([groupId, members]) => {
+      const joinedAt = new Map(members.map((row) => [row.person_id, row.since]));
+      return [groupId, ...joinedAt.keys()].map((id) => [id, joinedAt] as const);
+    }),
+  );
+}
 
 /** Each student's sections, and what they have kept from earlier ones, by activity. */
 async function loadStudents(

@@ -1,7 +1,7 @@
 /** A student who changes sections keeps what they have started, and nothing becomes late or missing because of it. */
 
 import { gradeKey } from "#contributions/grades.ts";
-import { workProgress } from "#contributions/work-limits.ts";
+import { type WorkProgress, workProgress } from "#contributions/work-limits.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
 import { loadAssigned } from "./assigned.ts";
@@ -28,102 +28,119 @@ export async function keepingWork(
   { courseId, studentIds, deletedId }: SectionChange,
   change: () => Promise<unknown>,
 ): Promise<void> {
-  const { tx, now } = step;
-  const before = await loadAssigned(tx, [courseId], studentIds);
+  const before = await loadTerms(step, courseId, studentIds);
   await change();
   if (before.ids.size === 0) return;
-  const after = await loadAssigned(tx, [courseId], studentIds);
-  const { started, isStartSecret, isOverdue } = await loadProgress(step, courseId, {
-    ids: before.ids,
-    studentIds,
-  });
-
-  function keptOf(id: string, studentId: string): KeptActivity[] {
-    if (!before.isFor(id, studentId))
-      return after.isFor(id, studentId) ? [{ id, assigneeIds: [], since: now }] : [];
-    const [old, current] = [before.assigneeIds(id, studentId), after.assigneeIds(id, studentId)];
-    const [wasOptional, isOptional] = [before, after].map((each) => each.since(id, studentId) === Infinity);
-    // Optional work that a new section requires is like work that they have just been given.
-    if (wasOptional && !isOptional) return [{ id, assigneeIds: [], since: now }];
-    const isLost = !after.isFor(id, studentId) || (isOptional && !wasOptional);
-    if (old.join() === current.join() && !isLost) return [];
-    const isSecret = isStartSecret(id, studentId);
-    if ((isSecret || isOptional) && deletedId !== undefined && old.includes(deletedId))
-      return [{ id, assigneeIds: old, since: 0 }];
-    const wasOverdue = isLost && isOverdue(id, studentId);
-    // Anonymous work is kept whether or not it was started. Otherwise staff could move one student after the other to find out.
-    if (isSecret)
-      return [{ id, assigneeIds: old, since: 0, isOptional: true, ...(wasOverdue && { wasOverdue }) }];
-    // Work that was started keeps its old dates. Later ones would extend an exam that is under way, or let a peer reviewer submit
-    // again on time.
-    if (started.has(gradeKey(id, studentId)) && old.length > 0)
-      return [{ id, assigneeIds: old, since: 0, isStarted: true }];
-    const keepsAll = after.isFor(id, studentId) && isOverdue(id, studentId);
-    const assigneeIds = old.filter((each) => !current.includes(each) && (keepsAll || each === deletedId));
-    if (assigneeIds.length > 0) return [{ id, assigneeIds, since: 0 }];
-    return wasOverdue ? [{ id, assigneeIds, since: 0, wasOverdue }] : [];
-  }
-
+  const after = await loadTerms(step, courseId, studentIds);
   for (const studentId of studentIds) {
-    const kept = [...before.ids].flatMap((id) => keptOf(id, studentId));
-    if (kept.length > 0) await keep(step, courseId, studentId, kept);
+    const kept = [...before.ids].flatMap((id) => {
+      const own = keptInMove(
+        before.termsOf(id, studentId),
+        after.termsOf(id, studentId),
+        step.now,
+        deletedId,
+      );
+      return own === null ? [] : { id, ...own };
+    });
+    await keep(step, courseId, studentId, kept);
   }
 }
 
-/**
- * Call it when a group submits. Members may only have the work or its dates through each other, and must not lose them
- * when the group changes.
- */
-export async function keepGroupWork(
-  step: Pick<AssignStep, "tx" | "newId">,
-  {
-    id,
-    course_id: courseId,
-    hides_names,
-  }: { readonly id: string; readonly course_id: string; readonly hides_names: boolean },
-  memberIds: readonly string[],
-): Promise<void> {
-  const assigned = await loadAssigned(step.tx, [courseId], memberIds);
-  const assigneeIds = [...new Set(memberIds.flatMap((each) => assigned.assigneeIds(id, each)))];
-  // In anonymous work, a new section's dates must apply whether or not the group has submitted.
-  const kept = { id, assigneeIds, since: 0, ...(!hides_names && { isStarted: true as const }) };
-  for (const studentId of memberIds) {
-    const own = assigned.assigneeIds(id, studentId);
-    // Dates by name always win, so there is nothing to keep for those students.
-    if (own.length < assigneeIds.length && !own.includes(studentId))
-      await keep(step, courseId, studentId, [kept]);
-  }
+/** How one student has one activity. `AssignedWithReasons` explains the fields. */
+interface Terms extends WorkProgress {
+  readonly isFor: boolean;
+  readonly isOwn: boolean;
+  readonly since: number;
+  readonly assigneeIds: readonly string[];
+  readonly sharedAssigneeIds: readonly string[];
 }
 
-async function keep(
+async function loadTerms(step: AssignStep, courseId: string, studentIds: readonly string[]) {
+  const assigned = await loadAssigned(step.tx, [courseId], studentIds);
+  const progressOf = await loadProgress(step, courseId, { ids: assigned.ids, studentIds });
+  return {
+    ids: assigned.ids,
+    termsOf: (id: string, studentId: string): Terms => ({
+      ...progressOf(id, studentId),
+      isFor: assigned.isFor(id, studentId),
+      isOwn: assigned.isOwn(id, studentId),
+      since: assigned.since(id, studentId),
+      assigneeIds: assigned.assigneeIds(id, studentId),
+      sharedAssigneeIds: assigned.sharedAssigneeIds(id, studentId),
+    }),
+  };
+}
+
+/** What a student keeps of one activity when a change of sections turns `old` into `current`. Null for nothing. */
+function keptInMove(
+  old: Terms,
+  current: Terms,
+  now: number,
+  deletedId: string | undefined,
+): Omit<KeptActivity, "id"> | null {
+  const { isStarted, isStartSecret } = old;
+  if (!old.isFor) return current.isOwn ? { assigneeIds: [], since: now } : null;
+  const isSubmitted = old.isSubmitted && !isStartSecret;
+  // They had it through their group, or as optional work, and now their own section requires it.
+  if (!old.isOwn && current.isOwn && !isSubmitted)
+    return { assigneeIds: [], since: Math.min(now, old.since) };
+  const isOptional = current.since === Infinity;
+  const isLost = !current.isFor || (isOptional && old.since !== Infinity);
+  if (!isLost && old.assigneeIds.join() === current.assigneeIds.join()) return null;
+
+  const all = { assigneeIds: isSubmitted ? old.sharedAssigneeIds : old.assigneeIds, since: 0 };
+  const isOverdue = current.isFor && (current.deadline ?? Infinity) <= now;
+  const missed = isLost && isMissed(old, now) ? { wasOverdue: true as const } : undefined;
+  if ((isStartSecret || isOptional) && old.assigneeIds.some((each) => each === deletedId)) return all;
+  // Anonymous work is kept whether or not it was started. Otherwise staff could move one student after the other to find out.
+  if (isStartSecret) return { ...all, isOptional: true, ...missed };
+  // Work that was started keeps its old dates. Later ones would extend an exam that is under way, or let a peer reviewer submit
+  // again on time.
+  if (isStarted && all.assigneeIds.length > 0) return { ...all, isStarted: true };
+  const assigneeIds = old.assigneeIds.filter(
+    (each) => !current.assigneeIds.includes(each) && (isOverdue || each === deletedId),
+  );
+  if (assigneeIds.length > 0) return { assigneeIds, since: 0 };
+  return missed ? { assigneeIds, since: 0, ...missed } : null;
+}
+
+/** Whether the deadline has passed, and the work was theirs at that time. */
+export const isMissed = ({ since, deadline }: Pick<Terms, "since" | "deadline">, now: number) =>
+  deadline !== null && since <= deadline && deadline <= now;
+
+/** Saves what a student or group keeps after one change. */
+export async function keep(
   { tx, newId }: Pick<AssignStep, "tx" | "newId">,
   courseId: string,
-  studentId: string,
+  ownerId: string,
   kept: readonly KeptActivity[],
 ): Promise<void> {
+  if (kept.length === 0) return;
   await tablesOf<AssignTables>(tx)
     .insertInto("kept_activities")
-    .values({ id: newId(), course_id: courseId, student_id: studentId, activities: kept })
+    .values({ id: newId(), course_id: courseId, student_id: ownerId, activities: kept })
     .execute();
 }
 
-/** Which of these activities the students have started, by `gradeKey`, and whether their deadline has passed. */
+const notStarted: WorkProgress = {
+  isStarted: false,
+  isSubmitted: false,
+  ownerId: null,
+  isStartSecret: false,
+  deadline: null,
+};
+
+/** How far these students are with these activities. */
 export async function loadProgress(
   { tx, slices, now }: AssignStep,
   courseId: string,
   { ids, studentIds }: { readonly ids: ReadonlySet<string>; readonly studentIds: readonly string[] },
-) {
+): Promise<(id: string, studentId: string) => WorkProgress> {
   const looking = { database: tx, slices, now };
   const all = new Map(
-    await gather(studentIds.length === 0 ? [] : workProgress.of(slices), ({ ofStudents }) =>
+    await gather(ids.size === 0 || studentIds.length === 0 ? [] : workProgress.of(slices), ({ ofStudents }) =>
       ofStudents(looking, courseId, { ids, studentIds }),
     ),
   );
-  return {
-    started: new Set([...all].flatMap(([key, { isStarted }]) => (isStarted ? key : []))),
-    isStartSecret: (id: string, studentId: string) =>
-      all.get(gradeKey(id, studentId))?.isStartSecret === true,
-    isOverdue: (id: string, studentId: string) =>
-      (all.get(gradeKey(id, studentId))?.deadline ?? Infinity) <= now,
-  };
+  return (id, studentId) => all.get(gradeKey(id, studentId)) ?? notStarted;
 }

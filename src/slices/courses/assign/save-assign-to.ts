@@ -1,7 +1,6 @@
 /** Stores who an activity is for, in the command that saves the activity, so that other students are never notified. */
 
 import type { Dates } from "#contributions/assigned.ts";
-import { gradeKey } from "#contributions/grades.ts";
 import { workProgress } from "#contributions/work-limits.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
@@ -87,8 +86,8 @@ async function requireNotStarted(
       "assignTo",
       "Students have started this anonymous work, so you can't take it away from anyone until names are shown.",
     );
-  const { started } = await loadProgress(command, courseId, { ids: new Set([id]), studentIds: leftOut });
-  if (leftOut.some((studentId) => started.has(gradeKey(id, studentId))))
+  const progressOf = await loadProgress(command, courseId, { ids: new Set([id]), studentIds: leftOut });
+  if (leftOut.some((studentId) => progressOf(id, studentId).isStarted))
     throw invalidField(
       "assignTo",
       "This would take it away from students who have started it. Keep their section, or add them by name.",

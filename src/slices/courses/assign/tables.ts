@@ -58,11 +58,12 @@ export const assignTables = declareTables({
     person: { theirs: ["assignee_id"], shown: "Work assigned by name", inView: true },
   }),
 
-  /** The activities and dates that a student keeps after one change of sections, or after their group has submitted. */
+  /** The activities and dates that a student keeps after one change of sections or groups. */
   kept_activities: table({
     columns: {
       id: text,
       course_id: text,
+      /** Or the id of a group that someone has left, whose submissions keep their dates. */
       student_id: text,
       /** One row has them all, so that moving a whole section fits in a command. */
       activities: json(z.array(KeptActivity).readonly()),

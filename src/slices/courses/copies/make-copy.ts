@@ -9,6 +9,7 @@ import { type JobRun, jobFor, lanes } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { purgeCourse } from "#kernel/schema/purge.ts";
 import { courseCopied, courseCreated } from "../events.ts";
+import type { Writing } from "../groups/group-members.ts";
 import { enroll } from "../members/enrollments.ts";
 import { copyNotesMax } from "../schema.ts";
 import type { CourseCopiesTable, CoursesTables } from "../tables.ts";
@@ -89,7 +90,9 @@ async function copyOnce(run: Run, copy: CourseCopiesTable): Promise<number> {
       run.progress(done / total, `${done} of ${total} items`);
     }
   }
-  await run.write((step) => openCopy(step, copy, relinked(source.summary, newIds)));
+  await run.write((step) =>
+    openCopy({ ...step, slices: run.services.slices }, copy, relinked(source.summary, newIds)),
+  );
   return done;
 }
 
@@ -102,7 +105,7 @@ async function clearStaged(run: Run, copy: CourseCopiesTable): Promise<void> {
 }
 
 /** Makes the copy visible in one step: as a draft, taught by the person who requested it. */
-async function openCopy(step: Step<CoursesTables>, copy: CourseCopiesTable, summary: string): Promise<void> {
+async function openCopy(step: Writing, copy: CourseCopiesTable, summary: string): Promise<void> {
   const { tx, now, emit } = step;
   const { course_id: courseId, source_id: sourceId, asked_by: personId } = copy;
   await tx

@@ -7,13 +7,15 @@ import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
+import { keepGroupWork } from "../assign/keep-group-work.ts";
+import type { AssignStep } from "../assign/keep-work.ts";
 import { groupJoined, groupLeft } from "../events.ts";
 import type { CoursesTables, GroupMembersTable } from "../tables.ts";
 import { groupMembersMax } from "./group-schema.ts";
 
 type Db = Kysely<CoursesTables>;
 /** What writing needs from a command or a background step. */
-export type Writing = Pick<Step<CoursesTables>, "tx" | "now" | "newId" | "emit">;
+export type Writing = Pick<Step<CoursesTables>, "tx" | "now" | "newId" | "emit"> & Pick<AssignStep, "slices">;
 
 export interface GroupRef {
   readonly courseId: string;
@@ -100,13 +102,15 @@ export async function requirePlace(
     throw new Refusal("group_full", `${group.name} is full. Choose another group.`);
 }
 
-/** Records an ending membership as a former one. */
+/** Records a membership that is about to end as a former one. */
 async function remember(
-  { tx, now, newId, emit }: Writing,
+  writing: Writing,
   courseId: string,
   { group_set_id, group_id, person_id, since }: GroupMembersTable,
   by: string,
 ): Promise<void> {
+  const { tx, now, newId, emit } = writing;
+  await keepGroupWork(writing, group_id);
   await tx
     .insertInto("former_group_members")
     .values({ id: newId(), group_set_id, group_id, person_id, since, until: now, ended_by: by })

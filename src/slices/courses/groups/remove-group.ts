@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { keepGroupWork } from "../assign/keep-group-work.ts";
 import { groupRemoved } from "../events.ts";
 import { operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";
@@ -15,7 +16,8 @@ export const removeGroup = operation({
   output: GroupSet,
   policy: isStaffOfGroup,
   changesGrades: ({ found: { courseId, parent } }) => ({ courseId, groupSetId: parent.id }),
-  async handle({ found: { row: group, parent: set }, actor, tx, now, newId, emit }) {
+  async handle({ found: { row: group, parent: set }, actor, tx, now, newId, emit, slices }) {
+    await keepGroupWork({ tx, slices, now, newId }, group.id);
     const members = await tx
       .deleteFrom("group_members")
       .where("group_id", "=", group.id)

@@ -23,7 +23,7 @@ import type { MemberImportRowsTable, MemberImportsTable } from "./tables.ts";
 
 /**
  * Maximum number of rows that one step changes in the store. One row of the file can take many: leaving 20 group sets
- * changes 40.
+ * changes about 60.
  */
 const weightPerStepMax = 400;
 const linesPerStepMax = 25;

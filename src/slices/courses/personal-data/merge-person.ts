@@ -2,10 +2,10 @@
 import type { Kysely } from "kysely";
 import { courseRoles } from "#contributions/membership.ts";
 import { type AccountMerge, conflictsShownMax, type MergeConflict } from "#kernel/declare/person-life.ts";
-import type { Step } from "#kernel/declare/step.ts";
+import { keepAllGroupWork, mergeKeptDates } from "../assign/keep-group-work.ts";
 import { courseNameOf } from "../course/courses.ts";
 import { enrollmentRoleChanged } from "../events.ts";
-import { leaveGroupsOfCourse } from "../groups/group-members.ts";
+import { leaveGroupsOfCourse, type Writing } from "../groups/group-members.ts";
 import type { CoursesTables, EnrollmentsTable, GroupMembersTable } from "../tables.ts";
 
 type Db = Kysely<CoursesTables>;
@@ -13,11 +13,12 @@ type Db = Kysely<CoursesTables>;
 const coursesPerStep = 20;
 
 /** Merges the next courses and group sets that both accounts are in. Returns whether there are more. */
-export async function mergeInCourses(step: Step<CoursesTables>, merge: AccountMerge): Promise<boolean> {
+export async function mergeInCourses(step: Writing, merge: AccountMerge): Promise<boolean> {
   const pairs = await bothEnrolled(step.tx, merge, coursesPerStep);
   for (const pair of pairs) await uniteEnrollments(step, pair, merge);
   const groups = await bothInGroups(step.tx, merge, coursesPerStep);
   for (const pair of groups) await leaveOtherGroup(step, pair, merge);
+  await mergeKeptDates(step.tx, merge);
   return pairs.length === coursesPerStep || groups.length === coursesPerStep;
 }
 
@@ -36,7 +37,7 @@ export function betterEnrollment<Row extends Pick<EnrollmentsTable, "role" | "en
 }
 
 async function uniteEnrollments(
-  step: Step<CoursesTables>,
+  step: Writing,
   { from, into }: Pair<EnrollmentsTable>,
   { by }: AccountMerge,
 ): Promise<void> {
@@ -58,10 +59,12 @@ async function uniteEnrollments(
 
 /** The kept account stays in its group. The other membership is recorded as a former one, for work submitted there. */
 async function leaveOtherGroup(
-  { tx, now, newId }: Step<CoursesTables>,
+  step: Writing,
   { from, into }: Pair<GroupMembersTable>,
   { by }: AccountMerge,
 ): Promise<void> {
+  const { tx, now, newId } = step;
+  if (from.group_id !== into.group_id) await keepAllGroupWork(step, from.group_id);
   await tx
     .deleteFrom("group_members")
     .where("group_set_id", "=", from.group_set_id)

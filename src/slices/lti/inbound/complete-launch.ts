@@ -104,11 +104,10 @@ function requireSignedInAs(actor: Actor, person: Person | null): Person {
   });
 }
 
+type LaunchStep = Step<LtiTables> & { readonly slices: Contributors };
+
 /** An email address never gives access to an account that exists, because people can choose theirs on many platforms. */
-async function addAccount(
-  step: Step<LtiTables> & { readonly slices: Contributors },
-  incoming: Incoming,
-): Promise<Person> {
+async function addAccount(step: LaunchStep, incoming: Incoming): Promise<Person> {
   const { launch, platform, message, identity } = incoming;
   if (launch.email !== null && (await personByEmail(step.tx, launch.email)) !== null)
     throw new Refusal(
@@ -140,7 +139,7 @@ async function takesPeople(db: Kysely<LtiTables>, courseId: string): Promise<boo
 }
 
 /** Follows a demotion, enrolls the person if the course is connected, and gives them the launch. */
-async function open(step: Step<LtiTables>, incoming: Incoming, person: Person): Promise<void> {
+async function open(step: LaunchStep, incoming: Incoming, person: Person): Promise<void> {
   const personId = person.id;
   const { launch, connection, role } = incoming;
   const courseId = connection?.course_id ?? null;

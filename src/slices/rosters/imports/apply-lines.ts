@@ -20,9 +20,10 @@ import { areEqual } from "./decide.ts";
 
 type Line = RosterSyncLinesTable;
 
-/** A line changes a dozen rows at most. Renaming a term or ending someone's sessions can change hundreds. */
+/** A line changes a dozen rows at most. Renaming a term, or ending someone's sessions or groups, can change hundreds. */
 const linesPerStepMax = 25;
-const isLarge = ({ kind, outcome }: Line) => kind === "term" || (kind === "person" && outcome === "remove");
+const isLarge = ({ kind, outcome }: Line) =>
+  kind === "term" || (outcome === "remove" && (kind === "person" || kind === "enrollment"));
 
 export const rosterApplier: Applier<RostersTables, RosterSyncsTable, Line> = {
   problem: unlessAllowed(hasRole("admin")),

@@ -66,6 +66,7 @@ export function Submissions() {
       ({ url }) => location.assign(atNode(url)),
       (error: Error) => toast(text("downloadFailed", { reason: error.message })),
     );
+  const shownFilters = filters.filter((each) => !head?.hidesNames || (each !== "late" && each !== "missing"));
   const hasWork = head !== undefined && head.counts.work > 0;
   const takesFiles = head?.assignment.state === "published" && head.assignment.filesMax > 0;
   const maySubmit = takesFiles && !head.hidesNames && course.data !== undefined && isOpen(course.data);
@@ -104,7 +105,7 @@ export function Submissions() {
             label={text("show")}
             value={filter}
             onChange={setFilter}
-            options={filters.map((value) => ({ value, label: text(`grading.filter.${value}`) }))}
+            options={shownFilters.map((value) => ({ value, label: text(`grading.filter.${value}`) }))}
           />
           <Select
             label={text("sortBy")}
@@ -126,7 +127,14 @@ export function Submissions() {
           )}
         </div>
         {head === undefined && list.error === null && <Skeleton lines={5} />}
-        {head !== undefined && lines.length === 0 && (
+        {head?.counts.all === 0 && (
+          <EmptyState
+            icon="grade"
+            title={text("assignments.noSubmissions")}
+            hint={text("assignments.noSubmissionsHint")}
+          />
+        )}
+        {head !== undefined && head.counts.all > 0 && lines.length === 0 && (
           <EmptyState icon="search" title={text("grading.none")} hint={text("grading.noneHint")} />
         )}
         <ChosenBar assignmentId={assignmentId} chosen={chosen} onDone={() => setChosen(new Set())} />
