@@ -152,6 +152,17 @@ export async function everyType({ school, teach, signIn, shoot, keyOf }: Stage):
   await shows(page, "take.secondsLeft", { count: 30 });
   await shows(page, "take.submitting");
   await shoot(page, "being-submitted");
+  assert.equal(
+    await page.getByText(say("take.answersHidden")).count(),
+    0,
+    "it's too early to say what is hidden",
+  );
+  const receipt = page.url();
+  await page.goto(receipt.replace(/\/attempts\/.*/, ""));
+  await shows(page, "take.submitting");
+  assert.equal(await page.getByRole("link", { name: say("take.continue") }).count(), 0);
+  await shoot(page, "quiz-while-being-submitted");
+  await page.goto(receipt);
   await page.getByText(say("take.automatically")).waitFor({ timeout: 2 * afterClosingMs });
   await shoot(page, "time-is-up", { fullPage: true });
   const { questions } = await teach("quizzes.reviewAttempt", { attemptId });

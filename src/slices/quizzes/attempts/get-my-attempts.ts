@@ -9,6 +9,7 @@ import { showsGrade } from "../quiz/review.ts";
 import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { attemptsOf } from "./attempts.ts";
+import { isRunning } from "./holder.ts";
 import { summaryOf } from "./questions.ts";
 import { AttemptSummary, nowField } from "./schema.ts";
 import { Obstacle, obstacleOf } from "./start-attempt.ts";
@@ -39,7 +40,11 @@ export const getMyAttempts = operation({
     const rows = await attemptsOf(db, quiz.id, personId);
     const grade = await showsGrade(db, quiz, now);
     return {
-      attempts: rows.map((row) => summaryOf(quiz, row, grade)),
+      attempts: rows.map((row) => ({
+        ...summaryOf(quiz, row, grade),
+        // An attempt is only submitted a minute after its time is up.
+        ranOutOfTime: row.submitted_by !== "student" && !isRunning(row, rules, now),
+      })),
       obstacle: obstacleOf(rules, rows.length, now),
       unmet: await unmetRequirement(quiz, { database: db, origin }),
       needsPassword: quiz.password !== null,

@@ -47,7 +47,8 @@ function Attempts({ place, mine }: { readonly place: QuizAddress; readonly mine:
       {!isOver && unmet === "school_network" && <Notice tone="warm">{text("take.needsNetwork")}</Notice>}
       {!isOver && unmet === "exam_browser" && <OpenExamBrowser quizId={place.quizId} />}
       <div>
-        {open && unmet === null && (
+        {open?.ranOutOfTime && <p className="soft">{text("take.submitting")}</p>}
+        {open && !open.ranOutOfTime && unmet === null && (
           <Link
             to={takePath}
             params={{ ...place, attemptId: open.attemptId }}
@@ -85,7 +86,9 @@ function Attempts({ place, mine }: { readonly place: QuizAddress; readonly mine:
                   <DateTime at={attempt.submittedAt ?? attempt.startedAt} />
                 </p>
               </div>
-              <span className="number">{outcomeText(attempt)}</span>
+              {!(attempt === open && open.ranOutOfTime) && (
+                <span className="number">{outcomeText(attempt)}</span>
+              )}
             </li>
           ))}
         </ul>
