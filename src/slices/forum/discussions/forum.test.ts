@@ -170,6 +170,24 @@ eachCourse("the forum", slices, (built) => {
     assert.deepEqual([work.title, work.isDiscussion], ["Wells", true]);
   });
 
+  onSqlite().test("a discussion keeps its own title when its assignment changes in other ways", async () => {
+    const { threadId, assignmentId } = await start("instructor", { grading: { pointsMax: 5 } });
+    // In 0.4, the two could have different titles.
+    await built().test.kernel.store.write(({ database }) =>
+      tablesOf<ForumTables>(database)
+        .updateTable("threads")
+        .set({ title: "Caves" })
+        .where("id", "=", threadId)
+        .execute(),
+    );
+    await call("instructor", "activities.updateActivity", {
+      activityId: String(assignmentId),
+      published: false,
+    });
+    await settle();
+    assert.equal((await call("instructor", "forum.getThread", { threadId })).thread.title, "Caves");
+  });
+
   onSqlite().test("an anonymous author appears in nothing that a classmate gets, and in no event", async () => {
     const { test: kernel, people } = built();
     const position = (await kernel.events()).at(-1)?.position ?? 0;

@@ -1,6 +1,7 @@
 /** Joining, teams, answers and removing players in a live game. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { pollQuestion } from "../rules/questions.ts";
 import { gameInMemory } from "../testing/game-in-memory.ts";
 
 test("new players join the smallest team, also after others have switched or been removed", () => {
@@ -97,4 +98,14 @@ test("once a graded game has begun, only an instructor can remove a student or c
     name: "Ada",
   });
   assert.deepEqual(game.players, []);
+});
+
+test("an assistant can move on from a poll in a graded game, because it has no points", () => {
+  const poll = pollQuestion({ type: "poll", text: "Tea?", options: ["Yes", "No"] });
+  const { game, join, next, stage } = gameInMemory({}, [poll]);
+  game.row = { ...game.row, graded: true };
+  join("Ada");
+  next();
+  next();
+  assert.equal(stage().phase, "reveal");
 });
