@@ -123,16 +123,16 @@ export function useRead<Name extends ReadName>(
   return useQuery(readQuery(name, input, options));
 }
 
-/** A list that loads page by page. */
+/** A list that loads page by page. Reads nothing while `input` is null. */
 export function usePages<Name extends PagedName>(
   name: Name,
-  input: Omit<ReadInput<Name>, "cursor">,
+  input: Omit<ReadInput<Name>, "cursor"> | null,
   { enabled = true, live = true }: ReadOptions = {},
 ) {
-  return useInfiniteQuery({ ...pagesQuery(name, input), enabled, meta: { live } });
+  return useInfiniteQuery({ ...pagesQuery(name, input), enabled: enabled && input !== null, meta: { live } });
 }
 
-function pagesQuery<Name extends PagedName>(name: Name, input: Omit<ReadInput<Name>, "cursor">) {
+function pagesQuery<Name extends PagedName>(name: Name, input: Omit<ReadInput<Name>, "cursor"> | null) {
   return infiniteQueryOptions({
     queryKey: [name, input, "pages"],
     queryFn: async ({ pageParam, queryKey, signal }): Promise<ReadOutput<Name>> =>

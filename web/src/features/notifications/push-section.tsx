@@ -21,8 +21,8 @@ export function PushSection() {
     setProblem(null);
     try {
       if (isOn) await turnOffPush();
-      else if (!(await turnOnPush({ personId: person.id, sessionId: session?.id ?? "" })))
-        setProblem("blocked");
+      else if (session === null) setProblem("failed");
+      else if (!(await turnOnPush({ personId: person.id, sessionId: session.id }))) setProblem("blocked");
     } catch (error) {
       setProblem(error instanceof CallError ? error : "failed");
     }

@@ -17,7 +17,10 @@ import { Emblem, Shape } from "./shapes.tsx";
 
 export function LivePlayer({ code }: { readonly code: string }) {
   const { id, view, me, status, refusal, send, now } = useRoom("games.game", { code });
-  const surroundings = useMemo(() => ({ now, imageUrl: gameImageUrl(id ?? "", code) }), [now, id, code]);
+  const surroundings = useMemo(
+    () => ({ now, imageUrl: id === null ? () => null : gameImageUrl(id, code) }),
+    [now, id, code],
+  );
   usePreloadedFormatting(view !== null);
   useWakeLock();
   if (status === "ended" && refusal !== null && view?.phase !== "podium")

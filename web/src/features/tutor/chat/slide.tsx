@@ -102,12 +102,13 @@ function withoutPictures(markdown: string): string {
 
 /** Previous and Next move from passage to passage, so they skip the intermediate pages of a slide that is revealed bit by bit. */
 function useSteps({ courseId, citation, markdown }: PassageProps) {
-  const first = { ...citation, markdown, passageId: citation.readOn?.passageId ?? "" };
+  const first = { ...citation, markdown, passageId: citation.readOn?.passageId };
   const [shown, setShown] = useState(first);
   const [end, setEnd] = useState<Direction | null>(null);
   const [error, setError] = useState<unknown>(null);
   async function step(direction: Direction) {
     const { sourceId, passageId } = shown;
+    if (passageId === undefined) return;
     setError(null);
     try {
       const [next] = (await read("search.readPassages", { courseId, sourceId, [direction]: passageId }))
