@@ -381,7 +381,11 @@ test("work doesn't become overdue when the member with later dates leaves", asyn
 });
 
 const newcomer = (name: string) =>
-  buildPerson(school.test, { name, email: `${name}@example.org`, roles: ["student"] }, seededRandom(name.length));
+  buildPerson(
+    school.test,
+    { name, email: `${name}@example.org`, roles: ["student"] },
+    seededRandom(name.length),
+  );
 
 test("a group keeps the dates of a member whose account is erased", async () => {
   const { id: personId, email } = await newcomer("erin");

@@ -203,9 +203,12 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
     assert.equal(await save(1, "Mars"), "done");
     assert.equal(await limitsTutor(), true, "its last answers may still be waiting");
     assert.partialDeepStrictEqual(await review(), { submittedAt: null, isTimeUp: true });
-    assert.partialDeepStrictEqual(await built().test.must(student.token, "quizzes.getMyAttempts", { quizId }), {
-      attempts: [{ submittedAt: null, ranOutOfTime: true }],
-    });
+    assert.partialDeepStrictEqual(
+      await built().test.must(student.token, "quizzes.getMyAttempts", { quizId }),
+      {
+        attempts: [{ submittedAt: null, ranOutOfTime: true }],
+      },
+    );
     assert.partialDeepStrictEqual(await teach("quizzes.monitorExam", { quizId }), {
       students: [{ studentId: student.id, state: "time_up" }],
     });
