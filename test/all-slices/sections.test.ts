@@ -90,7 +90,14 @@ test("a section can't narrow down anonymous work", async () => {
     courseId,
     ...essay,
     isAnonymous: true,
+    acceptsText: true,
   });
+  for (const who of ["student", "classmate"] as const)
+    await must(who, "assignments.saveDraft", {
+      assignmentId: hidden.assignmentId,
+      text: "Begun.",
+      version: 0,
+    });
   assert.equal(
     await count("instructor", "assignments.listSubmissions", {
       assignmentId: hidden.assignmentId,
