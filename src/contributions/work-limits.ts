@@ -52,6 +52,7 @@ export interface WorkProgress {
   readonly isStarted: boolean;
   /** Also true if it was graded and then withdrawn. */
   readonly isSubmitted: boolean;
+  readonly submittedAt: number | null;
   /** The student, or the group with which they have submitted it. Before that, their current group. */
   readonly ownerId: string | null;
   /** If so, nothing that staff can see may depend on the fields above. */

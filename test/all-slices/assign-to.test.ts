@@ -6,6 +6,7 @@ import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
 import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
 import { openTestKernel } from "#kernel/testing.ts";
+import { buildGrade } from "#slices/assignments/fixtures.ts";
 import type { Assignment } from "#slices/assignments/schema.ts";
 import { type BuiltCourse, buildBareCourse, buildCourse, type Persona } from "#slices/courses/fixtures.ts";
 import { numberQuestion } from "#slices/games/fixtures.ts";
@@ -380,6 +381,46 @@ test("work doesn't become overdue when the member with later dates leaves", asyn
   assert.deepEqual(await isMissing("student"), [false]);
 });
 
+test("a member's dates are kept if any earlier deadline has passed while they were in the group", async () => {
+  const { groupSetId, groupId, place } = await pair("student", "outsider");
+  await assign({ groupSetId, ...staggered() });
+  goTo(day(3));
+  await place("classmate", groupId);
+  goTo(day(7));
+  await place("classmate", null);
+  assert.deepEqual(await isMissing("student"), [false]);
+});
+
+test("a member's dates are kept if they submitted with the group, even if their grade is from another", async () => {
+  const { groupSetId, groupId, place } = await pair("student");
+  await place("classmate", await addGroup(groupSetId, "Other"));
+  const assignmentId = await assign({ groupSetId, ...staggered() });
+  await submit("classmate", assignmentId);
+  const [{ submissionId = null } = {}] = (
+    await call("instructor", "assignments.listSubmissions", { assignmentId, filter: "work" })
+  ).items;
+  await enroll("assistant", "teaching_assistant");
+  await buildGrade(school, { submissionId: String(submissionId) });
+  await call("instructor", "assignments.releaseGrades", { assignmentId });
+  await school.test.kernel.settle();
+  goTo(day(3));
+  await place("classmate", groupId);
+  goTo(day(7));
+  await submit("student", assignmentId);
+  await place("classmate", null);
+  assert.deepEqual(await lateIn(assignmentId), [0, 0]);
+});
+
+test("a group keeps its submission if a member leaves while the assignment is in the trash", async () => {
+  const { groupSetId, place } = await pair("student", "outsider");
+  const activityId = await assign({ groupSetId, ...onlyFor(section(early)) });
+  await submit("outsider", activityId);
+  await call("instructor", "activities.deleteActivity", { activityId });
+  await place("student", null);
+  await call("instructor", "activities.restoreActivity", { activityId });
+  assert.equal((await get("outsider", activityId)).mine?.state, "submitted");
+});
+
 const newcomer = (name: string) =>
   buildPerson(
     school.test,
@@ -393,15 +434,20 @@ test("a group keeps the dates of a member whose account is erased", async () => 
   await teach("courses.enrollPerson", { email, role: "student" });
   await teach("courses.setSectionsOfPeople", { people: [{ personId, sectionIds: [late] }] });
   await call("instructor", "courses.setGroupOfPerson", { groupSetId, groupId, personId });
-  const assignmentId = await assign({ groupSetId, ...staggered() });
+  const byName = also({ kind: "student", id: personId, dueAt: day(9) });
+  const ids = [await assign({ groupSetId, ...staggered() }), await assign({ groupSetId, ...byName })];
   goTo(day(7));
-  await submit("student", assignmentId);
+  for (const id of ids) await submit("student", id);
   await call("admin", "identity.setPersonActive", { personId, active: false });
   const { id } = await call<{ id: string }>("admin", "identity.previewErasure", { personId });
   await school.test.kernel.settle();
   await call("admin", "identity.erasePerson", { erasureId: id, confirmEmail: email });
   await school.test.kernel.settle();
-  assert.deepEqual(await lateIn(assignmentId), [0, 0]);
+  for (const each of ids) assert.deepEqual(await lateIn(each), [0, 0]);
+  assert.doesNotMatch(
+    JSON.stringify(await teach("courses.getAssignTo", { activityId: String(ids[1]) })),
+    new RegExp(personId),
+  );
 });
 
 test("a group keeps the dates of a named member whose account is merged into another", async () => {

@@ -111,6 +111,7 @@ export const progressOfWork = workProgress({
         const progress = {
           isStarted: isSubmitted || standing.isInProgress,
           isSubmitted,
+          submittedAt: standing.submittedAt,
           ownerId: standing.ownerId,
           isStartSecret: secret.includes(activity),
           deadline: standing.dueAt ?? standing.closesAt,

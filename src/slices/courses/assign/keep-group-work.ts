@@ -3,7 +3,6 @@
  * may become late, and no one may lose work that they took part in.
  */
 
-import { replacedInJson } from "#base/json.ts";
 import type { Dates } from "#contributions/assigned.ts";
 import { workProgress } from "#contributions/work-limits.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
@@ -14,6 +13,7 @@ import type { CoursesTables } from "../tables.ts";
 import { loadAssigned } from "./assigned.ts";
 import { decideDates } from "./dates.ts";
 import { type AssignStep, isMissed, keep, loadProgress } from "./keep-work.ts";
+import type { KeptActivity } from "./tables.ts";
 
 /** Call it before anyone leaves a group. */
 export async function keepGroupWork(step: AssignStep, groupId: string): Promise<void> {
@@ -23,19 +23,25 @@ export async function keepGroupWork(step: AssignStep, groupId: string): Promise<
   const { courseId, ids, joinedAt, assigned } = group;
   const studentIds = [...joinedAt.keys()];
   const progressOf = await loadProgress(step, courseId, { ids: new Set(ids), studentIds });
-  const firstDeadlines = new Map(
-    await gather(ids, async (id) => {
-      const main = await workProgress.of(slices)[0]?.mainDates({ database, slices }, courseId, id);
-      return [[id, firstDeadline(main ?? {}, assigned.of(id, groupId))] as const];
-    }),
+  const mainDates = new Map(
+    await gather(ids, async (id) => [
+      [id, await workProgress.of(slices)[0]?.mainDates({ database, slices }, courseId, id)] as const,
+    ]),
   );
   await keepDates(step, group, (id, studentId) => {
-    const { isStartSecret, isSubmitted, ownerId } = progressOf(id, studentId);
-    // Anonymous work is kept whether or not it was submitted. Otherwise staff could take a member out to find out.
-    if (isStartSecret || (isSubmitted && ownerId === groupId)) return true;
-    // The others have relied on this member's dates once one of their own has passed. A visit after that leaves no trace.
-    const first = firstDeadlines.get(id) ?? Infinity;
-    return (joinedAt.get(studentId) ?? Infinity) <= first && first <= now;
+    const main = mainDates.get(id);
+    // For work in the trash, we can't ask who has submitted it. For anonymous work we must not, or staff could take a member
+    // out to find out.
+    if (main === undefined || progressOf(id, studentId).isStartSecret) return true;
+    const since = joinedAt.get(studentId) ?? Infinity;
+    const tookPart = studentIds.some((each) => {
+      const { isSubmitted, ownerId, submittedAt } = progressOf(id, each);
+      return isSubmitted && ownerId === groupId && (each === studentId || (submittedAt ?? 0) > since);
+    });
+    // The others may also have relied on this member's dates when one of their own passed. A visit after that leaves no trace.
+    return (
+      tookPart || earlierDeadlines(main, assigned.of(id, groupId)).some((at) => since <= at && at <= now)
+    );
   });
   for (const studentId of studentIds) {
     const missed = ids.filter(
@@ -58,21 +64,33 @@ export async function keepAllGroupWork(
   if (group !== null) await keepDates(step, group, () => true);
 }
 
-/** Call it when accounts are merged, before their rows move. A group may have kept the dates that `from` has by name. */
-export async function mergeKeptDates(database: Database, { from, into }: AccountMerge): Promise<void> {
+/**
+ * Groups may have kept the dates that the student `from` has by name. This makes them refer to `into`, in one activity or in all.
+ * Call it before the student's rows in `assignees` change. Returns whether any had kept them.
+ */
+export async function moveKeptDates(
+  database: Database,
+  { from, into }: Pick<AccountMerge, "from" | "into">,
+  activityId?: string,
+): Promise<boolean> {
   const tx = tablesOf<CoursesTables>(database);
-  const rows = await tx
+  const all = await tx
     .selectFrom("kept_activities")
     .select(["id", "activities"])
     .where("course_id", "in", tx.selectFrom("assignees").select("course_id").where("assignee_id", "=", from))
     .execute();
+  const isMoved = ({ id, assigneeIds }: KeptActivity) =>
+    id === (activityId ?? id) && assigneeIds.includes(from);
+  const moved = (kept: KeptActivity) =>
+    isMoved(kept) ? { ...kept, assigneeIds: kept.assigneeIds.map((id) => (id === from ? into : id)) } : kept;
+  const rows = all.filter(({ activities }) => activities.some(isMoved));
   for (const { id, activities } of rows)
-    if (activities.some(({ assigneeIds }) => assigneeIds.includes(from)))
-      await tx
-        .updateTable("kept_activities")
-        .set({ activities: replacedInJson(activities, (json) => json.replaceAll(from, into)) })
-        .where("id", "=", id)
-        .execute();
+    await tx
+      .updateTable("kept_activities")
+      .set({ activities: activities.map(moved) })
+      .where("id", "=", id)
+      .execute();
+  return rows.length > 0;
 }
 
 type Group = NonNullable<Awaited<ReturnType<typeof loadGroup>>>;
@@ -102,10 +120,11 @@ async function loadGroup(database: Database, groupId: string) {
   };
 }
 
-/** The earliest deadline that any of these dates has by itself. */
-function firstDeadline(main: Partial<Dates>, all: readonly Dates[]): number {
+/** The deadlines that these dates have by themselves, without the latest if there are several. */
+function earlierDeadlines(main: Partial<Dates>, all: readonly Dates[]): number[] {
   const dates = all.map((own) => decideDates(main, [own]));
-  return Math.min(...dates.map(({ dueAt, closesAt }) => dueAt ?? closesAt ?? Infinity));
+  const deadlines = [...new Set(dates.map(({ dueAt, closesAt }) => dueAt ?? closesAt ?? Infinity))];
+  return deadlines.length > 1 ? deadlines.filter((at) => at < Math.max(...deadlines)) : deadlines;
 }
 
 /** The group keeps the dates of the members that `isKept` accepts, and each of those keeps the others' as optional. */

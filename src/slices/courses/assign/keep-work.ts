@@ -88,7 +88,10 @@ function keptInMove(
   const isLost = !current.isFor || (isOptional && old.since !== Infinity);
   if (!isLost && old.assigneeIds.join() === current.assigneeIds.join()) return null;
 
-  const all = { assigneeIds: isSubmitted ? old.sharedAssigneeIds : old.assigneeIds, since: 0 };
+  const all = {
+    assigneeIds: isSubmitted && old.assigneeIds.length === 0 ? old.sharedAssigneeIds : old.assigneeIds,
+    since: 0,
+  };
   const isOverdue = current.isFor && (current.deadline ?? Infinity) <= now;
   const missed = isLost && isMissed(old, now) ? { wasOverdue: true as const } : undefined;
   if ((isStartSecret || isOptional) && old.assigneeIds.some((each) => each === deletedId)) return all;
@@ -125,6 +128,7 @@ export async function keep(
 const notStarted: WorkProgress = {
   isStarted: false,
   isSubmitted: false,
+  submittedAt: null,
   ownerId: null,
   isStartSecret: false,
   deadline: null,

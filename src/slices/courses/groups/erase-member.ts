@@ -1,6 +1,6 @@
 /** Takes an erased person out of their group. The others keep the work and dates that they had through them. */
 import { rowErasureFor } from "#kernel/declare/person-life.ts";
-import { keepAllGroupWork } from "../assign/keep-group-work.ts";
+import { keepAllGroupWork, moveKeptDates } from "../assign/keep-group-work.ts";
 import type { CoursesTables } from "../tables.ts";
 import { membershipIn } from "./group-members.ts";
 
@@ -14,5 +14,26 @@ export const eraseGroupMember = rowErasureFor<CoursesTables>()(async (step, [gro
     .where("person_id", "=", personId)
     .execute();
   step.count({ rows: 1 });
+  return false;
+});
+
+/** Deletes the dates that the person has by name. If a group has kept them, they stay, like those of a deleted section. */
+export const eraseAssignee = rowErasureFor<CoursesTables>()(async ({ tx, newId, count }, key, personId) => {
+  const row = await tx
+    .selectFrom("assignees")
+    .select(["id", "activity_id"])
+    .where("id", "in", key)
+    .where("assignee_id", "=", personId)
+    .executeTakeFirst();
+  if (row === undefined) return false;
+  const into = newId();
+  if (await moveKeptDates(tx, { from: personId, into }, row.activity_id))
+    await tx
+      .updateTable("assignees")
+      .set({ kind: "section", assignee_id: into })
+      .where("id", "=", row.id)
+      .execute();
+  else await tx.deleteFrom("assignees").where("id", "=", row.id).execute();
+  count({ rows: 1 });
   return false;
 });

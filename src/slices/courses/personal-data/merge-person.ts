@@ -2,7 +2,7 @@
 import type { Kysely } from "kysely";
 import { courseRoles } from "#contributions/membership.ts";
 import { type AccountMerge, conflictsShownMax, type MergeConflict } from "#kernel/declare/person-life.ts";
-import { keepAllGroupWork, mergeKeptDates } from "../assign/keep-group-work.ts";
+import { keepAllGroupWork, moveKeptDates } from "../assign/keep-group-work.ts";
 import { courseNameOf } from "../course/courses.ts";
 import { enrollmentRoleChanged } from "../events.ts";
 import { leaveGroupsOfCourse, type Writing } from "../groups/group-members.ts";
@@ -18,7 +18,7 @@ export async function mergeInCourses(step: Writing, merge: AccountMerge): Promis
   for (const pair of pairs) await uniteEnrollments(step, pair, merge);
   const groups = await bothInGroups(step.tx, merge, coursesPerStep);
   for (const pair of groups) await leaveOtherGroup(step, pair, merge);
-  await mergeKeptDates(step.tx, merge);
+  await moveKeptDates(step.tx, merge);
   return pairs.length === coursesPerStep || groups.length === coursesPerStep;
 }
 

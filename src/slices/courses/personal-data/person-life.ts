@@ -1,6 +1,6 @@
 /** Deletes someone's enrollments with their account. What they created for others stays, without their name. */
 import { personLifeFor } from "#kernel/declare/person-life.ts";
-import { eraseGroupMember } from "../groups/erase-member.ts";
+import { eraseAssignee, eraseGroupMember } from "../groups/erase-member.ts";
 import { eraseMemberImportRow } from "../imports/erase-line.ts";
 import { exportedSections } from "../sections/section-life.ts";
 import type { CoursesTables } from "../tables.ts";
@@ -10,6 +10,10 @@ import { conflictsInCourses, mergeInCourses } from "./merge-person.ts";
 export const coursesPerson = personLifeFor<CoursesTables>()({
   merge: mergeInCourses,
   mergeConflicts: conflictsInCourses,
-  erase: { group_members: eraseGroupMember, roster_import_rows: eraseMemberImportRow },
+  erase: {
+    assignees: eraseAssignee,
+    group_members: eraseGroupMember,
+    roster_import_rows: eraseMemberImportRow,
+  },
   sections: [enrollmentsSection, groupsSection, exportedSections],
 });
