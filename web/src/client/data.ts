@@ -123,16 +123,16 @@ export function useRead<Name extends ReadName>(
   return useQuery(readQuery(name, input, options));
 }
 
-/** A list that loads page by page. Reads nothing while `input` is null. */
+/** A list that loads page by page. */
 export function usePages<Name extends PagedName>(
   name: Name,
-  input: Omit<ReadInput<Name>, "cursor"> | null,
+  input: Omit<ReadInput<Name>, "cursor">,
   { enabled = true, live = true }: ReadOptions = {},
 ) {
-  return useInfiniteQuery({ ...pagesQuery(name, input), enabled: enabled && input !== null, meta: { live } });
+  return useInfiniteQuery({ ...pagesQuery(name, input), enabled, meta: { live } });
 }
 
-function pagesQuery<Name extends PagedName>(name: Name, input: Omit<ReadInput<Name>, "cursor"> | null) {
+function pagesQuery<Name extends PagedName>(name: Name, input: Omit<ReadInput<Name>, "cursor">) {
   return infiniteQueryOptions({
     queryKey: [name, input, "pages"],
     queryFn: async ({ pageParam, queryKey, signal }): Promise<ReadOutput<Name>> =>

@@ -84,7 +84,11 @@ function useOwners(courseId: string, groupSetId: string | null, search: string) 
     { courseId, role: "student", order: "name", search, limit: shownMax },
     { enabled: groupSetId === null },
   );
-  const groups = usePages("courses.listGroups", groupSetId === null ? null : { groupSetId });
+  const groups = usePages(
+    "courses.listGroups",
+    { groupSetId: groupSetId ?? "" },
+    { enabled: groupSetId !== null },
+  );
   useWhole(groups);
   if (groupSetId === null)
     return {
