@@ -69,7 +69,7 @@ export async function loadAssigned(
 
   function sharedAssigneeIds(id: string, ownerId: string): string[] {
     const members = membersWith(id, ownerId);
-    // A group's submissions also have the dates of those who have left it.
+    // A group keeps the dates of its former members, so that its submissions don't become late.
     const former = members.includes(ownerId) ? [] : keptOf(id, ownerId).flatMap((each) => each.assigneeIds);
     return [...new Set([...members.flatMap((studentId) => assigneeIds(id, studentId)), ...former])];
   }
