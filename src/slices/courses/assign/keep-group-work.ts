@@ -38,7 +38,7 @@ export async function keepGroupWork(step: AssignStep, groupId: string): Promise<
       const { isSubmitted, ownerId, submittedAt } = progressOf(id, each);
       return isSubmitted && ownerId === groupId && (each === studentId || (submittedAt ?? 0) > since);
     });
-    // The others may also have relied on this member's dates when one of their own passed. A visit after that leaves no trace.
+    // If another member's deadline passed while this one was in the group, the group has relied on this member's later dates.
     return (
       tookPart || earlierDeadlines(main, assigned.of(id, groupId)).some((at) => since <= at && at <= now)
     );
