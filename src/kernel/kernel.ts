@@ -73,6 +73,7 @@ import { tracedStore } from "./run/traced.ts";
 import { Turns } from "./run/turns.ts";
 import { readInstants, timeZoneOf } from "./run/typed-instants.ts";
 import { storeFollowedBy, waitForTables } from "./run/waiting-slices.ts";
+import { watchWaitingWork } from "./run/waiting-work.ts";
 import { createOpenStreams } from "./streams/open-streams.ts";
 import { runStream, type StreamAnswer } from "./streams/run-stream.ts";
 import { migrationsOf } from "./tables.ts";
@@ -386,12 +387,18 @@ export async function openKernel(given: KernelDependencies): Promise<Kernel> {
       leadership?.close();
     },
   };
+  const isMember = (id: string) => cluster?.view().nodes.some((node) => node.id === id) ?? false;
   const fairShare = createFairShare(store, clock, callQueue);
   const callDependencies: CallDependencies = {
     ...dependencies,
     store: fairShare.store,
     fairShare,
     callQueue,
+    waitingWork: watchWaitingWork({
+      ...dependencies,
+      fairShare,
+      group: group && leadership && { peers: group.peers, leadership, isMember },
+    }),
     readCache,
     turns,
     earliestArrival: clock.watchPauses?.() ?? asRead,
@@ -411,7 +418,7 @@ export async function openKernel(given: KernelDependencies): Promise<Kernel> {
       peers,
       clock,
       log: dependencies.log,
-      isMember: (id) => cluster?.view().nodes.some((node) => node.id === id) ?? false,
+      isMember,
       newKey: () => madeUpKey(newId(clock.now())),
       here: (forwarded) => callHere(kernel, callDependencies, forwarded),
     });

@@ -192,4 +192,11 @@ export const migrations = [
       key: ["only_row"],
     },
   ]),
+  migration("kernel/0002-add-result-holds", [
+    {
+      createTable: "kernel_result_holds",
+      columns: { arrived_from: "integer not null", expires_at: "integer not null" },
+      key: ["arrived_from", "expires_at"],
+    },
+  ]),
 ];

@@ -3,6 +3,7 @@
 import { moveTable } from "#engines/store/move/move-table.ts";
 import { keyringTables } from "./access/keyring.ts";
 import { openingTables } from "./access/restored-copy.ts";
+import { resultHoldTables } from "./access/result-hold.ts";
 import { auditTables } from "./audit/audit.ts";
 import { idempotencyTables } from "./audit/idempotency-records.ts";
 import { integer, text } from "./declare/column.ts";
@@ -26,6 +27,7 @@ export const kernelTables: DeclaredTables = {
   ...encryptionTables,
   ...openingTables,
   ...roomTables,
+  ...resultHoldTables,
   /** The store keeps its `Move` here. It sits below the kernel, so it can't declare a table itself. */
   [moveTable]: table({
     columns: { only_row: integer, id: text, state: text, place: text },

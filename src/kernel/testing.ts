@@ -69,6 +69,8 @@ export interface TestKernel {
 }
 
 export interface CallOptions {
+  /** Default: internal, which skips the queue and the fair share. */
+  readonly transport?: "http";
   /** For a command that has waited since then. */
   readonly receivedAt?: number;
   readonly key?: string;
@@ -177,7 +179,7 @@ export async function openTestKernel(options: TestKernelOptions): Promise<TestKe
       ...(how.receivedAt !== undefined && { receivedAt: how.receivedAt }),
       requestId: `test-${++requests}`,
       origin: {
-        transport: "internal",
+        transport: how.transport ?? "internal",
         address: how.address ?? "192.0.2.1",
         agent: "test",
         examBrowser: how.examBrowser,

@@ -4,6 +4,7 @@
  * an idempotency key.
  */
 import type { Clock } from "#base/clock.ts";
+import { hourMs } from "#base/time-units.ts";
 import { NotLeader, OutcomeUnknown, Unavailable } from "#engines/errors.ts";
 import type { Leadership } from "./leadership.ts";
 
@@ -15,23 +16,27 @@ const pauseMsMax = 250;
 export interface FailoverDependencies {
   readonly clock: Clock;
   readonly leadership: Leadership;
+  /** For a submission or answer, which can wait in a leader's queue for long. Only the time without a leader is then limited. */
+  readonly isPatient?: boolean;
 }
 
 /** Repeats `attempt` until it returns something other than a change of leader, time runs out, or no one is waiting. */
 export async function throughFailover<T>(
-  { clock, leadership }: FailoverDependencies,
+  { clock, leadership, isPatient = false }: FailoverDependencies,
   signal: AbortSignal | undefined,
   attempt: (msLeft: number) => Promise<T>,
 ): Promise<T> {
-  const giveUpAt = clock.monotonic() + failoverMsMax;
+  let giveUpAt = clock.monotonic() + failoverMsMax;
   let unknown: OutcomeUnknown | null = null;
   for (let pauseMs = pauseMsMin; ; pauseMs = Math.min(pauseMs * 2, pauseMsMax)) {
+    const beganAt = clock.monotonic();
     try {
-      return await attempt(Math.max(1, giveUpAt - clock.monotonic()));
+      return await attempt(isPatient ? hourMs : Math.max(1, giveUpAt - beganAt));
     } catch (error) {
       // This attempt did nothing, but an earlier one may still count.
       if (!passes(error)) throw unknown !== null && error instanceof Unavailable ? asFinal(unknown) : error;
       if (error instanceof OutcomeUnknown) unknown = error;
+      if (isPatient) giveUpAt += clock.monotonic() - beganAt;
       if (signal?.aborted === true) throw abandoned(error);
       if (clock.monotonic() + pauseMs >= giveUpAt) throw reasonOf(error);
       await leadership.changed(pauseMs, signal);

@@ -24,7 +24,12 @@ async function readinessOf(now: {
       // A node only knows what it has received.
       view: () => ({ ...view, commitIndex: applied, appliedIndex: applied }) as unknown as ClusterView,
     },
-    leadership: { leaderId: now.leaderId, leaderlessSince: null, changed: async () => {} },
+    leadership: {
+      leaderId: now.leaderId,
+      leaderlessSince: null,
+      changed: async () => {},
+      onChange: () => () => {},
+    },
     reports: () => new Map([["a", { appliedIndex: now.others }]]),
     clock: new ManualClock(),
   });

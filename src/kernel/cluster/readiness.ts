@@ -23,8 +23,10 @@ export interface Readiness {
    * trying.
    */
   arrived(waitMs: number): Promise<void>;
-  /** Throws `Unavailable` if this node can't answer reads right now. */
-  demandReadable(): void;
+  /** Throws `Unavailable` if this node can't answer reads right now. With `needsTime`, also while it's cut off. */
+  demandReadable(read?: { readonly needsTime: true }): void;
+  /** For how many milliseconds this node has been cut off from the others. 0 if it isn't, and during a short election. */
+  cutOffMs(): number;
   /** Why requests should go to another node, or null. For load balancers. */
   unready(): string | null;
   close(): void;
@@ -33,7 +35,7 @@ export interface Readiness {
 export function createReadiness(dependencies: {
   readonly store: Pick<Store, "read" | "status">;
   readonly cluster: Pick<Cluster, "view">;
-  readonly leadership: Pick<Leadership, "changed" | "leaderId" | "leaderlessSince">;
+  readonly leadership: Pick<Leadership, "changed" | "leaderId" | "leaderlessSince" | "onChange">;
   /** What the other nodes have applied, by their latest reports. */
   readonly reports: () => ReadonlyMap<string, { readonly appliedIndex: number }>;
   readonly clock: Clock;
@@ -44,7 +46,7 @@ export function createReadiness(dependencies: {
   let lookedAt = Number.NEGATIVE_INFINITY;
   let unreadable: string | null = null;
 
-  /** Catches up with where the others were when this node started, because its own data can be old. */
+  /** Catches up with where the others were when this node started or came back, because its own data can be old. */
   async function arrive(): Promise<void> {
     while (!hasArrived && !isClosed) {
       try {
@@ -59,7 +61,7 @@ export function createReadiness(dependencies: {
 
   // Why this node can't answer reads, or null. The answer is cached for a moment, because every read asks.
   function look(): string | null {
-    if (!hasArrived) return "This node has just started and is catching up.";
+    if (!hasArrived) return "This node is catching up with the others.";
     const now = clock.monotonic();
     if (now - lookedAt < lookEveryMs) return unreadable;
     lookedAt = now;
@@ -79,6 +81,28 @@ export function createReadiness(dependencies: {
     return unreadable;
   }
 
+  /** How long it has been since `since`, beyond what an election can take. A single node has no others to be cut off from. */
+  const cutOffMs = (since: number | null) =>
+    since === null || cluster.view().nodes.length < 2
+      ? 0
+      : Math.max(0, clock.monotonic() - since - leaderlessMsMax);
+
+  // A node that was cut off hears of the leader before it has what it missed.
+  let lostSince = leadership.leaderlessSince;
+  leadership.onChange(() => {
+    if (hasArrived && leadership.leaderlessSince === null && cutOffMs(lostSince) > 0) {
+      hasArrived = false;
+      void arrive();
+    }
+    lostSince = leadership.leaderlessSince;
+  });
+
+  function unready(): string | null {
+    const { leaderlessSince } = leadership;
+    const isLost = leaderlessSince !== null && clock.monotonic() - leaderlessSince >= leaderlessMsMax;
+    return look() ?? (isLost ? "This node hasn't heard from a leader for a while." : null);
+  }
+
   return {
     async arrived(waitMs) {
       const { promise, resolve } = Promise.withResolvers<void>();
@@ -86,15 +110,12 @@ export function createReadiness(dependencies: {
       await Promise.race([arrive(), promise]);
       cancel();
     },
-    demandReadable() {
-      const reason = look();
+    demandReadable(read) {
+      const reason = read?.needsTime && cutOffMs(leadership.leaderlessSince) > 0 ? unready() : look();
       if (reason !== null) throw new Unavailable(`${reason} Use another node, or try again in a moment.`);
     },
-    unready() {
-      const { leaderlessSince } = leadership;
-      const isLost = leaderlessSince !== null && clock.monotonic() - leaderlessSince >= leaderlessMsMax;
-      return look() ?? (isLost ? "This node hasn't heard from a leader for a while." : null);
-    },
+    cutOffMs: () => cutOffMs(leadership.leaderlessSince),
+    unready,
     close() {
       isClosed = true;
     },

@@ -6,6 +6,7 @@ import { type TestContext, test } from "node:test";
 import { z } from "zod";
 import { ManualClock } from "#base/clock.ts";
 import type { JsonObject } from "#base/json.ts";
+import { exactTime } from "#base/time.ts";
 import { hourMs } from "#base/time-units.ts";
 import { OutcomeUnknown } from "#engines/errors.ts";
 import { tablesOf } from "#engines/store/port.ts";
@@ -20,6 +21,7 @@ import { FileReference, uploadIdField } from "../files/held-blobs.ts";
 import type { CallAnswer, CallRequest } from "../run/call.ts";
 import { withoutHistory } from "../schema/difference.ts";
 import { openKernelGroup } from "../testing/kernel-group.ts";
+import { stallNextCall } from "../testing/long-queue.ts";
 import { personToken } from "../testing.ts";
 import { failoverMsMax, throughFailover } from "./failover.ts";
 import { decodeCall, encodeCall, travelMsMax } from "./forwarded-call.ts";
@@ -62,6 +64,7 @@ const ledger: Slice = {
       summary: "Adds an entry for a file.",
       kind: "command",
       accepts: "blob",
+      hasDeadline: true,
       input: z.strictObject({ uploadId: uploadIdField }),
       output: FileReference,
       policy: {
@@ -88,6 +91,18 @@ const ledger: Slice = {
       policy: signedIn,
       handle: async () => ({}),
     }),
+    ...(["normal", "high"] as const).map((priority) =>
+      operation({
+        name: `ledger.${priority === "high" ? "getTimer" : "getTime"}`,
+        summary: "Says what time it is for reads.",
+        kind: "read",
+        priority,
+        input: z.strictObject({}),
+        output: z.object({ at: z.int() }),
+        policy: signedIn,
+        handle: async ({ now }) => ({ at: exactTime(now) }),
+      }),
+    ),
     operation({
       name: "ledger.sweep",
       summary: "Lyceum's own.",
@@ -294,6 +309,54 @@ test("a command that is sent before its file is complete counts from the file's 
     (await trail()).map(({ at }) => at),
     [clock.now(), clock.now()],
   );
+});
+
+test("a file that waits for minutes in a follower's queue is on time", async (t) => {
+  const clock = new ManualClock();
+  const { ask, upload, trail, store } = await setUp(t, { clock });
+  const [uploadId, receivedAt] = [await upload("b", "Essay"), clock.now()];
+  const queued = await stallNextCall(t, () => ask("b", "addFile", { uploadId }));
+  for (let step = 0; step < 12; step++) {
+    clock.advance(10_000);
+    await passed();
+    await store.write(async () => {});
+  }
+  await queued.finish();
+  assert.partialDeepStrictEqual(await trail(), [{ at: receivedAt }]);
+});
+
+for (const [id, node] of [
+  ["a", "the leader"],
+  ["c", "a follower"],
+] as const)
+  test(`a submission to ${node} that waited long in the old leader's queue is on time at the new one`, async (t) => {
+    const clock = new ManualClock();
+    const { group, ask, trail } = await setUp(t, { clock });
+    const receivedAt = clock.now();
+    const queued = await stallNextCall(t, () => ask(id, "submit", {}));
+    clock.advance(3 * failoverMsMax);
+    await passed();
+    group.lead("b");
+    const answer = queued.finish();
+    await passed();
+    clock.advance(1_000);
+    await answer;
+    assert.partialDeepStrictEqual(await trail(), [{ at: receivedAt }]);
+  });
+
+test("on a node that is cut off, dates stand still and timers can't be read", async (t) => {
+  const clock = new ManualClock();
+  const { group, ask, at } = await setUp(t, { clock });
+  const time = async () => (await ask("b", "getTime", {})).output;
+  const cutAt = clock.now();
+  group.lead(null);
+  clock.advance(hourMs);
+  assert.deepEqual(await time(), { at: cutAt + 5_000 });
+  await assert.rejects(ask("b", "getTimer", {}), Unavailable);
+  group.lead("a");
+  assert.match(at("b").unready() ?? "", /catching up/);
+  await passed();
+  assert.deepEqual(await time(), { at: clock.now() });
 });
 
 test("a command for which no leader is found in time is unavailable, and says when to come again", async (t) => {

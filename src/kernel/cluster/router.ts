@@ -10,7 +10,7 @@ import type { Peers } from "#engines/peer/port.ts";
 import { currentTraceparent } from "#engines/telemetry/spans.ts";
 import type { Log } from "../declare/log.ts";
 import type { CallAnswer, CallRequest } from "../run/call.ts";
-import { passes, throughFailover } from "./failover.ts";
+import { type FailoverDependencies, passes, throughFailover } from "./failover.ts";
 import {
   decodeCall,
   decodeOutcome,
@@ -37,7 +37,7 @@ export interface RouterDependencies {
 
 export interface CommandRouter {
   /** Runs the command on the leader. Throws the same errors, or `Unavailable` if there was no leader in time. */
-  run(call: ForwardedCall): Promise<CallAnswer>;
+  run(call: ForwardedCall, how: Pick<FailoverDependencies, "isPatient">): Promise<CallAnswer>;
 }
 
 /** Answers commands from other nodes, and returns the way to send them. */
@@ -75,20 +75,21 @@ export function createRouter(dependencies: RouterDependencies): CommandRouter {
   });
 
   return {
-    async run(call) {
+    async run(call, how) {
+      const failover = { ...dependencies, ...how };
       const { request } = call;
       const isNamed = request.idempotencyKey !== null;
       const keyed = isNamed ? call : withKey(call, dependencies.newKey());
       /** The leader according to the last node that was asked, which may know better. */
       let hint: string | null = null;
-      const answer = await throughFailover(dependencies, request.signal, async (msLeft) => {
+      const answer = await throughFailover(failover, request.signal, async (msLeft) => {
         const leader = leadership.isLeader ? leadership.selfId : (hint ?? leadership.leaderId);
         hint = null;
         if (leader === null) throw new NotLeader(null);
         try {
           return leader === leadership.selfId
             ? await here(keyed)
-            : await askLeader(dependencies, leader, keyed, msLeft);
+            : await askLeader(failover, leader, keyed, msLeft);
         } catch (error) {
           if (error instanceof NotLeader && error.leaderId !== leader) hint = error.leaderId;
           throw error;
@@ -100,16 +101,19 @@ export function createRouter(dependencies: RouterDependencies): CommandRouter {
   };
 }
 
-/** Asks `leader`, but stops when there is a new one, because a node that hangs would answer too late. */
+/**
+ * Asks `leader`, but stops when there is a new one, because a node that hangs would answer too late. A patient call has no short
+ * timeout, so it already stops when the leader is lost.
+ */
 async function askLeader(
-  { leadership, peers, clock }: RouterDependencies,
+  { leadership, peers, clock, isPatient }: RouterDependencies & FailoverDependencies,
   leader: string,
   call: ForwardedCall,
   timeoutMs: number,
 ): Promise<CallAnswer> {
   const replaced = new AbortController();
   const unsubscribe = leadership.onChange(() => {
-    if (leadership.leaderId !== null && leadership.leaderId !== leader) replaced.abort();
+    if ((isPatient || leadership.leaderId !== null) && leadership.leaderId !== leader) replaced.abort();
   });
   const { signal } = call.request;
   let body: JsonValue;

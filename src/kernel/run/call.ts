@@ -47,9 +47,10 @@ import {
 } from "./read-tickets.ts";
 import type { RegisteredOperation } from "./registry.ts";
 import { isWritten, partsOfUpload, runCommand } from "./run-command.ts";
-import { asSeen, authenticate, callerOf, type KnownCallers, screen } from "./screening.ts";
+import { asSeen, authenticate, callerOf, type KnownCallers, screen, timeForReads } from "./screening.ts";
 import { inSpan } from "./traced.ts";
 import type { Turns } from "./turns.ts";
+import type { WaitingWork } from "./waiting-work.ts";
 
 export interface CallRequest {
   /** The operation's name: `courses.createCourse`. */
@@ -100,6 +101,7 @@ export interface CallDependencies extends KernelDependencies {
   /** Its `store` is the one that calls use. */
   readonly fairShare: FairShare;
   readonly callQueue: CallQueue;
+  readonly waitingWork: WaitingWork;
   readonly turns: Turns;
   readonly earliestArrival: EarliestArrival;
   readonly readCache: ReadCache;
@@ -189,8 +191,8 @@ export async function demandStillGiven(
 ): Promise<StillGiven> {
   const { claims, input, atLeast } = read;
   const operation = operationOf(kernel, read);
-  const asked = { claims, input, internalActor: null, now: dependencies.clock.now(), origin };
-  demandSession(read, asked.now);
+  const asked = { claims, input, internalActor: null, now: timeForReads(dependencies), origin };
+  demandSession(read, dependencies.clock.now());
   const check = async (options: Pick<ReadOptions, "strong">) => {
     const seen = { ...(atLeast === null ? {} : { atLeast }), ...options };
     const { position, value } = await dependencies.store.read(
@@ -227,7 +229,7 @@ export async function redeem(
     input: read.input,
     claims,
     internalActor: null,
-    now,
+    now: timeForReads(dependencies),
     origin: asked.origin,
   };
   return asCaller(await callerOf(dependencies, claims, asked), async () => ({
@@ -246,10 +248,20 @@ export async function callHere(
   if (operation.kind !== "command") throw new Error(`${operation.name} is not a command`);
   const dependencies =
     operation.priority === "high" ? { ...given, store: patientStore(given.store, given.clock) } : given;
-  const screened = await screen(dependencies, operation, request, system);
-  return asCaller(screened.caller, () =>
+  using waiting = asWaiting(given, operation, request);
+  const screened = await screen(dependencies, operation, request, system, waiting);
+  return await asCaller(screened.caller, () =>
     runCommand(dependencies, kernel, { operation, request, ...screened }, upload),
   ).catch((error: unknown) => refuseIfUpdating(dependencies, error));
+}
+
+/** Holds results back while a submission or answer waits for long, until what it returns is disposed. Null for other commands. */
+function asWaiting(
+  { waitingWork, clock }: CallDependencies,
+  operation: RegisteredOperation,
+  request: CallRequest,
+) {
+  return operation.hasDeadline ? waitingWork.add(request.receivedAt ?? clock.now()) : null;
 }
 
 /**
@@ -361,7 +373,8 @@ export async function command(
   const request = { receivedAt: dependencies.clock.now(), ...sent.request };
   if (operation.hasDeadline) request.receivedAt = dependencies.earliestArrival(request.receivedAt);
   // A submission or answer that has arrived counts, so hanging up neither loses it nor takes it back.
-  if (operation.priority === "high") delete request.signal;
+  const isPatient = operation.priority === "high";
+  if (isPatient) delete request.signal;
   const asked = { ...sent, request };
   if (mainProcess !== undefined) return mainProcess.command(asked);
   if (membership === null) return callHere(kernel, dependencies, asked);
@@ -369,7 +382,7 @@ export async function command(
   if (router === null) {
     // A single node is always the leader, and no one else can have run the command.
     const { signal, idempotencyKey } = asked.request;
-    return throughFailover({ clock: dependencies.clock, leadership }, signal, async () => {
+    return throughFailover({ clock: dependencies.clock, leadership, isPatient }, signal, async () => {
       try {
         return await callHere(kernel, dependencies, asked);
       } catch (error) {
@@ -380,8 +393,8 @@ export async function command(
   try {
     if (!leadership.isLeader && asked.system === null)
       await authenticate(dependencies, operation, asked.request);
-    if (operation.accepts === null || leadership.isLeader) return await router.run(asked);
-    return await router.run(await withUploadFound(kernel, dependencies, operation, asked));
+    if (operation.accepts === null || leadership.isLeader) return await router.run(asked, { isPatient });
+    return await router.run(await withUploadFound(kernel, dependencies, operation, asked), { isPatient });
   } catch (error) {
     return refuseIfUpdating(dependencies, error);
   }
@@ -397,7 +410,8 @@ async function withUploadFound(
   operation: RegisteredOperation,
   { request, system }: ForwardedCall,
 ): Promise<ForwardedCall> {
-  const one = await screen(dependencies, operation, request, system);
+  using waiting = asWaiting(dependencies, operation, request);
+  const one = await screen(dependencies, operation, request, system, waiting);
   try {
     if (one.denial !== undefined) throw one.denial;
     const actor = await throughFailover(

@@ -141,10 +141,13 @@ eachEngine("one person's commands", (engine) => {
       const prepare = () => share.prepare("addFile", () => slowFile.promise);
       const all = asCaller("person:ada", () => Promise.all(Array.from({ length: files }, prepare)));
       clock.advance(1_000);
+      const countsFrom = share.countsFrom("person:ada", receivedAt);
       slowFile.resolve();
       await all;
       clock.advance(5_000);
-      return share.countsFrom("person:ada", receivedAt) - receivedAt;
+      // Otherwise a flood would look like a long queue, and hold back the results of the whole school.
+      assert.equal(share.countsFrom("person:ada", receivedAt), countsFrom, "it counts before it ends");
+      return countsFrom - receivedAt;
     }
     assert.equal(await lateByAfter(preparingMax.person + floodMin.prepare), 0);
     for (let flood = 1; flood <= 3; flood++) assert.equal(await lateByAfter(10), flood * 1_000);

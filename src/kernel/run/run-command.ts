@@ -12,6 +12,7 @@ import { uploadMissing } from "#shared/final-refusal.ts";
 import { changeGuards } from "../access/guards.ts";
 import { admitPost, Muted, mutedPosts, postCounter } from "../access/posting.ts";
 import { databaseFor } from "../access/private-tables.ts";
+import { countsAfterWaiting } from "../access/result-hold.ts";
 import { decideOperation } from "../access/view.ts";
 import { audit, subjectOf } from "../audit/audit.ts";
 import {
@@ -93,7 +94,10 @@ async function runOnce(
         );
 
   const transact = async (tx: WriteTransaction, mayBeRetry: boolean) => {
-    const now = dependencies.fairShare.countsFrom(sent.caller, receivedAt);
+    const arrivedAt = dependencies.fairShare.countsFrom(sent.caller, receivedAt);
+    const now = operation.hasDeadline
+      ? await countsAfterWaiting(tx.database, arrivedAt, dependencies.clock.now())
+      : arrivedAt;
     const one = { ...sent, now };
     const actor = await identify(dependencies.authenticator, tx.database, one);
     dependencies.restoredCopy.demandOpen(operation, actor);

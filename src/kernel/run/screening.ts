@@ -19,6 +19,7 @@ import type { CallDependencies, CallRequest } from "./call.ts";
 import { hasMoreValues } from "./input-limits.ts";
 import { type Asker, admit } from "./read.ts";
 import type { RegisteredOperation } from "./registry.ts";
+import type { Waiting } from "./waiting-work.ts";
 
 /** Validating up to this many values costs about as much as asking the policy twice. */
 const smallValuesMax = 200;
@@ -51,13 +52,14 @@ type Sender = Pick<CallRequest, "token" | "origin" | "receivedAt" | "signal">;
 
 /**
  * Checks the token, waits if the process is busy, then checks the policy if the input is large, then the input. Throws like `call`. `system` names the part
- * of Lyceum that makes the call, if it's one of its own.
+ * of Lyceum that makes the call, if it's one of its own. `waiting` is told who the caller is before the wait.
  */
 export async function screen(
   dependencies: CallDependencies,
   operation: RegisteredOperation,
   request: CallRequest,
   system: string | null = null,
+  waiting: Waiting | null = null,
 ): Promise<Screened> {
   if (system !== null) {
     const input = parseInput(operation.input, request.input) as JsonObject;
@@ -72,6 +74,7 @@ export async function screen(
     };
   }
   const sender = await authenticate(dependencies, operation, request);
+  if (waiting !== null) waiting.caller = sender.caller;
   if (request.origin.transport !== "internal")
     await dependencies.callQueue.enter({
       caller: sender.caller,
@@ -92,9 +95,20 @@ export async function screen(
       parseInput(operation.input, request.input, { stopsEarly }),
     );
     // A read gets the time after its wait in the queue, because its answer can include the time, and a quiz's timer relies on that.
-    const now = operation.kind === "command" ? sender.now : dependencies.clock.now();
+    const now = operation.kind === "command" ? sender.now : timeForReads(dependencies);
+    // A quiz and other urgent or timed pages would mislead if the time stood still.
+    if (operation.kind === "read" && (operation.priority === "high" || operation.clockFields.length > 0))
+      dependencies.membership?.readiness.demandReadable({ needsTime: true });
     return { ...sender, now, input: input as JsonObject };
   });
+}
+
+/**
+ * The time for reads, in milliseconds UTC. It stands still on a node that is cut off. That node doesn't hear of an extension or of
+ * answers that are still waiting, so it must not go on to show solutions.
+ */
+export function timeForReads({ clock, membership }: CallDependencies): number {
+  return clock.now() - Math.round(membership?.readiness.cutOffMs() ?? 0);
 }
 
 /**

@@ -16,7 +16,7 @@ import type { StreamContext } from "../declare/stream.ts";
 import type { Kernel } from "../kernel.ts";
 import { admitted, type CallDependencies, type CallRequest, callAs, operationOf } from "../run/call.ts";
 import { answerRead } from "../run/read.ts";
-import { screen } from "../run/screening.ts";
+import { screen, timeForReads } from "../run/screening.ts";
 import { endWith, type Outcome } from "../run/traced.ts";
 import type { OpenStreams } from "./open-streams.ts";
 
@@ -67,7 +67,7 @@ export async function runStream(
       async (database) => {
         const { actor: reader } = await dependencies.readCache.admit(dependencies, database, operation, {
           ...asked,
-          now: clock.now(),
+          now: timeForReads(dependencies),
         });
         return work(tablesOf<never>(databaseFor(reader, database, dependencies.slices, operation)), reader);
       },
@@ -82,7 +82,7 @@ export async function runStream(
   const callRead: Context["callRead"] = async ({ name, input: schema }, given) => {
     await decideAgain();
     const input = schema.parse(given) as JsonObject;
-    const planned = { ...asked, operation: name, input, now: clock.now(), atLeast: position };
+    const planned = { ...asked, operation: name, input, now: timeForReads(dependencies), atLeast: position };
     const answer = await answerRead(dependencies, operationOf(kernel, planned), planned);
     position = Math.max(position, answer.position);
     return answer.output as never;

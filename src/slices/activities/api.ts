@@ -116,7 +116,6 @@ export { loadQueues, waitingRegradeRequests } from "./queue/queue.ts";
 export { categoryIdField, Replacement, replacesField, WorkCounts, WorkState } from "./schema.ts";
 export { cellsOfActivity, countWork, waitingWork } from "./standing/counts.ts";
 export {
-  afterClosingMs,
   assignedDates,
   atTimeOfDeadline,
   closedForAllAt,

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
 import { hourMs } from "#base/time-units.ts";
-import { afterClosingMs } from "#slices/activities/api.ts";
+import { afterClosingMs } from "#kernel/access/result-hold.ts";
 import { assignmentsSlice } from "#slices/assignments/slice.ts";
 import { consentSlice } from "#slices/consent/slice.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";

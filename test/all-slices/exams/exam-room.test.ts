@@ -273,8 +273,9 @@ test("the lock follows extra time, and ends with the time, when staff end it, or
 
 test("an answer that waits past the deadline must still come from the exam's browser", async () => {
   const { attemptId, options } = await sit({ timeLimitMinutes: 1 });
+  built.test.clock.advance(minuteMs - 1);
   const receivedAt = built.test.clock.now();
-  built.test.clock.advance(2 * minuteMs);
+  built.test.clock.advance(30_000);
   await built.test.kernel.settle();
   const save = (how: CallOptions) =>
     device("exam", { ...how, receivedAt }).tries("quizzes.saveAnswer", {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
-import { afterClosingMs } from "#slices/activities/api.ts";
+import { afterClosingMs } from "#kernel/access/result-hold.ts";
 import { buildGame, numberQuestion } from "#slices/games/fixtures.ts";
 import { buildPaper, buildPaperExam } from "#slices/paper-exams/fixtures.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { afterClosingMs } from "#slices/activities/api.ts";
+import { afterClosingMs } from "#kernel/access/result-hold.ts";
 import { exportedFile, importsInto } from "#slices/course-import/testing/imports.ts";
 import { numberQuestion } from "#slices/games/fixtures.ts";
 import { buildPaperExam } from "#slices/paper-exams/fixtures.ts";

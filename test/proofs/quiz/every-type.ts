@@ -1,7 +1,8 @@
 /** All eleven types by keyboard, with tries and certainty, through a reload and a second tab, until the time is up. */
+
 import assert from "node:assert/strict";
 import { present } from "#base/assert.ts";
-import { afterClosingMs } from "#slices/activities/api.ts";
+import { afterClosingMs } from "#kernel/access/result-hold.ts";
 import type { ItemContentInput } from "#slices/question-bank/api.ts";
 import { say } from "../../../web/test/app-text.ts";
 import { button, cardAt, confirm, enter, idInAddress, type Stage, shows } from "./stage.ts";

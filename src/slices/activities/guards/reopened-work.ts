@@ -3,6 +3,7 @@
 import type { Assigned } from "#contributions/assigned.ts";
 import type { School } from "#contributions/subject.ts";
 import { changeGuards } from "#kernel/access/guards.ts";
+import { loadAfterClosing } from "#kernel/access/result-hold.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { loadAssigned, permittedCourses, teaches } from "#slices/courses/api.ts";
 import { allActivitiesIn, setActivity } from "../activity/rows.ts";
@@ -22,10 +23,11 @@ export const wasReopened = (work: ActivityRow, assigned: Assigned): boolean =>
 export async function loadEnded({ database, now }: School & { readonly now: number }, courseId: string) {
   const assigned = await loadAssigned(database, [courseId]);
   const extensions = await extensionsIn(database, [courseId]);
+  const afterClosing = await loadAfterClosing(database);
   const ended = { over: new Set<string>(), wasOver: new Set<string>() };
   for (const work of await allActivitiesIn(database, [courseId])) {
     const own = extensions.filter(({ scope_id }) => scope_id === work.id || scope_id === courseId);
-    const isOver = work.graded && endWith(work, assigned, own) <= now;
+    const isOver = work.graded && endWith(work, assigned, own, afterClosing) <= now;
     if (isOver) ended.over.add(work.id);
     if (isOver || wasReopened(work, assigned)) ended.wasOver.add(work.id);
   }

@@ -4,8 +4,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import type { Dates } from "#contributions/assigned.ts";
+import { afterClosingMs } from "#kernel/access/result-hold.ts";
 import type { ActivityRow, ExtensionRow } from "../tables.ts";
-import { afterClosingMs, closedForAllAt, shownDates, shownFrom, termsOf } from "./dates.ts";
+import { closedForAllAt, shownDates, shownFrom, termsOf } from "./dates.ts";
 import { activityWith, day, essay, extensionWith, quiz } from "./fixtures.ts";
 
 type Days = readonly [opens: number | null, due: number | null, closes: number | null];
@@ -87,7 +88,9 @@ test("results that wait for the closing date wait for the last student, unless t
   ] as const;
   for (const [release, closings, released, from] of table) {
     const all = closings.map((closes) => dates([1, null, closes]));
-    const shown = shownFrom(release, { released_at: instant(released) }, () => closedForAllAt(all));
+    const shown = shownFrom(release, { released_at: instant(released) }, () =>
+      closedForAllAt(all, (at) => at + afterClosingMs),
+    );
     assert.equal(shown, from, JSON.stringify({ release, closings, released }));
   }
 });

@@ -2,6 +2,7 @@
 
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import type { Assigned, Dates } from "#contributions/assigned.ts";
+import type { AfterClosing } from "#kernel/access/result-hold.ts";
 import { decideDates } from "#slices/courses/api.ts";
 import type { ActivityKind } from "../kind.ts";
 import type { ActivityRow, ExtensionRow, GradeRelease } from "../tables.ts";
@@ -22,6 +23,13 @@ export const commonDates = (activity: DatedActivity): Dates => ({
   opensAt: activity.opens_at,
   dueAt: activity.due_at,
   closesAt: activity.closes_at,
+});
+
+/** The dates that an extension grants. */
+export const datesOfExtension = (row: ExtensionRow): Dates => ({
+  opensAt: row.opens_at,
+  dueAt: row.due_at,
+  closesAt: row.closes_at,
 });
 
 /** The activity's dates that its kind lets staff set, for `saveAssignTo`. */
@@ -75,7 +83,7 @@ export function termsOf(
       ? 0
       : (scaledMinutes({ ...activity, opens_at: base.opensAt, closes_at: base.closesAt }) ?? 0);
   const addedMinutes = Math.ceil((scaled * timePercent) / 100) - scaled + extraMinutes;
-  const granted = own && { opensAt: own.opens_at, dueAt: own.due_at, closesAt: own.closes_at };
+  const granted = own && datesOfExtension(own);
   const dates =
     (own ?? general) === undefined
       ? base
@@ -119,15 +127,9 @@ export function closingDates(all: readonly Dates[]): number[] {
   return all.length === 0 ? [Infinity] : [...new Set(all.map(({ closesAt }) => closesAt ?? Infinity))];
 }
 
-/**
- * How long grades and solutions stay hidden after work has closed. An answer that arrived in time can still be waiting in a
- * queue. If a script could read the solution meanwhile, it could make a wrong answer fail, such as by signing out, and so keep
- * an earlier one.
- */
-export const afterClosingMs = minuteMs;
-
 /** When the work has closed for everyone, and what they sent in time has been saved. */
-export const closedForAllAt = (all: readonly Dates[]) => Math.max(...closingDates(all)) + afterClosingMs;
+export const closedForAllAt = (all: readonly Dates[], afterClosing: AfterClosing) =>
+  afterClosing(Math.max(...closingDates(all)));
 
 /** From when students see what waits for `release`. Infinity if no such time is known. */
 export function shownFrom(

@@ -5,6 +5,7 @@ import { gradebookFacts } from "#contributions/gradebook.ts";
 import { gradeKey } from "#contributions/grades.ts";
 import type { Asking, Looking } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
+import { loadAfterClosing } from "#kernel/access/result-hold.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import type { JobForecast } from "#kernel/contributions/grade-changes.ts";
 import { gather } from "#kernel/contributions/point.ts";
@@ -68,6 +69,7 @@ export async function loadStandings(
     ...studentIds,
     ...(isWaitingForAll ? extensions.keys() : []),
   ]);
+  const afterClosing = isWaitingForAll ? await loadAfterClosing(database) : undefined;
   const periodsOf = await loadEnrollmentPeriods(database, { courseIds, personIds: studentIds });
   const groups = await loadGroups(database, all, studentIds);
   const setIds = [...new Set(all.flatMap((row) => row.group_set_id ?? []))];
@@ -104,7 +106,11 @@ export async function loadStandings(
   const prepared = new Map(
     all.map((activity) => {
       const kind = present(kinds.get(activity.kind), "the kind of an activity is declared");
-      const closedAt = () => closedForAllAt(datesOfAll(kind, activity, assigned, extensions));
+      const closedAt = () =>
+        closedForAllAt(
+          datesOfAll(kind, activity, assigned, extensions),
+          present(afterClosing, "a grade waits for it"),
+        );
       const common = termsOf(kind, activity, [], []);
       const shown = shownFrom(activity.grade_release, activity, closedAt);
       return [activity.id, { kind, activity, common, shown }];

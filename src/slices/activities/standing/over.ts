@@ -8,6 +8,7 @@ import type { Assigned, Dates } from "#contributions/assigned.ts";
 import { taskFiles } from "#contributions/grades.ts";
 import type { Looking, School, Viewing } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
+import { type AfterClosing, loadAfterClosing } from "#kernel/access/result-hold.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { everyoneElse, loadAssigned } from "#slices/courses/api.ts";
 import { originalIdOf } from "../activity/replacements.ts";
@@ -16,7 +17,7 @@ import { isVisibleToStudents } from "../activity/visibility.ts";
 import { extensionsIn } from "../extensions/extensions.ts";
 import { acceptsLateWork, kindOf } from "../kind.ts";
 import type { ActivityRow, ExtensionRow } from "../tables.ts";
-import { afterClosingMs, closingDates, datesOfAll, type Timing } from "./dates.ts";
+import { closingDates, datesOfAll, type Timing } from "./dates.ts";
 import { loadClass } from "./former-students.ts";
 import { loadStandings } from "./load-standings.ts";
 
@@ -28,12 +29,14 @@ export type EndingActivity = Pick<
 /**
  * When this activity alone is over, given `all` from `datesOfAll`. A due date ends nothing, because late work is accepted, and no
  * attempt outlasts its student's closing date. Work that never closes is over once an instructor releases the results of the
- * whole class. `waitMs` is added to a closing date, for work that is still in a queue then.
+ * whole class. `afterClosing` allows for work that is still in a queue at a closing date.
  */
-export function overAt(activity: EndingActivity, all: readonly Dates[], waitMs = afterClosingMs): number {
+export function overAt(activity: EndingActivity, all: readonly Dates[], afterClosing: AfterClosing): number {
   if (!activity.published || activity.deleted_at !== null) return Infinity;
-  const ends = closingDates(all).map((at) => (at === Infinity ? (activity.released_at ?? at) : at + waitMs));
-  const end = Math.min(Math.max(...ends), (activity.ended_at ?? Infinity) + waitMs);
+  const ends = closingDates(all).map((at) =>
+    at === Infinity ? (activity.released_at ?? at) : afterClosing(at),
+  );
+  const end = Math.min(Math.max(...ends), afterClosing(activity.ended_at ?? Infinity));
   // A copy that ended before it was made still has last term's dates, so it isn't over.
   return end < (activity.copied_at ?? 0) ? Infinity : end;
 }
@@ -42,9 +45,14 @@ export function overAt(activity: EndingActivity, all: readonly Dates[], waitMs =
 const anyTiming: Timing = { dates: ["closesAt"], isTimed: true };
 
 /** When it's over by its own dates, with these extensions. */
-export function endWith(work: ActivityRow, assigned: Assigned, extensions: readonly ExtensionRow[]): number {
+export function endWith(
+  work: ActivityRow,
+  assigned: Assigned,
+  extensions: readonly ExtensionRow[],
+  afterClosing: AfterClosing,
+): number {
   const byOwner = Map.groupBy(extensions, (row) => row.owner_id);
-  return overAt({ ...work, released_at: null }, datesOfAll(anyTiming, work, assigned, byOwner));
+  return overAt({ ...work, released_at: null }, datesOfAll(anyTiming, work, assigned, byOwner), afterClosing);
 }
 
 /**
@@ -61,6 +69,7 @@ export async function loadOver(
   const activities = await allActivitiesIn(database, courseIds);
   const assigned = await loadAssigned(database, courseIds);
   const extensions = Map.groupBy(await extensionsIn(database, courseIds), (row) => row.course_id);
+  const afterClosing = await loadAfterClosing(database);
 
   function allDates(work: ActivityRow, kind = anyTiming): Dates[] {
     const byOwner = Map.groupBy(extensions.get(work.course_id) ?? [], (row) => row.owner_id);
@@ -78,7 +87,7 @@ export async function loadOver(
         ? 0
         : Infinity;
     // A release only shows results to students who have taken it. The others still can.
-    return overAt({ ...work, released_at: null }, allDates(work, kind));
+    return overAt({ ...work, released_at: null }, allDates(work, kind), afterClosing);
   }
 
   /**
@@ -90,7 +99,11 @@ export async function loadOver(
     if (isRepeat && other.deleted_at === null) return endOf(other);
     if (!isRepeat && (asksSame === undefined || !other.published)) return 0;
     const releasedAt = idsWithHeldKeys.includes(other.id) ? null : other.released_at;
-    const end = overAt({ ...other, deleted_at: null, released_at: releasedAt }, allDates(other));
+    const end = overAt(
+      { ...other, deleted_at: null, released_at: releasedAt },
+      allDates(other),
+      afterClosing,
+    );
     if (isRepeat) return end === Infinity ? 0 : end;
     if ((end === Infinity && !other.is_exam) || hasCome(end, now)) return 0;
     if (!hasCome(opensAt(other), now) && !isOtherSitting(assigned, work, other)) return 0;

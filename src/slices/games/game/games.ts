@@ -85,7 +85,7 @@ export async function withLastDates<Game extends GameHead>(
   const assigned = await loadAssigned(database, courseIds);
   const extensions = Map.groupBy(await extensionsIn(database, courseIds), (row) => row.owner_id);
   return games.map((game) => {
-    const last = overAt(game, datesOfAll(gameTiming, game, assigned, extensions), 0);
+    const last = overAt(game, datesOfAll(gameTiming, game, assigned, extensions), (closesAt) => closesAt);
     return { ...game, closes_at: last === Infinity ? null : last };
   });
 }

@@ -9,6 +9,7 @@ import { hasCome, type Time } from "#base/time.ts";
 import { minuteMs } from "#base/time-units.ts";
 import type { Assigned, Dates } from "#contributions/assigned.ts";
 import type { Database } from "#engines/store/port.ts";
+import { type AfterClosing, loadAfterClosing } from "#kernel/access/result-hold.ts";
 import type { DatedActivity, EndingActivity, ExtensionRow, Timing } from "#slices/activities/api.ts";
 import {
   assignedDates,
@@ -138,11 +139,19 @@ export async function loadClassRules(
   db: Kysely<QuizzesTables>,
   courseIds: readonly string[],
 ): Promise<ClassRules> {
-  return classRulesOf(await loadAssigned(db, courseIds), await extensionsIn(db, courseIds));
+  return classRulesOf(
+    await loadAssigned(db, courseIds),
+    await extensionsIn(db, courseIds),
+    await loadAfterClosing(db),
+  );
 }
 
 /** The rules that follow from these assignees and accommodations. */
-export function classRulesOf(assigned: Assigned, rows: readonly ExtensionRow[]): ClassRules {
+export function classRulesOf(
+  assigned: Assigned,
+  rows: readonly ExtensionRow[],
+  afterClosing: AfterClosing,
+): ClassRules {
   const byStudent = Map.groupBy(rows, (row) => row.owner_id);
   const of: ClassRules["of"] = (quiz, studentId) =>
     rulesFor(quiz, assigned.of(quiz.id, studentId), byStudent.get(studentId) ?? []);
@@ -161,8 +170,8 @@ export function classRulesOf(assigned: Assigned, rows: readonly ExtensionRow[]):
           )
           .map((row) => row.updated_at),
       ),
-    overAt: (quiz) => overAt(quiz, datesOfAll(quizTiming, quiz, assigned, byStudent)),
-    closedForAllAt: (quiz) => closedForAllAt(datesOfAll(quizTiming, quiz, assigned, byStudent)),
+    overAt: (quiz) => overAt(quiz, datesOfAll(quizTiming, quiz, assigned, byStudent), afterClosing),
+    closedForAllAt: (quiz) => closedForAllAt(datesOfAll(quizTiming, quiz, assigned, byStudent), afterClosing),
     closingDates: (quiz) => closingDates(datesOfAll(quizTiming, quiz, assigned, byStudent)),
   };
 }

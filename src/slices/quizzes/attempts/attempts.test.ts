@@ -10,9 +10,11 @@ import type { JsonObject } from "#base/json.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { withStalledCommit } from "#engines/store/testing/stalled-commit.ts";
+import { afterClosingMs } from "#kernel/access/result-hold.ts";
 import type { AuditTables } from "#kernel/audit/audit.ts";
+import { sendIntoLongQueue } from "#kernel/testing/long-queue.ts";
 import { restOf } from "#kernel/testing/rest-of.ts";
-import { activityKind, afterClosingMs } from "#slices/activities/api.ts";
+import { activityKind } from "#slices/activities/api.ts";
 import type { BuiltCourse } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { materialsSlice } from "../../materials/slice.ts";
@@ -218,16 +220,16 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
     assert.partialDeepStrictEqual(await review(), { submittedAt: endsAt, ranOutOfTime: true, points: 3 });
   });
 
-  onSqlite().test("an answer that arrived in time counts, even if the attempt was submitted while it waited", async () => {
+  onSqlite().test("an answer that arrived in time counts, even if the practice attempt was submitted while it waited", async () => {
     const { clock, kernel } = built().test;
     const math = { type: "math", text: "Expand (x+1)^2.", answers: [{ text: "x^2+2x+1" }] };
     for (const [content, text] of [
       [planet, "Mars"],
       [math, "1+2x+x^2"],
     ] as const) {
-      const { attemptId, review } = await sit(built(), { timeLimitMinutes: 1 }, content);
+      const { attemptId, review } = await sit(built(), { timeLimitMinutes: 1, isGraded: false }, content);
       const endsAt = clock.now() + 60_000;
-      clock.advance(65_000 + afterClosingMs);
+      clock.advance(65_000);
       await kernel.settle();
       assert.partialDeepStrictEqual(await review(), { submittedAt: endsAt, points: 0 });
       const save = (receivedAt: number) =>
@@ -241,6 +243,34 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
       assert.partialDeepStrictEqual(await save(endsAt - 1), { output: { savedAt: endsAt - 1 } });
       await kernel.settle();
       assert.partialDeepStrictEqual(await review(), { submittedAt: endsAt, points: 3 });
+    }
+  });
+
+  onSqlite().test("while an answer waits in the queue, no result or solution shows, however long that takes", async (t) => {
+    const { test: school, people } = built();
+    for (const shown of ["after_submit", "after_close"]) {
+      const settings = { closesAt: school.clock.now() + 5_000, reviewGrade: shown, reviewSolutions: shown };
+      const { quizId, attemptId, save, review } = await sit(built(), settings);
+      const classmates = await buildAttempt(built(), quizId, { as: "classmate" });
+      await save(1, "Venus");
+      const queued = await sendIntoLongQueue(t, school, (how) =>
+        school.must(
+          people.student.token,
+          "quizzes.saveAnswer",
+          { attemptId, position: 0, sequence: 2, response: { text: "Mars" } },
+          how,
+        ),
+      );
+      await queued.waitFor(5 * afterClosingMs);
+      await school.must(people.student.token, "quizzes.submitAttempt", { attemptId });
+      assert.partialDeepStrictEqual(await review(), { submittedAt: null, points: null });
+      const theirs = await school.must(people.classmate.token, "quizzes.reviewAttempt", {
+        attemptId: classmates,
+      });
+      assert.partialDeepStrictEqual(theirs, { showsSolutions: shown === "after_submit" });
+      await queued.finish();
+      await queued.waitFor(afterClosingMs + 2_000);
+      assert.partialDeepStrictEqual(await review(), { submittedAt: settings.closesAt, points: 3 });
     }
   });
 
@@ -501,15 +531,16 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
   onSqlite().test("a file that arrived in time counts, also if the page had no time left to name it", async () => {
     const { test: school, people } = built();
     const { token, id } = people.student;
-    for (const waitMs of [0, 65_000 + afterClosingMs]) {
+    for (const waitMs of [0, 5_000]) {
       const question = { type: "file_upload", text: "Your log" };
-      const { attemptId, review } = await sit(built(), { timeLimitMinutes: 1 }, question);
+      const { attemptId, review } = await sit(built(), { timeLimitMinutes: 1, isGraded: false }, question);
+      school.clock.advance(59_000);
       const uploadId = await school.upload(`person:${id}`, "log.txt", Buffer.from("Day one"));
       const receivedAt = school.clock.now();
       school.clock.advance(waitMs);
       await school.kernel.settle();
       await school.must(token, "quizzes.addAnswerFile", { attemptId, position: 0, uploadId }, { receivedAt });
-      school.clock.advance(65_000 + afterClosingMs);
+      school.clock.advance(5_000);
       await school.kernel.settle();
       const flagged = { attemptId, position: 0, sequence: 1, response: null, isFlagged: true };
       await school.must(token, "quizzes.saveAnswer", flagged, { receivedAt });
@@ -521,9 +552,10 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
   onSqlite().test("a file that was removed in time stays removed, and its replacement counts", async () => {
     const { test: school, people } = built();
     const { token, id } = people.student;
-    for (const waitMs of [0, 65_000 + afterClosingMs]) {
+    for (const waitMs of [0, 5_000]) {
       const question = { type: "file_upload", text: "Your log" };
-      const { attemptId, review } = await sit(built(), { timeLimitMinutes: 1 }, question);
+      const { attemptId, review } = await sit(built(), { timeLimitMinutes: 1, isGraded: false }, question);
+      school.clock.advance(59_000);
       const receivedAt = school.clock.now();
       const send = (name: string, input: JsonObject) =>
         school.must<{ fileId: string }>(token, name, { attemptId, position: 0, ...input }, { receivedAt });
@@ -535,7 +567,7 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
       school.clock.advance(waitMs);
       await school.kernel.settle();
       await send("quizzes.saveAnswer", { sequence: 2, response: null, removedFileIds: [fileId] });
-      school.clock.advance(65_000 + afterClosingMs);
+      school.clock.advance(5_000);
       await school.kernel.settle();
       assert.partialDeepStrictEqual(await review(), { points: 0 });
       await send("quizzes.addAnswerFile", right);

@@ -2,17 +2,13 @@
 
 import type { Kysely } from "kysely";
 import type { School } from "#contributions/subject.ts";
+import { type AfterClosing, loadAfterClosing } from "#kernel/access/result-hold.ts";
 import { watchGradesInStep } from "#kernel/contributions/grade-changes.ts";
 import { NeedsFacts } from "#kernel/declare/errors.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import {
-  type ActivityRow,
-  afterClosingMs,
-  gradesSharingLateDays,
-  withActivities,
-} from "#slices/activities/api.ts";
+import { type ActivityRow, gradesSharingLateDays, withActivities } from "#slices/activities/api.ts";
 import { archivedSince } from "#slices/courses/api.ts";
 import { deadlineOf, loadClassRules, loadRules, type QuizRules } from "../accommodations/rules.ts";
 import { attemptSubmitted } from "../events.ts";
@@ -29,18 +25,29 @@ const submittedTogether = 10;
 type Graded = Pick<ActivityRow, "graded">;
 
 /**
- * When an attempt that runs out of time is submitted. In a graded quiz, that's only after `afterClosingMs`, because its last
+ * When an attempt that runs out of time is submitted. In a graded quiz, that's at least a minute later, because its last
  * answers can still be waiting in a queue. Until then it has no result, and its questions stay secret everywhere.
  */
-export function submitsAt(quiz: Graded, rules: QuizRules, startedAt: number): number {
-  return (deadlineOf(rules, startedAt) ?? Infinity) + (quiz.graded ? afterClosingMs : 0);
+export function submitsAt(
+  quiz: Graded,
+  rules: QuizRules,
+  startedAt: number,
+  afterClosing: AfterClosing,
+): number {
+  const deadline = deadlineOf(rules, startedAt) ?? Infinity;
+  return quiz.graded ? afterClosing(deadline) : deadline;
 }
 
 /** Whether the attempt's time is up, but it's too early to submit it. The schedule will. */
-export const awaitsLastAnswers = (quiz: Graded, attempt: QuizAttemptsTable, rules: QuizRules, now: number) =>
-  attempt.submitted_at === null &&
-  !isRunning(attempt, rules, now) &&
-  now < submitsAt(quiz, rules, attempt.started_at);
+export async function awaitsLastAnswers(
+  { tx, now }: Pick<Step<QuizzesTables>, "tx" | "now">,
+  quiz: Graded,
+  attempt: QuizAttemptsTable,
+  rules: QuizRules,
+): Promise<boolean> {
+  if (attempt.submitted_at !== null || isRunning(attempt, rules, now)) return false;
+  return now < submitsAt(quiz, rules, attempt.started_at, await loadAfterClosing(tx));
+}
 
 /** The time at which an attempt counts as submitted. An instructor can move the closing date to before its start. */
 export const submittedAtOf = ({ started_at }: QuizAttemptsTable, rules: QuizRules, now: number) =>
@@ -109,12 +116,13 @@ async function endsOfOpenAttempts(db: Kysely<QuizzesTables>): Promise<{ id: stri
   const quizzes = await quizzesWithTrash(db, [...new Set(attempts.map((row) => row.quiz_id))]);
   const rules = await loadClassRules(db, courseIds);
   const archived = await archivedSince(db, courseIds);
+  const afterClosing = await loadAfterClosing(db);
   return attempts.flatMap(({ id, course_id, quiz_id, student_id, started_at }) => {
     const quiz = quizzes.get(quiz_id);
     if (quiz === undefined) return [];
     return {
       id,
-      at: archived.get(course_id) ?? submitsAt(quiz, rules.of(quiz, student_id), started_at),
+      at: archived.get(course_id) ?? submitsAt(quiz, rules.of(quiz, student_id), started_at, afterClosing),
     };
   });
 }
@@ -125,7 +133,7 @@ async function quizzesWithTrash(db: Kysely<QuizzesTables>, ids: readonly string[
   return new Map((await withActivities(db, rows, { inTrash: true })).map((quiz) => [quiz.id, quiz]));
 }
 
-/** Looks again, because the student may just have been given more time. */
+/** Looks again, because the student may just have been given more time, or a node may have reported waiting answers. */
 async function finishIfOverdue(
   step: Step<QuizzesTables>,
   slices: readonly Slice[],
@@ -140,6 +148,7 @@ async function finishIfOverdue(
   const rules =
     archivedAt === undefined ? own : { ...own, closesAt: Math.min(archivedAt, own.closesAt ?? Infinity) };
   if (isRunning(attempt, rules, now)) return;
+  if (archivedAt === undefined && (await awaitsLastAnswers(step, quiz, attempt, rules))) return;
   const announce = await watchGradesInStep(
     step,
     slices,

@@ -40,11 +40,9 @@ export const getMyAttempts = operation({
     const rows = await attemptsOf(db, quiz.id, personId);
     const grade = await showsGrade(db, quiz, now);
     return {
-      attempts: rows.map((row) => ({
-        ...summaryOf(quiz, row, grade),
-        // An attempt is only submitted a minute after its time is up.
-        ranOutOfTime: row.submitted_by !== "student" && !isRunning(row, rules, now),
-      })),
+      attempts: rows.map((row) =>
+        summaryOf(quiz, row, { showsGrade: grade, hasTime: isRunning(row, rules, now) }),
+      ),
       obstacle: obstacleOf(rules, rows.length, now),
       unmet: await unmetRequirement(quiz, { database: db, origin }),
       needsPassword: quiz.password !== null,

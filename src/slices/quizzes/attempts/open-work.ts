@@ -6,6 +6,7 @@ import { LRUCache } from "lru-cache";
 import type { Time } from "#base/time.ts";
 import type { Viewing } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { type AfterClosing, loadAfterClosing } from "#kernel/access/result-hold.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import type { OpenWork } from "#slices/activities/api.ts";
 import { activitiesByIds, extensionsOf } from "#slices/activities/api.ts";
@@ -57,6 +58,7 @@ export async function openQuizzes({ database, actor, now }: Viewing, courseId: s
   const accommodations = await extensionsOf(db, { ownerId: studentId });
   const assigned = await loadAssigned(db, [courseId], [studentId]);
   const quizzes = await quizzesByIds(db, [...byQuiz.keys()]);
+  const afterClosing = await loadAfterClosing(db);
   // The quiz that is being taken comes first, then the most recent ones.
   const recency = ({ id }: QuizzesTable) => {
     const last = byQuiz.get(id)?.at(-1);
@@ -70,6 +72,7 @@ export async function openQuizzes({ database, actor, now }: Viewing, courseId: s
         rules: rulesFor(quiz, assigned.of(quiz.id, studentId), accommodations),
         attempts,
         now,
+        afterClosing,
       });
       return period === null
         ? []
@@ -90,10 +93,14 @@ interface Taking {
   /** The student's, oldest first. At least one. */
   readonly attempts: readonly QuizAttemptsTable[];
   readonly now: Time;
+  readonly afterClosing: AfterClosing;
 }
 
 /** Until when a quiz is open for a student, or null if it's over. */
-function openPeriod(quiz: QuizzesTable, { rules, attempts, now }: Taking): Omit<OpenWork, "id"> | null {
+function openPeriod(
+  quiz: QuizzesTable,
+  { rules, attempts, now, afterClosing }: Taking,
+): Omit<OpenWork, "id"> | null {
   const running = attempts.find((attempt) => isRunning(attempt, rules, now));
   const hasAnother = ["quiz_not_open", null].includes(obstacleOf(rules, attempts.length, now));
   const isEndless = rules.closesAt === null && (rules.attemptsMax === null || !quiz.graded);
@@ -102,7 +109,8 @@ function openPeriod(quiz: QuizzesTable, { rules, attempts, now }: Taking): Omit<
   const attempt = (running ?? waiting) === undefined ? "unused" : "running";
   if (hasAnother && !isEndless) return { attempt, endsAt: rules.closesAt };
   if (running !== undefined) return { attempt, endsAt: deadlineOf(rules, running.started_at) };
-  if (waiting !== undefined) return { attempt, endsAt: submitsAt(quiz, rules, waiting.started_at) };
+  if (waiting !== undefined)
+    return { attempt, endsAt: submitsAt(quiz, rules, waiting.started_at, afterClosing) };
   // A graded quiz that can always be retaken is treated like late work: the tutor's help stays limited, but isn't paused forever.
   return hasAnother && quiz.graded ? { attempt, endsAt: 0 } : null;
 }

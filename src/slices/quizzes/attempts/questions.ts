@@ -124,14 +124,15 @@ export async function keysWanted(db: Kysely<QuizzesTables>, { row, parent, ...in
 export function summaryOf(
   quiz: QuizzesTable,
   attempt: QuizAttemptsTable,
-  showsGrade: boolean,
+  { showsGrade, hasTime }: { readonly showsGrade: boolean; readonly hasTime: boolean },
 ): AttemptSummary {
   return {
     attemptId: attempt.id,
     number: attempt.number,
     startedAt: attempt.started_at,
     submittedAt: attempt.submitted_at,
-    ranOutOfTime: attempt.submitted_by === "deadline",
+    // An attempt is only submitted a minute after its time is up.
+    ranOutOfTime: attempt.submitted_by !== "student" && !hasTime,
     showsGrade,
     points: showsGrade ? pointsOf(gradeOfAttempt(quiz, attempt)) : null,
     pointsMax: quiz.points_max_hundredths / 100,

@@ -115,7 +115,7 @@ export const reviewAttempt = operation({
       ...shown.flatMap(({ graderId }) => graderId ?? []),
     ]);
     const hasTime = isRunning(attempt, rules.of(quiz, attempt.student_id), now);
-    const summary = summaryOf(quiz, attempt, review.grade);
+    const summary = summaryOf(quiz, attempt, { showsGrade: review.grade, hasTime });
     const isScaled = summary.points !== null && attempt.points_max_hundredths !== quiz.points_max_hundredths;
     return {
       ...summary,

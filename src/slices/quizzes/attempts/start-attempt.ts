@@ -74,12 +74,14 @@ export const startAttempt = operation({
     const { rules, earlier, running } = await requireStartable(tx, quiz, { studentId: personId, now });
     if (running !== undefined) return { attemptId: running.id };
     requirePassword(quiz, input.password);
-    if (earlier.some((attempt) => awaitsLastAnswers(quiz, attempt, rules, now)))
-      throw new Refusal(
-        "attempt_time_up",
-        "Your last attempt is still being submitted. Try again in a minute.",
-      );
-    for (const attempt of earlier) await finishAttempt(context, attempt, rules);
+    for (const attempt of earlier) {
+      if (await awaitsLastAnswers(context, quiz, attempt, rules))
+        throw new Refusal(
+          "attempt_time_up",
+          "Your last attempt is still being submitted. Try again in a minute.",
+        );
+      await finishAttempt(context, attempt, rules);
+    }
 
     const drawn = await drawItems(tx, quiz, { random, seen: await seenBy(tx, personId, quiz.course_id) });
     // An ungraded quiz would let the student test guesses for graded work that they have open, if both ask the same questions.

@@ -28,7 +28,7 @@ export const submitAttempt = operation({
     const { state, rules } = await loadAttemptState(context.tx, await admitDevice(context));
     if (state === "elsewhere") throw refusalIn(state);
     const { tx, facts, found, now } = context;
-    if (awaitsLastAnswers(found.parent, found.row, rules, now))
+    if (await awaitsLastAnswers(context, found.parent, found.row, rules))
       return { submittedAt: submittedAtOf(found.row, rules, now) };
     for (const scores of facts ?? []) await saveScores(tx, scores);
     return {

@@ -3,6 +3,7 @@
 import { hasCome, type Time } from "#base/time.ts";
 import type { UseState } from "#contributions/grades.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { loadAfterClosing } from "#kernel/access/result-hold.ts";
 import type { ActivityKind } from "#slices/activities/api.ts";
 import { allActivitiesIn, loadVisibility } from "#slices/activities/api.ts";
 import { loadAssigned } from "#slices/courses/api.ts";
@@ -24,7 +25,7 @@ export const itemsInQuizzes: Required<ActivityKind>["questions"] = async (databa
   });
   const isVisible = await loadVisibility(database, quizzes);
   // Accommodations only matter here once a quiz is over without them.
-  const usual = classRulesOf(await loadAssigned(db, [courseId], []), []);
+  const usual = classRulesOf(await loadAssigned(db, [courseId], []), [], await loadAfterClosing(db));
   const rules = quizzes.some((quiz) => isOver(quiz, usual, now))
     ? await loadClassRules(db, [courseId])
     : usual;
