@@ -37,7 +37,10 @@ export function ChooseOwner({ courseId, activityId: first, onChoose, onClose }: 
   const [activityId, setActivityId] = useState(first);
   const [typed, setTyped] = useState("");
   const groupSetId = activities.find((each) => each.activityId === activityId)?.groupSetId ?? null;
-  const { owners, hasMore, error } = useOwners(courseId, groupSetId, useSettled(typed.trim()));
+  const asked = {
+    search: useSettled(typed.trim()),
+    onChoose: (owner: Owner) => onChoose({ ...owner, activityId: activityId || null }),
+  };
   return (
     <Dialog title={text("extensions.add")} isOpen onClose={onClose}>
       <Select
@@ -54,12 +57,78 @@ export function ChooseOwner({ courseId, activityId: first, onChoose, onClose }: 
         onChange={setTyped}
         autoFocus={first !== ""}
       />
+      {groupSetId === null ? (
+        <Students courseId={courseId} {...asked} />
+      ) : (
+        <Groups groupSetId={groupSetId} {...asked} />
+      )}
+      <div className="dialog-actions">
+        <Button onPress={onClose}>{text("cancel")}</Button>
+      </div>
+    </Dialog>
+  );
+}
+
+type Owner = Omit<Target, "activityId">;
+
+interface Asked {
+  readonly search: string;
+  readonly onChoose: (owner: Owner) => void;
+}
+
+/** The first few students with this name. */
+function Students({ courseId, search, onChoose }: Asked & { readonly courseId: string }) {
+  const { data, error } = useRead("courses.listEnrollments", {
+    courseId,
+    role: "student",
+    order: "name",
+    search,
+    limit: shownMax,
+  });
+  const owners = data?.items.map(({ personId, name, email }) => ({
+    studentId: personId,
+    groupId: null,
+    name,
+    detail: email,
+  }));
+  return <Owners owners={owners} hasMore={data?.nextCursor != null} error={error} onChoose={onChoose} />;
+}
+
+/** The same for work that groups submit. */
+function Groups({ groupSetId, search, onChoose }: Asked & { readonly groupSetId: string }) {
+  const groups = usePages("courses.listGroups", { groupSetId });
+  useWhole(groups);
+  const matching = groups.data?.pages
+    .flatMap(({ items }) => items)
+    .filter(({ name }) => name.toLowerCase().includes(search.toLowerCase()));
+  const owners = matching
+    ?.slice(0, shownMax)
+    .map(({ groupId, name }) => ({ studentId: null, groupId, name, detail: "" }));
+  return (
+    <Owners
+      owners={owners}
+      hasMore={(matching?.length ?? 0) > shownMax}
+      error={groups.error}
+      onChoose={onChoose}
+    />
+  );
+}
+
+interface OwnersProps extends Pick<Asked, "onChoose"> {
+  readonly owners: readonly (Owner & { readonly detail: string })[] | undefined;
+  readonly hasMore: boolean;
+  readonly error: Error | null;
+}
+
+function Owners({ owners, hasMore, error, onChoose }: OwnersProps) {
+  return (
+    <>
       <ErrorNotice error={error} />
       {owners !== undefined && owners.length > 0 && (
         <ul className="list">
           {owners.map(({ detail, ...owner }) => (
             <li key={owner.studentId ?? owner.groupId}>
-              <Button look="link" onPress={() => onChoose({ ...owner, activityId: activityId || null })}>
+              <Button look="link" onPress={() => onChoose(owner)}>
                 {owner.name}
               </Button>
               <span className="faint">{detail}</span>
@@ -70,45 +139,6 @@ export function ChooseOwner({ courseId, activityId: first, onChoose, onClose }: 
       <p className="faint" role="status">
         {owners?.length === 0 ? text("noOneFound") : hasMore && text("extensions.findMore")}
       </p>
-      <div className="dialog-actions">
-        <Button onPress={onClose}>{text("cancel")}</Button>
-      </div>
-    </Dialog>
+    </>
   );
-}
-
-/** The first few students with this name, or groups if groups submit. */
-function useOwners(courseId: string, groupSetId: string | null, search: string) {
-  const students = useRead(
-    "courses.listEnrollments",
-    { courseId, role: "student", order: "name", search, limit: shownMax },
-    { enabled: groupSetId === null },
-  );
-  const groups = usePages(
-    "courses.listGroups",
-    { groupSetId: groupSetId ?? "" },
-    { enabled: groupSetId !== null },
-  );
-  useWhole(groups);
-  if (groupSetId === null)
-    return {
-      owners: students.data?.items.map(({ personId, name, email }) => ({
-        studentId: personId,
-        groupId: null,
-        name,
-        detail: email,
-      })),
-      hasMore: students.data?.nextCursor != null,
-      error: students.error,
-    };
-  const matching = groups.data?.pages
-    .flatMap(({ items }) => items)
-    .filter(({ name }) => name.toLowerCase().includes(search.toLowerCase()));
-  return {
-    owners: matching
-      ?.slice(0, shownMax)
-      .map(({ groupId, name }) => ({ studentId: null, groupId, name, detail: "" })),
-    hasMore: (matching?.length ?? 0) > shownMax,
-    error: groups.error,
-  };
 }
