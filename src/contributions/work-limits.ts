@@ -70,6 +70,10 @@ export const workProgress = contributionPoint<{
   ): Promise<Iterable<readonly [string, WorkProgress]>>;
   /** Whether the activity is graded anonymously and anyone has started it. Staff must then not learn who has. */
   hidesWhoStarted(school: School, id: string): Promise<boolean>;
+  /** The ids of all such activities of a course, including those in the trash. */
+  startedAnonymousIds(school: School, courseId: string): Promise<string[]>;
+  /** The dates that an extension grants a student or group in the activity. */
+  grantedDates(school: School, id: string, ownerId: string): Promise<Partial<Dates>>;
   /** The dates for everyone, if the id is an activity of the course. */
   mainDates(school: School, courseId: string, id: string): Promise<Dates | undefined>;
   /** The activity's dates, but only those that staff can set for its kind. */

@@ -110,7 +110,8 @@ async function openWorld(swapped: boolean): Promise<World> {
       ...{ assignmentId, dueAt: kernel.clock.now() + 9 * minuteMs, extraAttempts: 1, reason: "Ill." },
       ...(ofGroups ? { groupId: mine } : { studentId: student.id }),
     });
-    const disguises = await disguise(kernel, assignmentId, [...authors, friend]);
+    // A group's pseudonym comes from its submission, so it's the same in both schools.
+    const disguises = await disguise(kernel, assignmentId, ofGroups ? [] : [...authors, friend]);
     const ids: string[] = [];
     for (const [at, author] of authors.entries()) {
       // Both are late by the general date. Only the student with the extension is on time.

@@ -5,7 +5,7 @@ import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
 import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
-import { openTestKernel } from "#kernel/testing.ts";
+import { openTestKernel, personToken } from "#kernel/testing.ts";
 import { buildGrade } from "#slices/assignments/fixtures.ts";
 import type { Assignment } from "#slices/assignments/schema.ts";
 import { type BuiltCourse, buildBareCourse, buildCourse, type Persona } from "#slices/courses/fixtures.ts";
@@ -464,6 +464,114 @@ test("a group keeps the dates of a named member whose account is merged into ano
   await call("admin", "identity.mergePeople", { fromId: old.id, intoId: kept.id, confirmName: old.name });
   await school.test.kernel.settle();
   assert.deepEqual(await lateIn(assignmentId), [0, 0]);
+});
+
+test("a merge of two named accounts keeps the later dates", async () => {
+  const [old, kept] = [await newcomer("cyd"), await newcomer("cyril")];
+  for (const { email } of [old, kept]) await teach("courses.enrollPerson", { email, role: "student" });
+  const assignmentId = await assign(
+    also({ kind: "student", id: old.id, dueAt: day(9) }, { kind: "student", id: kept.id }),
+  );
+  goTo(day(7));
+  await school.test.must(personToken(old.id, "student"), "assignments.submitDraft", {
+    assignmentId,
+    version: 0,
+    text: "Done.",
+  });
+  await call("admin", "identity.mergePeople", { fromId: old.id, intoId: kept.id, confirmName: old.name });
+  await school.test.kernel.settle();
+  assert.deepEqual(await lateIn(assignmentId), [0, 0]);
+});
+
+test("work isn't missing for students whose group was removed before their deadline", async () => {
+  const { groupSetId, groupId } = await pair("classmate");
+  await assign({ groupSetId, ...staggered() });
+  goTo(day(7));
+  await call("instructor", "courses.removeGroup", { groupId });
+  goTo(day(10));
+  assert.deepEqual(await isMissing("classmate"), [false]);
+});
+
+test("work isn't missing for a student who gets their first group after its deadline", async () => {
+  const { groupSetId, groupId, place } = await pair("student");
+  await place("outsider", await addGroup(groupSetId, "Other"));
+  await assign({ groupSetId });
+  goTo(day(6));
+  for (const who of ["classmate", "outsider"] as const) await place(who, groupId);
+  assert.deepEqual(await Promise.all(students.map(isMissing)), [[true], [false], [true]]);
+});
+
+test("a member's dates are kept if the group's extension ran out while they were in it", async () => {
+  const { groupSetId, groupId, place } = await pair("student");
+  const assignmentId = await assign({ groupSetId, ...staggered() });
+  await call("instructor", "assignments.grantExtension", { assignmentId, groupId, dueAt: day(4) });
+  goTo(day(3));
+  await place("classmate", groupId);
+  goTo(day(6));
+  await place("classmate", null);
+  assert.deepEqual(await isMissing("student"), [false]);
+});
+
+test("a student can still reach their group's draft when the member who had the work leaves", async () => {
+  const { groupSetId, place } = await pair("student", "outsider");
+  const assignmentId = await assign({ groupSetId, ...onlyFor(section(early)) });
+  await call("outsider", "assignments.saveDraft", { assignmentId, text: "Half of it", version: 0 });
+  await place("student", null);
+  assert.match(
+    JSON.stringify(await call("outsider", "assignments.getMySubmission", { assignmentId })),
+    /Half of it/,
+  );
+  goTo(day(6));
+  assert.notDeepEqual(await isMissing("outsider"), [true]);
+});
+
+test("a student who leaves a group with a draft takes none of its dates along", async () => {
+  const { groupSetId, place } = await pair("classmate", "outsider");
+  const assignmentId = await assign({
+    groupSetId,
+    ...onlyFor(section(early), section(late, { dueAt: day(9) })),
+  });
+  await call("outsider", "assignments.saveDraft", { assignmentId, text: "Half of it", version: 0 });
+  const next = await addGroup(groupSetId, "Next");
+  for (const who of ["student", "outsider"] as const) await place(who, next);
+  assert.equal((await get("student", assignmentId)).mine?.dueAt, day(5));
+});
+
+test("a graded attempt stays on time if a member leaves while a later one is withdrawn", async () => {
+  const { groupSetId, groupId, place } = await pair("student", "classmate");
+  const assignmentId = await assign({
+    groupSetId,
+    latePolicy: "per_day",
+    latePercent: 10,
+    attemptsMax: 3,
+    resubmission: "after_release",
+  });
+  await call("instructor", "assignments.grantExtension", { assignmentId, groupId, dueAt: day(9) });
+  goTo(day(7));
+  async function send() {
+    const { draft } = await call<{ draft: { version: number } }>("student", "assignments.getMySubmission", {
+      assignmentId,
+    });
+    return call<{ submissionId: string }>("student", "assignments.submitDraft", {
+      assignmentId,
+      version: draft.version,
+      text: "Done.",
+    });
+  }
+  const { submissionId } = await send();
+  await call("instructor", "assignments.gradeSubmission", {
+    submissionId,
+    attempt: 1,
+    version: 1,
+    points: 10,
+  });
+  await call("instructor", "assignments.releaseGrades", { assignmentId });
+  await send();
+  await call("student", "assignments.withdrawSubmission", { assignmentId, attempt: 2 });
+  await place("classmate", null);
+  assert.partialDeepStrictEqual(await call("classmate", "grades.getStudentGrades", { courseId }), {
+    cells: [{ points: 10 }],
+  });
 });
 
 test("taking a member out of a group doesn't reveal whether it has submitted anonymous work", async () => {

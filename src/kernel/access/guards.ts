@@ -94,6 +94,8 @@ export interface WithinSections {
     question: Question<unknown>,
     ownIds: ReadonlySet<string>,
   ): boolean | Promise<boolean>;
+  /** Whether `students` own work in the activity that the policy found. Anonymous work stays in its old sections after a move. */
+  readonly isAboutWork?: true;
   /** For commands that create an activity, or change the one that their policy found. It must be only for the assistant's sections. */
   readonly changesActivity?: true;
 }

@@ -220,7 +220,7 @@ export const assignmentsSlice = {
       changesActivity: true,
     },
     {
-      reason: "Filtered by `visibleStudents`.",
+      reason: "Filtered by `visibleStudents` or `visibleInWork`.",
       only: [
         listAssignments,
         getAssignment,
@@ -235,6 +235,7 @@ export const assignmentsSlice = {
     },
     {
       reason: "One submission. A group's belongs to the sections of the member who submitted it.",
+      isAboutWork: true,
       only: [
         getSubmission,
         downloadSubmission,
@@ -254,6 +255,7 @@ export const assignmentsSlice = {
     },
     {
       reason: "A part of one submission.",
+      isAboutWork: true,
       only: [answerRegradeRequest, reopenRegradeRequest, removeFeedbackFile, downloadFeedbackFile],
       students: ({ parent }: { parent: SubmissionsTable }) => [parent.student_id],
     },

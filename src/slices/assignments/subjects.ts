@@ -2,8 +2,8 @@
 
 import type { SeenSubject, Subject } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
-import { activitySubject } from "#slices/activities/api.ts";
-import { loadCourseAccess, teaches, visibleStudents } from "#slices/courses/api.ts";
+import { activitiesByIds, activitySubject } from "#slices/activities/api.ts";
+import { loadCourseAccess, splitByVisibleStudents, teaches } from "#slices/courses/api.ts";
 import { assignmentsSeenBy } from "./assignment/seen-assignments.ts";
 import type { AssignmentsTables } from "./tables.ts";
 
@@ -31,10 +31,17 @@ export const submissionSubject: Subject = {
     for (const [courseId, submissions] of Map.groupBy(rows, (row) => row.course_id)) {
       const access = await loadCourseAccess(database, actor, courseId);
       if (!teaches(access)) continue;
-      const among = await visibleStudents(database, { courseId, access });
+      const assignments = await activitiesByIds(
+        database,
+        submissions.map((row) => row.assignment_id),
+      );
+      const visible = await splitByVisibleStudents(database, { courseId, access }, assignments);
+      const amongOf = new Map(
+        visible.flatMap(({ activities, among }) => activities.map(({ id }) => [id, among])),
+      );
       for (const { id, assignment_id: parentId, student_id } of submissions) {
         const parent = parents.get(parentId);
-        if (parent !== undefined && (among?.has(student_id) ?? true))
+        if (parent !== undefined && (amongOf.get(parentId)?.has(student_id) ?? true))
           seen.set(id, { title: parent.title, parentId });
       }
     }

@@ -107,9 +107,10 @@ export const autogradersSlice = {
   withinSections: [
     { reason: "The runner belongs to no course." },
     { reason: "The tests themselves.", only: [getTerms, getTests, downloadAutograder] },
-    { reason: "Filtered by `visibleStudents`.", only: [getStatistics, exportResults] },
+    { reason: "Filtered by `visibleInWork`.", only: [getStatistics, exportResults] },
     {
       reason: "One submission.",
+      isAboutWork: true,
       only: [getResults, chooseMainFile],
       students: ({ row }: FoundRow<{ student_id: string }>) => [row.student_id],
     },

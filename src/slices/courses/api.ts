@@ -77,7 +77,7 @@ export {
   outlineChanged,
   sectionsChanged,
 } from "./events.ts";
-export { formerMemberships } from "./groups/group-members.ts";
+export { currentMemberships, formerMemberships } from "./groups/group-members.ts";
 export { GroupName } from "./groups/group-schema.ts";
 export {
   groupIn,
@@ -153,6 +153,12 @@ export {
   titleField,
   versionField,
 } from "./schema.ts";
+export {
+  keepSectionsOfWork,
+  sectionsInAnonymousWork,
+  splitByVisibleStudents,
+  visibleInWork,
+} from "./sections/anonymous-work.ts";
 export { sectionsText, sectionTexts } from "./sections/named-sections.ts";
 export { denyWholeCourse } from "./sections/section-guard.ts";
 export { sectionFilterField, sectionNameLengthMax } from "./sections/section-schema.ts";

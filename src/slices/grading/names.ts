@@ -35,10 +35,11 @@ export function pseudonymOf(key: string, studentId: string): Pseudonym {
 export interface NameView {
   /** If true, times and lateness must be hidden too, because they would reveal the student. */
   readonly hidesNames: boolean;
-  idOf(studentId: string): string;
-  nameOf(studentId: string): string;
+  /** Here and below, `workId` is the submission that is shown, or null if there is none. */
+  idOf(studentId: string, workId: string | null): string;
+  nameOf(studentId: string, workId: string | null): string;
   /** The name of a student's file. `place` tells several files apart. */
-  fileNameOf(studentId: string, fileName: string, place?: number): string;
+  fileNameOf(studentId: string, fileName: string, place: number | undefined, workId: string | null): string;
   /** The number of an attempt. Always 1 for hidden names, because graders know who has extra attempts. */
   attemptOf(attempt: number): number;
   /** The version of a submission. For hidden names, a number that doesn't reveal how many attempts there were. */
@@ -70,15 +71,20 @@ export function openNames(people: ReadonlyMap<string, Pick<Person, "name">>): Na
   };
 }
 
-/** The view with pseudonyms. */
-export function hiddenNames(key: string): NameView {
+/**
+ * The view with pseudonyms. A group's work has its own, instead of that of the member who owns it. It gets another owner when that
+ * member switches groups, and a new pseudonym at that moment would tell whose it is.
+ */
+export function hiddenNames(key: string, { isGroupWork = false } = {}): NameView {
+  const pseudonym = (studentId: string, workId: string | null) =>
+    pseudonymOf(key, isGroupWork ? (workId ?? studentId) : studentId);
   return {
     hidesNames: true,
-    idOf: (studentId) => pseudonymOf(key, studentId).id,
-    nameOf: (studentId) => pseudonymOf(key, studentId).name,
-    fileNameOf(studentId, fileName, place = 1) {
+    idOf: (studentId, workId) => pseudonym(studentId, workId).id,
+    nameOf: (studentId, workId) => pseudonym(studentId, workId).name,
+    fileNameOf(studentId, fileName, place = 1, workId) {
       const ending = /\.[A-Za-z0-9]{1,8}$/.exec(fileName)?.[0].toLowerCase() ?? "";
-      return `${pseudonymOf(key, studentId).name.replaceAll(" ", "-").toLowerCase()}-${place}${ending}`;
+      return `${pseudonym(studentId, workId).name.replaceAll(" ", "-").toLowerCase()}-${place}${ending}`;
     },
     attemptOf: () => 1,
     versionOf: ({ id, version }) => sealedVersion(key, `${id} ${version}`),

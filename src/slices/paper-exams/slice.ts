@@ -87,21 +87,24 @@ export const paperExamsSlice = {
   withinSections: [
     { reason: "The exam itself.", only: [getLayout] },
     {
-      reason: "Filtered by `visibleStudents`.",
+      reason: "Filtered by `visibleStudents` or `visibleInWork`.",
       only: [getExam, downloadExamFile, listPapers, listAnswers, claimAnswers],
     },
     {
       reason: "One student's paper.",
+      isAboutWork: true,
       only: [getPaper],
       students: ({ row }: FoundRow<PaperRow>) => (row.student_id === null ? [] : [row.student_id]),
     },
     {
       reason: "One student's answer.",
+      isAboutWork: true,
       only: [getAnswer, gradeAnswer],
       students: ({ row }: FoundRow<{ paper_id: string }>, question) => studentOf(question, row.paper_id),
     },
     {
       reason: "One student's regrade request.",
+      isAboutWork: true,
       only: [declineRegrade, reopenRegrade],
       students: ({ row }: FoundRow<RegradeRequestRow>) => [row.student_id],
     },

@@ -52,7 +52,8 @@ export const getToday = operation({
     );
     const courses = new Map(all.map((course) => [course.courseId, course]));
     const studied = all.filter(({ studies }) => studies).map(({ courseId }) => courseId);
-    const taught = all.filter(({ teaches }) => teaches).map(({ courseId }) => courseId);
+    const teaching = all.filter(({ teaches }) => teaches);
+    const taught = teaching.map(({ courseId }) => courseId);
     const timeZone = (await timeZonesOf(db, [person.personId])).get(person.personId) ?? "UTC";
     const visit = isToldToOthers(person)
       ? undefined
@@ -71,7 +72,7 @@ export const getToday = operation({
     const looking = { database: db, slices, now };
     const isInQueue = await loadQueues(db, person.personId, all);
     const grading = (await waitingWork(looking, all, isInQueue)).slice(0, waitingMax);
-    const requests = (await waitingRegradeRequests(looking, taught, isInQueue)).slice(0, waitingMax);
+    const requests = (await waitingRegradeRequests(looking, teaching, isInQueue)).slice(0, waitingMax);
     const asked = { personId: person.personId, courseIds: studied, reader: ownReader(actor) };
     const work = (await workOfStudent(looking, asked)).filter(({ isConcealed }) => !isConcealed);
     const threads = await waitingQuestions(sources, taught, waitingMax);

@@ -4,10 +4,9 @@ import { dayMs } from "#base/time-units.ts";
 import { gradebookFacts } from "#contributions/gradebook.ts";
 import type { AttendedCourse } from "#contributions/membership.ts";
 import type { Looking, School } from "#contributions/subject.ts";
-import type { Database } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import type { InCourse } from "#slices/courses/api.ts";
-import { isLimited, visibleStudents } from "#slices/courses/api.ts";
+import { isLimited, splitByVisibleStudents } from "#slices/courses/api.ts";
 import { activitiesIn } from "../activity/rows.ts";
 import { kindOf, kindsOf, pathsOf } from "../kind.ts";
 import type { IsInQueue } from "../queue/queue.ts";
@@ -20,17 +19,25 @@ import { loadStandings } from "./load-standings.ts";
 import { loadDatesOfAll } from "./reminders.ts";
 import type { Standing } from "./standing.ts";
 
-const loadVisibleClass = async (database: Database, found: InCourse) =>
-  loadClass(database, found.courseId, await visibleStudents(database, found));
-
 /** The counts of each of `activities`, all of one course, by id. A limited assistant counts their own students. */
 export async function countWork(
   looking: Looking,
   found: InCourse,
   activities: readonly ActivityRow[],
 ): Promise<ReadonlyMap<string, WorkCounts>> {
-  if (activities.length === 0) return new Map();
-  const { studentIds, isExpected, isCounted } = await loadVisibleClass(looking.database, found);
+  const lists = await splitByVisibleStudents(looking.database, found, activities);
+  return new Map(await gather(lists, (list) => countAmong(looking, found, list)));
+}
+
+async function countAmong(
+  looking: Looking,
+  found: InCourse,
+  {
+    activities,
+    among,
+  }: { readonly activities: readonly ActivityRow[]; readonly among: ReadonlySet<string> | undefined },
+): Promise<ReadonlyMap<string, WorkCounts>> {
+  const { studentIds, isExpected, isCounted } = await loadClass(looking.database, found.courseId, among);
   const standings = await loadStandings(looking, activities, { studentIds, reader: "counter" });
   const groups = await groupsOfAnonymousWork(looking, activities, studentIds);
   // Whether work that shows its grades on closing needs a release depends on the dates of all sections.
@@ -140,10 +147,12 @@ export async function waitingWork(
     !courses.some((each) => each.courseId === row.course_id && isLimited(each.access));
   const unmatched = await countUnmatched(looking, activities.filter(seesAll));
   const hasWork = ({ id }: ActivityRow) => byActivity.has(id) || unmatched.has(id);
-  const waiting = await gather([...taught.values()], async (course) => {
+  const lists = await gather([...taught.values()], async (course) => {
     const some = activities.filter((row) => row.course_id === course.courseId && hasWork(row));
-    if (some.length === 0) return [];
-    const { isCounted } = await loadVisibleClass(database, course);
+    return (await splitByVisibleStudents(database, course, some)).map((list) => ({ ...list, course }));
+  });
+  const waiting = await gather(lists, async ({ course, activities: some, among }) => {
+    const { isCounted } = await loadClass(database, course.courseId, among);
     return gather(some, async (activity) => {
       const counted = (byActivity.get(activity.id) ?? []).filter(
         (row) => isCounted(activity, row.owner_id) && isInQueue(activity, row.owner_id),

@@ -4,7 +4,6 @@ import { present } from "#base/assert.ts";
 import { gradebookFacts } from "#contributions/gradebook.ts";
 import { gradeKey } from "#contributions/grades.ts";
 import type { Asking, Looking } from "#contributions/subject.ts";
-import type { Database } from "#engines/store/port.ts";
 import { loadAfterClosing } from "#kernel/access/result-hold.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import type { JobForecast } from "#kernel/contributions/grade-changes.ts";
@@ -13,11 +12,10 @@ import type { Actor } from "#kernel/declare/actor.ts";
 import {
   changedBy,
   courseTimeZone,
+  currentMemberships,
   formerMemberships,
-  groupsOfPersonAnywhere,
   loadAssigned,
   loadEnrollmentPeriods,
-  membersBySet,
 } from "#slices/courses/api.ts";
 import { topIdOf, withParents } from "../activity/visibility.ts";
 import { extensionsIn } from "../extensions/extensions.ts";
@@ -71,13 +69,16 @@ export async function loadStandings(
   ]);
   const afterClosing = isWaitingForAll ? await loadAfterClosing(database) : undefined;
   const periodsOf = await loadEnrollmentPeriods(database, { courseIds, personIds: studentIds });
-  const groups = await loadGroups(database, all, studentIds);
   const setIds = [...new Set(all.flatMap((row) => row.group_set_id ?? []))];
-  const ungrouped = studentIds.filter((id) => setIds.some((setId) => !groups.has(gradeKey(setId, id))));
-  const formerGroups = Map.groupBy(await formerMemberships(database, setIds, ungrouped), (row) =>
+  const memberships = await currentMemberships(database, setIds, studentIds);
+  const groups = new Map(memberships.map((row) => [gradeKey(row.group_set_id, row.person_id), row]));
+  const formerGroups = Map.groupBy(await formerMemberships(database, setIds, studentIds), (row) =>
     gradeKey(row.group_set_id, row.person_id),
   );
-  const factRows = await loadFacts(looking, all, [...studentIds, ...new Set(groups.values())]);
+  const factRows = await loadFacts(looking, all, [
+    ...studentIds,
+    ...new Set(groups.values().map((row) => row.group_id)),
+  ]);
   const facts = new Map<string, Facts>(
     factRows.map((row) => [gradeKey(row.activity_id, row.owner_id), withForecast(row, forecast)]),
   );
@@ -120,7 +121,8 @@ export async function loadStandings(
   function standingIn(id: string, studentId: string, asReader: Reader): Standing {
     const { kind, activity, common, shown } = present(prepared.get(id), "its standings were loaded");
     const { group_set_id: setId, parent_id: parentId } = activity;
-    const ownerId = setId === null ? studentId : (groups.get(gradeKey(setId, studentId)) ?? null);
+    const group = setId === null ? undefined : groups.get(gradeKey(setId, studentId));
+    const ownerId = setId === null ? studentId : (group?.group_id ?? null);
     const own = facts.get(gradeKey(id, studentId)) ?? noFacts;
     const hasGroupDraft =
       setId !== null && ownerId !== null && facts.get(gradeKey(id, ownerId))?.is_in_progress === true;
@@ -138,8 +140,8 @@ export async function loadStandings(
       },
       isAssigned: assigned.isFor(topId, studentId),
       ownerId,
-      formerGroups:
-        setId !== null && ownerId === null ? (formerGroups.get(gradeKey(setId, studentId)) ?? []) : [],
+      inGroupSince: group?.since ?? 0,
+      formerGroups: setId === null ? [] : (formerGroups.get(gradeKey(setId, studentId)) ?? []),
       since: Math.max(corrected?.since?.get(studentId) ?? since, assigned.since(topId, studentId)),
       absences,
       stoppedAt,
@@ -176,28 +178,6 @@ function withForecast(row: FactsRow, forecast: JobForecast | undefined): Facts {
     hundredths: points.attempts?.find(({ attempt }) => attempt === each.attempt)?.hundredths ?? null,
   }));
   return { ...row, hundredths: points.hundredths, attempts: attempts ?? null };
-}
-
-/** The groups of these students, by the `gradeKey` of group set and student. */
-async function loadGroups(
-  database: Database,
-  activities: readonly ActivityRow[],
-  studentIds: readonly string[],
-): Promise<Map<string, string>> {
-  const setIds = new Set(activities.flatMap((row) => row.group_set_id ?? []));
-  const [only] = studentIds;
-  if (setIds.size > 0 && only !== undefined && studentIds.length === 1) {
-    const own = [...(await groupsOfPersonAnywhere(database, only))].filter(([setId]) => setIds.has(setId));
-    return new Map(own.map(([setId, groupId]) => [gradeKey(setId, only), groupId]));
-  }
-  const asked = new Set(studentIds);
-  return new Map(
-    await gather([...setIds], async (setId) =>
-      [...(await membersBySet(database, setId))].flatMap(([groupId, members]) =>
-        members.filter((id) => asked.has(id)).map((id) => [gradeKey(setId, id), groupId] as const),
-      ),
-    ),
-  );
 }
 
 /** The reader for what the actor sees of their own work. People who view as a student learn nothing of anonymous work. */

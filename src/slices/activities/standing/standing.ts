@@ -42,7 +42,9 @@ export interface Situation {
   readonly isAssigned: boolean;
   /** The student's id or, for group work, their group's. Null if they have no group. */
   readonly ownerId: string | null;
-  /** If they have no group now: when they were in one. */
+  /** When they joined their current group. 0 without one. */
+  readonly inGroupSince: number;
+  /** When they were in other groups. */
   readonly formerGroups: readonly {
     readonly group_id: string;
     readonly since: number;
@@ -302,7 +304,18 @@ function countedAsItIs({ graded: isGraded }: ActivityRow, facts: Facts, at: numb
 
 /** Work that a student couldn't submit in time is never missing. */
 function isExpectedOf(
-  { kind, activity, isAssigned, ownerId, formerGroups, termsOf, since, absences, parent }: Situation,
+  {
+    kind,
+    activity,
+    isAssigned,
+    ownerId,
+    inGroupSince,
+    formerGroups,
+    termsOf,
+    since,
+    absences,
+    parent,
+  }: Situation,
   facts: Facts,
   { opensAt, dueAt, closesAt }: Dates,
   isAfter: (at: number, limit: number | null) => boolean,
@@ -313,13 +326,14 @@ function isExpectedOf(
     const { dates } = termsOf(group.group_id);
     return (
       !isAfter(group.since, dates.dueAt ?? dates.closesAt) &&
-      isAfter(group.until, dates.dueAt ?? dates.closesAt)
+      isAfter(group.until, dates.dueAt ?? dates.closesAt) &&
+      isAfter(group.until, deadline)
     );
   });
   if (
     !isAssigned ||
     kind.isInPerson ||
-    (ownerId === null && !hadGroup) ||
+    ((ownerId === null || isAfter(inGroupSince, deadline)) && !hadGroup) ||
     !(kind.canBeMissing?.(activity) ?? isDue(kind, activity))
   )
     return false;

@@ -6,11 +6,12 @@ import type { Looking, School } from "#contributions/subject.ts";
 import { workProgress } from "#contributions/work-limits.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { positionOf } from "../activity/places.ts";
-import { activitiesByIds, activitiesIn } from "../activity/rows.ts";
+import { activitiesByIds, activitiesIn, allActivitiesIn } from "../activity/rows.ts";
 import { visibleToStudents } from "../activity/visibility.ts";
+import { extensionsOf } from "../extensions/extensions.ts";
 import { isDue, isProgress, kindOf, kindsOf, pathsOf } from "../kind.ts";
 import type { ActivityRow } from "../tables.ts";
-import { settableDates, usualDates } from "./dates.ts";
+import { datesOfExtension, settableDates, usualDates } from "./dates.ts";
 import { isStarted as isStartedByAnyone } from "./facts.ts";
 import { loadStandings } from "./load-standings.ts";
 import type { Reader, Standing } from "./standing.ts";
@@ -123,6 +124,14 @@ export const progressOfWork = workProgress({
   async hidesWhoStarted(school, id) {
     const [row] = await activitiesByIds(school.database, [id]);
     return row !== undefined && hidesWhoStarted(school, row);
+  },
+  async startedAnonymousIds(school, courseId) {
+    const all = await allActivitiesIn(school.database, [courseId]);
+    return gather(all, async (row) => ((await hidesWhoStarted(school, row)) ? [row.id] : []));
+  },
+  async grantedDates({ database }, id, ownerId) {
+    const own = (await extensionsOf(database, { ownerId })).find(({ scope_id }) => scope_id === id);
+    return own === undefined ? {} : datesOfExtension(own);
   },
   async mainDates({ database, slices }, courseId, id) {
     const [row] = await activitiesByIds(database, [id]);

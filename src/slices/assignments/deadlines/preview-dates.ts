@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { isAmong, PersonName, visibleStudents } from "#slices/courses/api.ts";
+import { isAmong, PersonName, visibleInWork } from "#slices/courses/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
 import { dueAtField, namesInPreviewMax, untilAtField } from "../assignment/settings-schema.ts";
 import { isStaffOfAssignment } from "../policy.ts";
@@ -55,7 +55,7 @@ export const previewDates = operation({
       ])
       .where("submissions.assignment_id", "=", assignment.id)
       .where("submissions.withdrawn_at", "is", null)
-      .where(isAmong("submissions.student_id", await visibleStudents(db, { courseId, access })))
+      .where(isAmong("submissions.student_id", await visibleInWork(db, { courseId, access }, assignment)))
       .orderBy("submissions.id")
       .execute();
     // By trying dates and extensions, graders could find out when each student submitted anonymous work.

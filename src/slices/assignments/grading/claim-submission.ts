@@ -21,7 +21,7 @@ export const claimSubmission = operation({
   policy: isStaffOfAssignment,
   async handle({ input, found, actor, tx, slices, now, skipAudit }) {
     skipAudit();
-    const among = await listedStudents(tx, found, input.assignmentId, input.sectionId);
+    const among = await listedStudents(tx, found, found.row, input.sectionId);
     const { ids, withOthers } = await claimWork(
       { tx, now },
       {

@@ -77,7 +77,7 @@ export const getGradeHistory = operation({
       ...page,
       items: seen.map((row) => ({
         kind: row.kind,
-        studentId: names.idOf(row.student_id),
+        studentId: names.idOf(row.student_id, row.work_id),
         attempt: names.attemptOf(row.attempt),
         pointsBefore: row.from_hundredths === null ? null : fromHundredths(row.from_hundredths),
         points: fromHundredths(row.after_late_hundredths ?? row.hundredths),

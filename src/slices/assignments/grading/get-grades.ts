@@ -2,11 +2,12 @@ import { z } from "zod";
 import { gradeKey } from "#contributions/grades.ts";
 import { personField } from "#kernel/access/person-field.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
+import { gather } from "#kernel/contributions/point.ts";
 import { cutPage, decodeCursor, pageFields, pageOf } from "#kernel/declare/paging.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { activitiesIn, ownReader } from "#slices/activities/api.ts";
-import { courseIdField, isAmong, teaches, visibleStudents } from "#slices/courses/api.ts";
-import { hiddenNames, openNames } from "#slices/grading/api.ts";
+import { courseIdField, isAmong, splitByVisibleStudents, teaches } from "#slices/courses/api.ts";
+import { openNames } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { takesPartInCourse } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
@@ -14,7 +15,7 @@ import { assignmentSubject } from "../subjects.ts";
 import { workThatCounts } from "../submissions/belonging.ts";
 import { GradeEntry } from "../submissions/submission-schema.ts";
 import { operation } from "../tables.ts";
-import { hiddenAssignments, pseudonymKeys } from "./pseudonyms.ts";
+import { hiddenAssignments, loadPseudonyms } from "./pseudonyms.ts";
 import { loadShownGrades } from "./shown-grades.ts";
 
 /** Lists grades: all of the course for instructors, and for students their own released ones. */
@@ -35,12 +36,25 @@ export const getGrades = operation({
     const assignments = new Map(
       (await activitiesIn(db, [courseId], assignmentSubject.kind)).map((row) => [row.id, row]),
     );
+    const visible = await splitByVisibleStudents(db, { courseId, access }, [...assignments.values()]);
     let select = db
       .selectFrom("grades")
       .selectAll()
-      .where("grades.assignment_id", "in", ["", ...assignments.keys()])
+      .where(({ and, eb, or }) =>
+        or(
+          visible.map(({ activities, among }) =>
+            and([
+              eb(
+                "grades.assignment_id",
+                "in",
+                activities.map(({ id }) => id),
+              ),
+              isAmong("grades.student_id", among),
+            ]),
+          ),
+        ),
+      )
       .where("grades.course_id", "=", courseId)
-      .where(isAmong("grades.student_id", await visibleStudents(db, { courseId, access })))
       .orderBy("grades.submission_id")
       .orderBy("grades.student_id");
     const isStaff = teaches(access);
@@ -88,16 +102,13 @@ export const getGrades = operation({
         rows.map((row) => row.student_id),
       ),
     );
-    const keys = isStaff
-      ? await pseudonymKeys(
-          db,
-          rows.map((row) => row.assignment_id),
-        )
-      : new Map<string, string>();
-    const namesOf = (assignmentId: string) => {
-      const key = keys.get(assignmentId);
-      return key === undefined ? open : hiddenNames(key);
-    };
+    const hiddenIds = new Set(
+      rows.map((row) => row.assignment_id).filter((id) => isStaff && assignments.get(id)?.hides_names),
+    );
+    const pseudonyms = new Map(
+      await gather([...hiddenIds], async (id) => [[id, await loadPseudonyms(db, id)] as const]),
+    );
+    const namesOf = (assignmentId: string) => pseudonyms.get(assignmentId) ?? open;
     const { items, nextCursor } = cutPage(
       rows,
       input.limit,
@@ -111,8 +122,8 @@ export const getGrades = operation({
         assignmentId: row.assignment_id,
         assignmentTitle: assignments.get(row.assignment_id)?.title ?? "",
         submissionId: row.submission_id,
-        studentId: namesOf(row.assignment_id).idOf(row.student_id),
-        studentName: namesOf(row.assignment_id).nameOf(row.student_id),
+        studentId: namesOf(row.assignment_id).idOf(row.student_id, row.submission_id),
+        studentName: namesOf(row.assignment_id).nameOf(row.student_id, row.submission_id),
         grade,
       };
     });

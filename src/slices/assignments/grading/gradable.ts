@@ -181,7 +181,7 @@ async function answersOf(
     return {
       id,
       authorIds: [...new Set([work, ...(membersOf.get(id) ?? [])].map((each) => each.student_id))],
-      label: names.nameOf(work.student_id),
+      label: names.nameOf(work.student_id, id),
       path: submissionSubject.path({ courseId, id, parentId }),
       edition: String(work.attempt),
       version: names.versionOf(work),

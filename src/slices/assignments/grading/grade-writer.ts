@@ -45,7 +45,7 @@ export function requireGradable(
     correctsGrade,
   }: { readonly studentId: string | undefined; readonly names: NameView; readonly correctsGrade?: boolean },
 ): void {
-  if (studentId !== undefined && studentId !== names.idOf(work.student_id))
+  if (studentId !== undefined && studentId !== names.idOf(work.student_id, work.id))
     throw invalidField("studentId", "This submission belongs to another student. Nothing was graded.");
   if (work.withdrawn_at !== null && !correctsGrade)
     throw new Refusal(

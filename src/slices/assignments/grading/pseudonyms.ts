@@ -1,6 +1,7 @@
 /** The keys for the pseudonyms of anonymous assignments. Each has its own, which never leaves the store. */
 import type { Kysely } from "kysely";
-import { type NameView, namesForGraders } from "#slices/grading/api.ts";
+import { anyActivitiesById } from "#slices/activities/api.ts";
+import { hiddenNames, type NameView, namesForGraders } from "#slices/grading/api.ts";
 import type { AssignmentsTables } from "../tables.ts";
 
 /** The key for an assignment's pseudonyms, or null if names are visible. */
@@ -8,23 +9,13 @@ export async function pseudonymKeyOf(
   db: Kysely<AssignmentsTables>,
   assignmentId: string,
 ): Promise<string | null> {
-  return (await pseudonymKeys(db, [assignmentId])).get(assignmentId) ?? null;
-}
-
-/** The assignments with hidden names, with their keys. */
-export async function pseudonymKeys(
-  db: Kysely<AssignmentsTables>,
-  assignmentIds: readonly string[],
-): Promise<ReadonlyMap<string, string>> {
-  if (assignmentIds.length === 0) return new Map();
-  const rows = await db
+  const row = await db
     .selectFrom("assignment_grading")
-    .select(["assignment_id", "pseudonym_key"])
-    .where("assignment_id", "in", [...new Set(assignmentIds)])
-    .where("pseudonym_key", "is not", null)
+    .select("pseudonym_key")
+    .where("assignment_id", "=", assignmentId)
     .where("names_shown_at", "is", null)
-    .execute();
-  return new Map(rows.map((row) => [row.assignment_id, row.pseudonym_key ?? ""]));
+    .executeTakeFirst();
+  return row?.pseudonym_key ?? null;
 }
 
 /** How graders of the assignment see these students. */
@@ -33,7 +24,18 @@ export async function nameView(
   assignmentId: string,
   studentIds: Iterable<string>,
 ): Promise<NameView> {
-  return namesForGraders(db, await pseudonymKeyOf(db, assignmentId), studentIds);
+  return (await loadPseudonyms(db, assignmentId)) ?? namesForGraders(db, null, studentIds);
+}
+
+/** The pseudonyms of an assignment's students, or null if names are visible. */
+export async function loadPseudonyms(
+  db: Kysely<AssignmentsTables>,
+  assignmentId: string,
+): Promise<NameView | null> {
+  const key = await pseudonymKeyOf(db, assignmentId);
+  if (key === null) return null;
+  const assignment = (await anyActivitiesById(db, [assignmentId])).get(assignmentId);
+  return hiddenNames(key, { isGroupWork: assignment?.group_set_id != null });
 }
 
 /** The assignments of a course with hidden names, as a query. */

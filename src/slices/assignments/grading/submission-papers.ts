@@ -70,7 +70,7 @@ export const submissionPapers = gradedPapers({
         among.find(({ attempt }) => attempt === countedAttempt) ?? among.at(-1) ?? {};
       if (hundredths === undefined || deductions === undefined) return [];
       return {
-        ...{ id: row.id, label: names.nameOf(row.student_id), hundredths, deductions, hundredthsMax },
+        ...{ id: row.id, label: names.nameOf(row.student_id, row.id), hundredths, deductions, hundredthsMax },
         isReleased: row.released_at !== null,
         givenBy: ofTwoGraders.get(row.id) ?? [{ graderId: row.graded_by, hundredths }],
       };

@@ -132,7 +132,7 @@ export async function loadTestedWork(
     const isSame = waitsForGrader || isSameJson(pointsIn(grade), pointsIn(withTests));
     return {
       submissionId: work.id,
-      name: names.nameOf(studentId),
+      name: names.nameOf(studentId, work.id),
       studentId: names.hidesNames ? null : studentId,
       attempt,
       /** Before deductions. `next` is null if no attempt's points would change. */

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { pageById, pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { isAmong, visibleStudents } from "#slices/courses/api.ts";
+import { isAmong, visibleInWork } from "#slices/courses/api.ts";
 import { selectRequests } from "#slices/grading/api.ts";
 import { RegradeRequest } from "../grading/grading-schema.ts";
 import { isStaffOfAssignment } from "../policy.ts";
@@ -23,7 +23,7 @@ export const listRegradeRequests = operation({
   async handle({ input, found, db, slices }) {
     let select = selectRequests(db).selectAll().where("activity_id", "=", input.assignmentId);
     if (input.state !== undefined) select = select.where("state", "=", input.state);
-    const among = await visibleStudents(db, found);
+    const among = await visibleInWork(db, found, found.row);
     if (among !== undefined)
       select = select.where(
         "work_id",

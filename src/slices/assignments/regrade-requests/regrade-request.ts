@@ -92,8 +92,8 @@ async function regradeRequestsOf(
   return rows.map((row) => ({
     ...threadOf(row),
     submissionId: row.work_id,
-    studentId: names.idOf(row.student_id),
-    studentName: names.nameOf(row.student_id),
+    studentId: names.idOf(row.student_id, row.work_id),
+    studentName: names.nameOf(row.student_id, row.work_id),
   }));
 }
 

@@ -116,8 +116,8 @@ export const previewRubric = operation({
       ({ at }) => [at + 1],
       ({ row, outcome, before, after }) => ({
         submissionId: row.submission_id,
-        studentId: names.idOf(row.student_id),
-        studentName: names.nameOf(row.student_id),
+        studentId: names.idOf(row.student_id, row.submission_id),
+        studentName: names.nameOf(row.student_id, row.submission_id),
         outcome,
         pointsBefore: fromHundredths(before),
         points: outcome === "regrade" ? null : after,

@@ -36,7 +36,7 @@ test("pseudonyms stay the same under a key, differ under another, and show nothi
   const many = new Set(Array.from({ length: 5_000 }, (_each, at) => pseudonymOf(key, `student-${at}`).name));
   assert.equal(many.size, 5_000);
   assert.match(
-    hiddenNames(key).fileNameOf("student-1", "Ada's work.PDF", 2),
+    hiddenNames(key).fileNameOf("student-1", "Ada's work.PDF", 2, null),
     /^student-[0-9a-z]{4}-[0-9a-z]{4}-2\.pdf$/,
   );
 });

@@ -19,7 +19,7 @@ export async function requireUnchanged(
   if (names.hidesNames && !(await isGrader(db, work)))
     throw new Refusal(
       "stale_version",
-      `${names.nameOf(work.student_id)} changed this submission in the meantime. Check the latest version (${version}), then try again.`,
+      `${names.nameOf(work.student_id, work.id)} changed this submission in the meantime. Check the latest version (${version}), then try again.`,
       { kind: "conflict" },
     );
   await requireVersion(db, "this submission or its grade", { ...work, version }, seen);

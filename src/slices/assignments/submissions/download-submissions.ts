@@ -5,10 +5,10 @@ import { exactTime } from "#base/time.ts";
 import { csvText } from "#kernel/csv/csv-text.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { Archive, type ArchiveEntry, archiveEntriesMax, textEntry } from "#kernel/files/archive.ts";
-import { hiddenNames, openNames } from "#slices/grading/api.ts";
+import { openNames } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { attachmentsOf } from "../attachments/attachments.ts";
-import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
+import { loadPseudonyms } from "../grading/pseudonyms.ts";
 import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
@@ -44,15 +44,14 @@ export const downloadSubmissions = operation({
   policy: isStaffOfAssignment,
   refusals: { archive_too_long: "failed_precondition" },
   async handle({ input, found: { row: assignment, courseId, access }, db, slices, now }) {
-    const key = await pseudonymKeyOf(db, assignment.id);
-    const names = key === null ? openNames(new Map()) : hiddenNames(key);
+    const names = (await loadPseudonyms(db, assignment.id)) ?? openNames(new Map());
     const { filter, sort, search } = input;
     const looking = { database: db, slices, now };
     const entries = await submissionListPage(looking, assignment, {
       filter,
       sort,
       search,
-      among: await listedStudents(db, { courseId, access }, assignment.id, input.sectionId),
+      among: await listedStudents(db, { courseId, access }, assignment, input.sectionId),
       after: null,
       limit: null,
       onlyWork: true,
@@ -84,7 +83,7 @@ export const downloadSubmissions = operation({
       // The time of submission would reveal the student.
       const modifiedAt = names.hidesNames ? exactTime(now) : attempt.received_at;
       const inFolder: ArchiveEntry[] = (files.get(attemptKey(attempt)) ?? []).map((file, at) => ({
-        path: `${folder}/${fileName(names.fileNameOf(studentId, file.fileName, at + 1))}`,
+        path: `${folder}/${fileName(names.fileNameOf(studentId, file.fileName, at + 1, line.submissionId))}`,
         bytes: file.bytes,
         sha256: file.sha256,
         text: null,

@@ -51,7 +51,7 @@ export async function loadFactsOfWork(
       ...(!isWithdrawn && { is_submitted: true, submitted_at: receivedAt, group_id: work.groupId }),
       // See `membersToGrade` for why hidden names matter.
       to_grade: Number(work.isToGrade && !(assignment.hides_names && work.ownAttempt < work.attempt)),
-      ...(hundredths !== undefined && { hundredths, ...grade }),
+      ...(hundredths !== undefined && { hundredths, ...grade, group_id: work.groupId }),
       attempts: isPlain ? null : attempts,
     };
   };

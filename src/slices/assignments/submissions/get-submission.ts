@@ -163,7 +163,7 @@ export const getSubmission = operation({
     const regradeRequests = await requestsAbout(db, { work_id: row.id });
     const [work] = await workOf(school, assignment, [row], attempt);
     const timeZone = await courseTimeZone(db, assignment.course_id);
-    const among = await listedStudents(db, { courseId, access }, assignment.id, input.sectionId);
+    const among = await listedStudents(db, { courseId, access }, assignment, input.sectionId);
     const options = { filter: input.filter, sort: input.sort, search: input.search, among };
     const isGraded =
       row.latest_at_choice === row.attempt ||
@@ -206,8 +206,8 @@ export const getSubmission = operation({
                 : undefined;
               const raw = (today?.scored.find((each) => each.attempt === attempt) ?? own)?.hundredths ?? null;
               return {
-                studentId: names.idOf(studentId),
-                name: names.nameOf(studentId),
+                studentId: names.idOf(studentId, row.id),
+                name: names.nameOf(studentId, row.id),
                 points: raw === null ? null : fromHundredths(raw),
                 countedAttempt,
                 isReleased: grades.get(studentId)?.released_at != null,
@@ -217,7 +217,7 @@ export const getSubmission = operation({
       needsRegrading: row.needs_regrading && (toRegrade.length === 0 || toRegrade.includes(attempt)),
       hasMoreToRegrade: toRegrade.some((each) => each !== attempt),
       membersToGrade: waiting.map((each) => ({
-        name: waitingNames.nameOf(each.studentId),
+        name: waitingNames.nameOf(each.studentId, row.id),
         attempt: each.ownAttempt,
       })),
       provisionalGrades: provisionalGrades

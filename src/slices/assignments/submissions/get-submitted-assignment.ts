@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { pageById, pageFields } from "#kernel/declare/paging.ts";
-import { courseTimeZone, isAmong, visibleStudents } from "#slices/courses/api.ts";
+import { courseTimeZone, isAmong, visibleInWork } from "#slices/courses/api.ts";
 import { assignmentOf } from "../assignment/assignments.ts";
 import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
@@ -23,7 +23,7 @@ export const getSubmittedAssignment = operation({
       .selectAll()
       .where("assignment_id", "=", input.assignmentId)
       .where("withdrawn_at", "is", null)
-      .where(isAmong("student_id", await visibleStudents(db, { courseId, access })));
+      .where(isAmong("student_id", await visibleInWork(db, { courseId, access }, assignment)));
     const page = await pageById(select, input, "oldest first");
     const timeZone = await courseTimeZone(db, assignment.course_id);
     const work = await workOf({ database: db, slices, now }, assignment, page.items);

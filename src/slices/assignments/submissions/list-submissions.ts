@@ -52,7 +52,7 @@ export const listSubmissions = operation({
   policy: isStaffOfAssignment,
   async handle({ input, found: { row: assignment, courseId, access }, db, slices, now }) {
     const { filter, sort, search, limit } = input;
-    const among = await listedStudents(db, { courseId, access }, assignment.id, input.sectionId);
+    const among = await listedStudents(db, { courseId, access }, assignment, input.sectionId);
     const options = { filter, sort, search, among };
     const after = input.cursor === undefined ? null : decodeCursor(input.cursor, ["integer", "text", "text"]);
     const { of, ...counts } = await submissionListCounts({ database: db, slices, now }, assignment, among);

@@ -6,11 +6,17 @@ import { lookUp } from "#base/look-up.ts";
 import type { Looking } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { evenInView } from "#kernel/access/private-tables.ts";
-import { courseStudents, type InCourse, isAmong, visibleStudents } from "#slices/courses/api.ts";
-import { fromHundredths, type NameView, pseudonymOf } from "#slices/grading/api.ts";
+import {
+  courseStudents,
+  type InCourse,
+  isAmong,
+  visibleInWork,
+  visibleStudents,
+} from "#slices/courses/api.ts";
+import { fromHundredths, type NameView } from "#slices/grading/api.ts";
 import { namesQuery } from "#slices/identity/api.ts";
 import { loadCountedGrades, pointsSeen } from "../grading/counted-grades.ts";
-import { nameView, pseudonymKeyOf } from "../grading/pseudonyms.ts";
+import { loadPseudonyms, nameView } from "../grading/pseudonyms.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
 import { type StatedRow, submissionListLines, withUnreleasedGrades } from "./submission-list-query.ts";
 import type {
@@ -39,11 +45,12 @@ export interface SubmissionListOptions {
 export async function listedStudents(
   db: Db,
   found: InCourse,
-  assignmentId: string,
+  assignment: AssignmentsTable,
   sectionId: string | undefined,
 ) {
-  const isChosen = sectionId !== undefined && (await pseudonymKeyOf(db, assignmentId)) === null;
-  return visibleStudents(db, found, isChosen ? sectionId : undefined);
+  return assignment.hides_names
+    ? visibleInWork(db, found, assignment)
+    : visibleStudents(db, found, sectionId);
 }
 
 /** The position of a row in the order. Pages and neighbors continue from here. */
@@ -259,12 +266,16 @@ async function namedLines(
 ): Promise<Lines> {
   // Staff may know that there is a draft.
   const db = evenInView(school.database);
-  const key = await pseudonymKeyOf(db, assignment.id);
-  const names = key === null ? namesQuery(db) : pseudonymsQuery(db, await everybodysIds(db, assignment), key);
+  const hidden = await loadPseudonyms(db, assignment.id);
+  const names = hidden === null ? namesQuery(db) : await pseudonymsQuery(db, assignment, hidden);
+  const namedId =
+    hidden === null
+      ? sql<string>`"stated"."studentId"`
+      : sql<string>`coalesce("stated"."submissionId", "stated"."studentId")`;
   const sortKey = sort === "points" ? await pointsKey(school, assignment) : sortKeys[sort];
   const named = db
-    .selectFrom((await submissionListLines(school, assignment, { hidesNames: key !== null })).as("stated"))
-    .leftJoin(names.as("names"), "names.personId", "stated.studentId")
+    .selectFrom((await submissionListLines(school, assignment, { hidesNames: hidden !== null })).as("stated"))
+    .leftJoin(names.as("names"), (join) => join.on("names.personId", "=", namedId))
     .selectAll("stated")
     .select([
       sortKey.as("sortKey"),
@@ -310,25 +321,25 @@ async function pointsKey(school: ListSource, assignment: AssignmentsTable) {
   return sql<number>`case when 1 = 0 then 0 ${sql.join(cases, sql` `)} else ${last} end`;
 }
 
-/** Everyone who can have a row. */
-async function everybodysIds(db: Db, assignment: AssignmentsTable): Promise<readonly string[]> {
-  const students = await courseStudents(db, assignment.course_id);
+/**
+ * Replaces `namesQuery` with pseudonyms. The database can't compute them, so we pass them in. `personId` is the id of a
+ * submission, or of a student for a row without one.
+ */
+async function pseudonymsQuery(db: Db, assignment: AssignmentsTable, names: NameView) {
   const work = await db
     .selectFrom("submissions")
-    .select("student_id")
+    .select(["id", "student_id"])
     .where("assignment_id", "=", assignment.id)
     .execute();
-  return [
-    ...new Set([...students.map(({ personId }) => personId), ...work.map(({ student_id }) => student_id)]),
-  ];
-}
-
-/** Replaces `namesQuery` with pseudonyms. The database can't compute them, so we pass them in. */
-function pseudonymsQuery(db: Db, studentIds: readonly string[], key: string) {
-  const rows = studentIds.map((studentId) => {
-    const { id, name } = pseudonymOf(key, studentId);
-    return sql`(${studentId}, ${id}, ${foldText(name)})`;
-  });
+  const students = await courseStudents(db, assignment.course_id);
+  const ownerIds = new Set(assignment.group_set_id === null ? work.map((row) => row.student_id) : []);
+  const rows = [
+    ...work,
+    ...students.flatMap(({ personId }) => (ownerIds.has(personId) ? [] : { id: null, student_id: personId })),
+  ].map(
+    ({ id, student_id }) =>
+      sql`(${id ?? student_id}, ${names.idOf(student_id, id)}, ${foldText(names.nameOf(student_id, id))})`,
+  );
   // Both engines name the columns of a value list like this. The list is never empty.
   const values = sql<{
     column1: string;
@@ -411,8 +422,8 @@ function lineOf(
 ): SubmissionListLine {
   const { hundredths } = row;
   return {
-    studentId: names.idOf(row.studentId),
-    studentName: names.nameOf(row.studentId),
+    studentId: names.idOf(row.studentId, row.submissionId),
+    studentName: names.nameOf(row.studentId, row.submissionId),
     submissionId: row.submissionId,
     state: row.state,
     isLate: Number(row.isLate) === 1,

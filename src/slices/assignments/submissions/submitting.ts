@@ -18,6 +18,7 @@ import { scoresOfWork } from "#slices/grading/api.ts";
 import { isLate, windowAt } from "../deadlines/dates.ts";
 import { type Deadline, loadDeadline } from "../deadlines/extensions.ts";
 import { submissionReceived } from "../events.ts";
+import { watchOwners } from "../grading/anonymous-owners.ts";
 import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
 import { testedAttempts } from "../grading/test-scores.ts";
 import { type Sign, writeReceipt } from "../receipts/receipt.ts";
@@ -136,6 +137,7 @@ export async function addAttempt(
   const { attempt } = next;
   // Normal ids start with a timestamp, which could reveal whose anonymous submission it is.
   const submissionId = earlier?.id ?? (assignment.anonymous ? uuidv4(random(16)) : newId());
+  const keepSections = await watchOwners({ tx, newId }, assignment, owner, earlier);
   const part =
     owner.groupId === null ? null : await takePart(tx, assignment.id, submissionId, owner.memberIds);
   // Graders find the grade of a group's submission by this student, so it must be one for whom it counts.
@@ -163,6 +165,7 @@ export async function addAttempt(
       })
       .execute();
   else await tx.updateTable("submissions").set(moved).where("id", "=", submissionId).execute();
+  await keepSections();
 
   const late = isLate(dates.dueAt, receivedAt);
   const textFacts = text === null ? null : factsOfText(text);

@@ -91,7 +91,7 @@ export async function workOf(
     const attempt = present(attemptBy.get(row.id), "the submission has this attempt");
     const ofAttempt = (files.get(attemptKey(attempt)) ?? []).map((file, at) => ({
       ...file,
-      fileName: names.fileNameOf(row.student_id, file.fileName, at + 1),
+      fileName: names.fileNameOf(row.student_id, file.fileName, at + 1, row.id),
     }));
     const { dueAt } = deadlineOf(assignment, ownerKey(row)).dates;
     // An earlier attempt of a group can be by other members.
@@ -100,12 +100,15 @@ export async function workOf(
     const hasGroupPoints = (id: string) => whosePoints(row, id, attempt.attempt) === "group";
     const hasOwnPoints = whosePoints(row, firstId, attempt.attempt) === "own";
     const gradedId = hasOwnPoints ? (tookPart.find(hasGroupPoints) ?? firstId) : firstId;
-    const name = (personId: string) => ({ personId: names.idOf(personId), name: names.nameOf(personId) });
+    const name = (personId: string) => ({
+      personId: names.idOf(personId, row.id),
+      name: names.nameOf(personId, row.id),
+    });
     const isOutside = (id: string) => counted.get(gradeKey(assignment.id, id))?.submissionId !== row.id;
     const outside = names.hidesNames ? [] : (members.get(row.id) ?? []).filter(isOutside);
     return {
       submissionId: row.id,
-      studentId: names.idOf(row.student_id),
+      studentId: names.idOf(row.student_id, row.id),
       studentName: name(row.student_id).name,
       attempt: names.attemptOf(attempt.attempt),
       file: ofAttempt[0] ?? null,

@@ -3,7 +3,7 @@ import { batchesOf } from "#base/batches.ts";
 import type { Looking } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { listSubmitted, loadTestedWork } from "#slices/assignments/api.ts";
-import { visibleStudents } from "#slices/courses/api.ts";
+import { visibleInWork } from "#slices/courses/api.ts";
 import { settingsOf } from "../rows.ts";
 import type { TestResult } from "../stored-values.ts";
 import type { AutogradersTables } from "../tables.ts";
@@ -13,7 +13,7 @@ const submissionsAtOnce = 50;
 const testsMax = 500;
 
 type Outcome = Pick<TestResult, "points" | "isPassed" | "failure">;
-type Found = Parameters<typeof visibleStudents>[1] & { readonly row: Parameters<typeof loadTestedWork>[1] };
+type Found = Parameters<typeof visibleInWork>[1] & { readonly row: Parameters<typeof loadTestedWork>[1] };
 
 interface ClassTest {
   readonly name: string;
@@ -27,7 +27,9 @@ export async function loadClassResults(looking: Looking, found: Found) {
   const db = tablesOf<AutogradersTables>(looking.database);
   const settings = await settingsOf(db, found.row.id);
   if (settings === undefined) return { submissions: [], tests: [] };
-  const ids = (await listSubmitted(db, found.row.id, await visibleStudents(db, found))).map(({ id }) => id);
+  const ids = (await listSubmitted(db, found.row.id, await visibleInWork(db, found, found.row))).map(
+    ({ id }) => id,
+  );
   const tests = new Map<string, ClassTest>();
   const submissions = [];
   for (const some of batchesOf(ids, submissionsAtOnce)) {

@@ -3,7 +3,7 @@
  * may become late, and no one may lose work that they took part in.
  */
 
-import type { Dates } from "#contributions/assigned.ts";
+import type { School } from "#contributions/subject.ts";
 import { workProgress } from "#contributions/work-limits.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
@@ -15,42 +15,52 @@ import { decideDates } from "./dates.ts";
 import { type AssignStep, isMissed, keep, loadProgress } from "./keep-work.ts";
 import type { KeptActivity } from "./tables.ts";
 
-/** Call it before anyone leaves a group. */
-export async function keepGroupWork(step: AssignStep, groupId: string): Promise<void> {
+/** Call it before a member leaves a group. Without `leaverId`, all of them do. */
+export async function keepGroupWork(step: AssignStep, groupId: string, leaverId?: string): Promise<void> {
   const { tx: database, slices, now } = step;
   const group = await loadGroup(database, groupId);
   if (group === null) return;
   const { courseId, ids, joinedAt, assigned } = group;
   const studentIds = [...joinedAt.keys()];
   const progressOf = await loadProgress(step, courseId, { ids: new Set(ids), studentIds });
-  const mainDates = new Map(
-    await gather(ids, async (id) => [
-      [id, await workProgress.of(slices)[0]?.mainDates({ database, slices }, courseId, id)] as const,
-    ]),
+  const deadlines = new Map(
+    await gather(ids, async (id) => [[id, await earlierDeadlines({ database, slices }, group, id)] as const]),
   );
   await keepDates(step, group, (id, studentId) => {
-    const main = mainDates.get(id);
+    const earlier = deadlines.get(id);
     // For work in the trash, we can't ask who has submitted it. For anonymous work we must not, or staff could take a member
     // out to find out.
-    if (main === undefined || progressOf(id, studentId).isStartSecret) return true;
+    if (earlier === undefined || progressOf(id, studentId).isStartSecret) return true;
     const since = joinedAt.get(studentId) ?? Infinity;
     const tookPart = studentIds.some((each) => {
       const { isSubmitted, ownerId, submittedAt } = progressOf(id, each);
       return isSubmitted && ownerId === groupId && (each === studentId || (submittedAt ?? 0) > since);
     });
     // If another member's deadline passed while this one was in the group, the group has relied on this member's later dates.
-    return (
-      tookPart || earlierDeadlines(main, assigned.of(id, groupId)).some((at) => since <= at && at <= now)
-    );
+    return tookPart || earlier.some((at) => since <= at && at <= now);
   });
   for (const studentId of studentIds) {
-    const missed = ids.filter(
-      (id) =>
-        assigned.isFor(id, studentId) &&
-        !assigned.isOwn(id, studentId) &&
-        isMissed({ ...progressOf(id, studentId), since: assigned.since(id, studentId) }, now),
-    );
-    const kept = missed.map((id) => ({ id, assigneeIds: [], since: 0, wasOverdue: true as const }));
+    const throughGroup = ids.filter((id) => assigned.isFor(id, studentId) && !assigned.isOwn(id, studentId));
+    const kept = throughGroup.flatMap((id): KeptActivity[] => {
+      const progress = progressOf(id, studentId);
+      const stays = leaverId !== undefined && leaverId !== studentId;
+      const hasDraft = progress.isStarted && !progress.isSubmitted && !progress.isStartSecret;
+      // Those who stay keep the work if the group has a draft, so that they can still reach it.
+      const keepsDraft = stays && hasDraft && assigned.assigneeIds(id, studentId).length === 0;
+      const assigneeIds = keepsDraft ? assigned.sharedAssigneeIds(id, groupId) : [];
+      const wasOverdue = isMissed({ ...progress, since: assigned.since(id, studentId) }, now);
+      return keepsDraft || wasOverdue
+        ? [
+            {
+              id,
+              assigneeIds,
+              since: 0,
+              ...(keepsDraft && { isOptional: true }),
+              ...(wasOverdue && { wasOverdue }),
+            },
+          ]
+        : [];
+    });
     await keep(step, courseId, studentId, kept);
   }
 }
@@ -120,9 +130,16 @@ async function loadGroup(database: Database, groupId: string) {
   };
 }
 
-/** The deadlines that these dates have by themselves, without the latest if there are several. */
-function earlierDeadlines(main: Partial<Dates>, all: readonly Dates[]): number[] {
-  const dates = all.map((own) => decideDates(main, [own]));
+/**
+ * The deadlines that the group would have with each member alone, without the latest if there are several. Undefined for work in
+ * the trash.
+ */
+async function earlierDeadlines(school: School, { courseId, groupId, assigned }: Group, id: string) {
+  const [work] = workProgress.of(school.slices);
+  const main = await work?.mainDates(school, courseId, id);
+  if (main === undefined) return undefined;
+  const granted = await work?.grantedDates(school, id, groupId);
+  const dates = assigned.of(id, groupId).map((own) => decideDates(main, [own], granted));
   const deadlines = [...new Set(dates.map(({ dueAt, closesAt }) => dueAt ?? closesAt ?? Infinity))];
   return deadlines.length > 1 ? deadlines.filter((at) => at < Math.max(...deadlines)) : deadlines;
 }

@@ -20,18 +20,19 @@ interface SectionChange {
   readonly studentIds: readonly string[];
   /** The section that the change deletes. Its students keep everything that was assigned to it. */
   readonly deletedId: string | undefined;
+  /** What else each student keeps. It's saved in the same row. */
+  readonly alsoKept: (studentId: string) => readonly KeptActivity[];
 }
 
 /** Makes a change to the sections of these students. */
 export async function keepingWork(
   step: AssignStep,
-  { courseId, studentIds, deletedId }: SectionChange,
+  { courseId, studentIds, deletedId, alsoKept }: SectionChange,
   change: () => Promise<unknown>,
 ): Promise<void> {
   const before = await loadTerms(step, courseId, studentIds);
   await change();
-  if (before.ids.size === 0) return;
-  const after = await loadTerms(step, courseId, studentIds);
+  const after = before.ids.size === 0 ? before : await loadTerms(step, courseId, studentIds);
   for (const studentId of studentIds) {
     const kept = [...before.ids].flatMap((id) => {
       const own = keptInMove(
@@ -42,7 +43,7 @@ export async function keepingWork(
       );
       return own === null ? [] : { id, ...own };
     });
-    await keep(step, courseId, studentId, kept);
+    await keep(step, courseId, studentId, [...kept, ...alsoKept(studentId)]);
   }
 }
 

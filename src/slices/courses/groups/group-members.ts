@@ -110,12 +110,27 @@ async function remember(
   by: string,
 ): Promise<void> {
   const { tx, now, newId, emit } = writing;
-  await keepGroupWork(writing, group_id);
+  await keepGroupWork(writing, group_id, person_id);
   await tx
     .insertInto("former_group_members")
     .values({ id: newId(), group_set_id, group_id, person_id, since, until: now, ended_by: by })
     .execute();
   emit(groupLeft, { groupId: group_id, groupSetId: group_set_id, courseId, personId: person_id });
+}
+
+/** The groups that these people are in now, in these sets. */
+export async function currentMemberships(
+  database: Database,
+  setIds: readonly string[],
+  personIds: readonly string[],
+) {
+  if (setIds.length === 0 || personIds.length === 0) return [];
+  return tablesOf<CoursesTables>(database)
+    .selectFrom("group_members")
+    .select(["group_set_id", "group_id", "person_id", "since"])
+    .where("person_id", "in", personIds)
+    .where("group_set_id", "in", setIds)
+    .execute();
 }
 
 /** The earlier memberships of these people in these sets. */

@@ -1,8 +1,10 @@
 /** Merges two accounts of one person in courses: the better enrollment in each course, and one group per set. */
+
 import type { Kysely } from "kysely";
 import { courseRoles } from "#contributions/membership.ts";
 import { type AccountMerge, conflictsShownMax, type MergeConflict } from "#kernel/declare/person-life.ts";
 import { keepAllGroupWork, moveKeptDates } from "../assign/keep-group-work.ts";
+import { uniteOwnDates } from "../assign/merge-dates.ts";
 import { courseNameOf } from "../course/courses.ts";
 import { enrollmentRoleChanged } from "../events.ts";
 import { leaveGroupsOfCourse, type Writing } from "../groups/group-members.ts";
@@ -18,6 +20,7 @@ export async function mergeInCourses(step: Writing, merge: AccountMerge): Promis
   for (const pair of pairs) await uniteEnrollments(step, pair, merge);
   const groups = await bothInGroups(step.tx, merge, coursesPerStep);
   for (const pair of groups) await leaveOtherGroup(step, pair, merge);
+  await uniteOwnDates(step, merge);
   await moveKeptDates(step.tx, merge);
   return pairs.length === coursesPerStep || groups.length === coursesPerStep;
 }

@@ -1,4 +1,7 @@
 /** A teaching assistant who is limited to their sections is refused everything that isn't listed in `withinSections`. */
+import { present } from "#base/assert.ts";
+import type { School } from "#contributions/subject.ts";
+import { workProgress } from "#contributions/work-limits.ts";
 import { accessGuards, sliceOf } from "#kernel/access/guards.ts";
 import { peopleIn } from "#kernel/access/person-field.ts";
 import { both, denyForbidden, denyNotFound, isAdministration } from "#kernel/declare/policy.ts";
@@ -8,6 +11,7 @@ import { loadCourseAccess } from "../access/load-course-access.ts";
 import { staysWithinSections } from "../assign/own-activities.ts";
 import { attendedCourses } from "../members/attended.ts";
 import { courseStaff } from "../members/people-of-course.ts";
+import { visibleInWork } from "./anonymous-work.ts";
 import { visibleStudents } from "./sections-of-people.ts";
 
 /** What a limited assistant is told. */
@@ -40,11 +44,18 @@ export const sectionGuard = accessGuards(async (decision, question, name) => {
   if (named.length === 0 && rule.students === undefined) return decision;
   for (const courseId of await permittedCourses(decision, question, isLimited)) {
     const access = await loadCourseAccess(database, actor, courseId);
-    const visible = new Set(await visibleStudents(database, { courseId, access }));
+    const anonymousId = rule.isAboutWork ? await anonymousIdOf(decision.found, question) : undefined;
+    const visible = new Set(
+      await (anonymousId === undefined
+        ? visibleStudents(database, { courseId, access })
+        : visibleInWork(database, { courseId, access }, { id: anonymousId, hides_names: true })),
+    );
     if (await rule.isAssigned?.(decision.found, question, visible)) return { ...decision, isAssigned: true };
     const owners = await rule.students?.(decision.found, question);
     if (owners !== undefined && !owners.some((id) => visible.has(id)))
       return both(decision, denyNotFound(decision.noun ?? "student"));
+    // Its student may be in another section now. Refusing their grade for that reason would tell whose work it is.
+    if (anonymousId !== undefined) return { ...decision, isAssigned: true };
 
     const others = new Set(named).difference(visible);
     if (others.size > 0 && !others.isSubsetOf(new Set(await courseStaff(database, courseId))))
@@ -52,3 +63,10 @@ export const sectionGuard = accessGuards(async (decision, question, name) => {
   }
   return decision;
 });
+
+/** The id of the activity that a policy found, if it hides names. */
+async function anonymousIdOf(found: unknown, school: School): Promise<string | undefined> {
+  const { activityId }: { readonly activityId?: string } = found ?? {};
+  const id = present(activityId, "a policy about work finds its activity");
+  return (await workProgress.of(school.slices)[0]?.hidesWhoStarted(school, id)) ? id : undefined;
+}

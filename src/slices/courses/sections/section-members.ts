@@ -6,6 +6,7 @@ import { type AssignStep, keepingWork } from "../assign/keep-work.ts";
 import { sectionsChanged } from "../events.ts";
 import type { Writing } from "../groups/group-members.ts";
 import type { CoursesTables } from "../tables.ts";
+import { loadSectionsToKeep } from "./anonymous-work.ts";
 import { sectionIdsByPerson, sectionsOf } from "./sections-of-people.ts";
 
 const rowsMax = 450;
@@ -32,7 +33,8 @@ export async function setSections(
   const rows = changed.flatMap(({ personId, joined }) =>
     joined.map((section_id) => ({ section_id, person_id: personId, course_id: courseId })),
   );
-  await keepingWork(step, { courseId, studentIds, deletedId }, async () => {
+  const alsoKept = await loadSectionsToKeep(step, courseId, studentIds);
+  await keepingWork(step, { courseId, studentIds, deletedId, alsoKept }, async () => {
     for (const { personId, left } of changed.filter(({ left }) => left.length > 0))
       await tx
         .deleteFrom("section_members")

@@ -52,14 +52,24 @@ export async function visibleStudents(
   const byPerson = await sectionIdsByPerson(database, [courseId]);
   const ownIds = isLimited(access) ? (byPerson.get(access.limitedId) ?? []) : undefined;
   const isShown = (id: string) => (sectionId ?? id) === id && (ownIds?.includes(id) ?? true);
-  return new Set([...byPerson].flatMap(([personId, ids]) => (ids.some(isShown) ? [personId] : [])));
+  return peopleInSections(byPerson, isShown);
 }
 
-/** The other way around: the instructors and teaching assistants who may see this student's work. */
+/** The people who are in at least one section that `isWanted` accepts. */
+export const peopleInSections = (
+  byPerson: ReadonlyMap<string, readonly string[]>,
+  isWanted: (sectionId: string) => boolean,
+) => new Set([...byPerson].flatMap(([personId, ids]) => (ids.some(isWanted) ? [personId] : [])));
+
+/**
+ * The other way around: the instructors and teaching assistants who may see this student's work. For anonymous work,
+ * pass the student's sections from `sectionsInAnonymousWork`.
+ */
 export async function staffOfStudent(
   database: Database,
   courseId: string,
   studentId: string,
+  sectionIds?: readonly string[],
 ): Promise<string[]> {
   const staff = await tablesOf<CoursesTables>(database)
     .selectFrom("enrollments")
@@ -75,7 +85,7 @@ export async function staffOfStudent(
     [studentId, ...staff.map((row) => row.person_id)],
   );
   const sharesSection = (id: string) =>
-    sections.get(id)?.some((each) => sections.get(studentId)?.includes(each));
+    sections.get(id)?.some((each) => (sectionIds ?? sections.get(studentId))?.includes(each));
   return staff
     .filter((row) => row.role === "instructor" || !row.limited || sharesSection(row.person_id))
     .map((row) => row.person_id);

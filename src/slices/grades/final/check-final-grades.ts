@@ -29,7 +29,7 @@ export const checkFinalGrades = operation({
   input: z.strictObject({ courseId: courseIdField }),
   output: z.object({ findings: z.array(Finding).meta({ description: "The most serious kinds first." }) }),
   policy: managesCourse,
-  async handle({ input: { courseId }, db, slices, now }) {
+  async handle({ found, input: { courseId }, db, slices, now }) {
     const { findingsIn } = await import("./findings.ts");
     const book = await loadBook(db, courseId, slices);
     const students = await loadStudents(db, book, now);
@@ -46,7 +46,7 @@ export const checkFinalGrades = operation({
     const sectionNames = new Map(
       (await sectionsOf(db, courseId)).map(({ sectionId, name }) => [sectionId, name]),
     );
-    const requests = await waitingRegradeRequests({ database: db, slices }, [courseId], () => true);
+    const requests = await waitingRegradeRequests({ database: db, slices }, [found], () => true);
     const findings = [
       ...findingsIn({ courseId, scheme: book.scheme, columns, students, sectionNames }),
       ...requests.map(({ title, path, count }) => ({ ...finding("regrade", title, path), count })),

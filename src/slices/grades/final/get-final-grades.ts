@@ -52,7 +52,7 @@ export const getFinalGrades = operation({
     job: jobField,
   }),
   policy: managesCourse,
-  async handle({ input: { courseId }, db, slices }) {
+  async handle({ found, input: { courseId }, db, slices }) {
     const [newest] = await recordsOf(db, courseId).limit(1).execute();
     const records = await completeRecords(db, courseId).execute();
     const studentIds = await studentIdsOf(db, courseId);
@@ -80,7 +80,7 @@ export const getFinalGrades = operation({
         changedAt: row.changed_at,
       })),
       formerStudents: former.map((row) => ({ student: person(row.student_id), finalized: gradeIn(row) })),
-      regradeRequests: (await waitingRegradeRequests({ database: db, slices }, [courseId], () => true)).map(
+      regradeRequests: (await waitingRegradeRequests({ database: db, slices }, [found], () => true)).map(
         ({ title, count, path }) => ({ title, count, path }),
       ),
       job: newest?.student_count === null ? await jobAbout(db, [recordFinalGrades], newest.id) : null,

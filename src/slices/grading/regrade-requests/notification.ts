@@ -4,7 +4,7 @@ import { notification } from "#contributions/notifications.ts";
 import { eventType, on } from "#kernel/declare/event.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { anyActivity } from "#slices/activities/api.ts";
-import { staffOfStudent } from "#slices/courses/api.ts";
+import { sectionsInAnonymousWork, staffOfStudent } from "#slices/courses/api.ts";
 
 /** Work that can hide names adds `workId` and `hidesNames`, which keep the student out of the audit trail and the event stream. */
 type Request = {
@@ -25,10 +25,15 @@ export function announceRegradeRequest(emit: Step<never>["emit"], request: Reque
 export const regradeRequestedNotification = notification({
   kind: "answer_regrade_requested",
   about: anyActivity,
-  when: on([answerRegradeRequested], ({ courseId, activityId: id, studentId }, position) => ({
+  when: on([answerRegradeRequested], ({ courseId, activityId: id, studentId, hidesNames }, position) => ({
     courseId,
     id,
-    to: { people: (database) => staffOfStudent(database, courseId, studentId) },
+    to: {
+      people: async (database) => {
+        const kept = hidesNames ? await sectionsInAnonymousWork(database, courseId, id) : undefined;
+        return staffOfStudent(database, courseId, studentId, kept?.get(studentId));
+      },
+    },
     oncePer: position,
   })),
   mail: "digest",

@@ -17,6 +17,7 @@ import {
   isLimited,
   onlyAmong,
   teaches,
+  visibleInWork,
   visibleStudents,
 } from "#slices/courses/api.ts";
 import { fromHundredths, unansweredRequests } from "#slices/grading/api.ts";
@@ -88,7 +89,7 @@ async function progressOf(
   questions: readonly QuestionRow[],
 ): Promise<z.output<typeof Progress>> {
   const { row: exam, courseId } = found;
-  const among = await visibleStudents(db, found);
+  const among = await visibleInWork(db, found, exam);
   const papers = await papersOf(db, exam, among);
   const counts = await db
     .selectFrom("paper_answers")

@@ -5,7 +5,7 @@ import { present } from "#base/assert.ts";
 import { Box } from "#engines/documents/scans/geometry.ts";
 import { denyNotFound, refusalOfDecision } from "#kernel/declare/policy.ts";
 import { isOverriddenField, loadIsOverridden } from "#slices/activities/api.ts";
-import { changedBy, isAmong, visibleStudents } from "#slices/courses/api.ts";
+import { changedBy, isAmong, visibleInWork } from "#slices/courses/api.ts";
 import {
   claimWork,
   fromHundredths,
@@ -60,7 +60,7 @@ export const claimAnswers = operation({
   policy: isStaffOfExam,
   async handle({ input: { questionId, after }, found, actor, tx, now, skipAudit }) {
     skipAudit();
-    const waiting = await answersTo(tx, questionId, await visibleStudents(tx, found))
+    const waiting = await answersTo(tx, questionId, await visibleInWork(tx, found, found.row))
       .select(["number", "student_id as studentId"])
       .where("answer.exam_id", "=", found.row.id)
       .where("answer.hundredths", "is", null)
@@ -94,7 +94,7 @@ export const listAnswers = operation({
   }),
   policy: isStaffOfExam,
   async handle({ input, found, db }) {
-    const rows = await answersTo(db, input.questionId, await visibleStudents(db, found))
+    const rows = await answersTo(db, input.questionId, await visibleInWork(db, found, found.row))
       .select(["number", "answer.hundredths"])
       .where("answer.exam_id", "=", found.row.id)
       .orderBy("number")

@@ -16,7 +16,7 @@ import {
   type Standing,
   shownDeduction,
 } from "#slices/activities/api.ts";
-import { PersonName, visibleStudents } from "#slices/courses/api.ts";
+import { PersonName, visibleInWork } from "#slices/courses/api.ts";
 import {
   fromHundredths,
   loadAnswerScores,
@@ -247,7 +247,7 @@ export const listPapers = operation({
   }),
   policy: isStaffOfExam,
   async handle({ found, db, slices, now }) {
-    const rows = await papersOf(db, found.row, await visibleStudents(db, found));
+    const rows = await papersOf(db, found.row, await visibleInWork(db, found, found.row));
     const papers = found.row.hides_names ? rows.map((row) => ({ ...row, student_id: null })) : rows;
     const studentIds = papers.flatMap((paper) => paper.student_id ?? []);
     const nameOf = await namesForStaff(db, studentIds);

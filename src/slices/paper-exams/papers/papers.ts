@@ -13,7 +13,7 @@ import type { Db, ExamRow, PageRow, PaperExamsTables, PaperRow, Writing } from "
 /** Homework has the dates of an assignment. */
 export const homeworkTiming = { dates: ["opensAt", "dueAt", "closesAt"] } as const;
 
-/** The papers that have pages, by number. `among` is from `visibleStudents`. */
+/** The papers that have pages, by number. `among` is from `visibleInWork`. */
 export function papersOf(
   db: Db,
   { id }: Pick<ExamRow, "id">,

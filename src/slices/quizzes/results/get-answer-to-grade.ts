@@ -170,7 +170,7 @@ export const getAnswerToGrade = operation({
       ...question,
       answerId: id,
       attemptId: hidesNames ? "" : answer.attempt_id,
-      studentName: names.nameOf(answer.student_id),
+      studentName: names.nameOf(answer.student_id, null),
       studentId: hidesNames ? null : answer.student_id,
       title: newest.title,
       response,

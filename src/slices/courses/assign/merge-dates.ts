@@ -1,0 +1,42 @@
+/** Two accounts of one person can each have their own dates for an activity. A merge must not make the work of either late. */
+
+import type { Dates } from "#contributions/assigned.ts";
+import { workProgress } from "#contributions/work-limits.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import type { AccountMerge } from "#kernel/declare/person-life.ts";
+import { datesOfAssignee } from "./assigned.ts";
+import { decideDates } from "./dates.ts";
+import type { AssignStep } from "./keep-work.ts";
+import type { AssignTables } from "./tables.ts";
+
+/** Where both accounts are named, the kept one gets the earlier opening and the later deadlines. */
+export async function uniteOwnDates(
+  { tx: database, slices }: AssignStep,
+  { from, into }: AccountMerge,
+): Promise<void> {
+  const tx = tablesOf<AssignTables>(database);
+  const rows = await tx
+    .selectFrom("assignees")
+    .selectAll()
+    .where("assignee_id", "in", [from, into])
+    .execute();
+  for (const [id, both] of Map.groupBy(rows, (row) => row.activity_id)) {
+    const kept = both.find((row) => row.assignee_id === into);
+    if (kept === undefined || both.length < 2) continue;
+    const main = await workProgress.of(slices)[0]?.mainDates({ database, slices }, kept.course_id, id);
+    const all = both.map(datesOfAssignee);
+    // For work in the trash we can't ask for the activity's dates, so each account's own date fills the other's gaps.
+    const first = (name: keyof Dates) => all.find((dates) => dates[name] !== null)?.[name] ?? null;
+    const united = decideDates(
+      main ?? { opensAt: first("opensAt"), dueAt: first("dueAt"), closesAt: first("closesAt") },
+      all,
+    );
+    // A date that neither has of their own goes on following the activity's.
+    const own = (name: keyof Dates) => (first(name) === null ? null : united[name]);
+    await tx
+      .updateTable("assignees")
+      .set({ opens_at: own("opensAt"), due_at: own("dueAt"), closes_at: own("closesAt") })
+      .where("id", "=", kept.id)
+      .execute();
+  }
+}
