@@ -74,8 +74,13 @@ export const workProgress = contributionPoint<{
   startedAnonymousIds(school: School, courseId: string): Promise<string[]>;
   /** The dates that an extension grants a student or group in the activity. */
   grantedDates(school: School, id: string, ownerId: string): Promise<Partial<Dates>>;
-  /** The dates for everyone, if the id is an activity of the course. */
-  mainDates(school: School, courseId: string, id: string): Promise<Dates | undefined>;
+  /** The dates for everyone, if the id is an activity of the course. One in the trash only counts with `inTrash`. */
+  mainDates(
+    school: School,
+    courseId: string,
+    id: string,
+    options?: { readonly inTrash: true },
+  ): Promise<Dates | undefined>;
   /** The activity's dates, but only those that staff can set for its kind. */
   settableDates(school: School, id: string): Promise<Partial<Dates> | undefined>;
 }>();

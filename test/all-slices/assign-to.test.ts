@@ -466,7 +466,7 @@ test("a group keeps the dates of a named member whose account is merged into ano
   assert.deepEqual(await lateIn(assignmentId), [0, 0]);
 });
 
-test("a merge of two named accounts keeps the later dates", async () => {
+test("a merge of two named accounts keeps the later dates, also for work in the trash", async () => {
   const [old, kept] = [await newcomer("cyd"), await newcomer("cyril")];
   for (const { email } of [old, kept]) await teach("courses.enrollPerson", { email, role: "student" });
   const assignmentId = await assign(
@@ -478,8 +478,10 @@ test("a merge of two named accounts keeps the later dates", async () => {
     version: 0,
     text: "Done.",
   });
+  await call("instructor", "activities.deleteActivity", { activityId: assignmentId });
   await call("admin", "identity.mergePeople", { fromId: old.id, intoId: kept.id, confirmName: old.name });
   await school.test.kernel.settle();
+  await call("instructor", "activities.restoreActivity", { activityId: assignmentId });
   assert.deepEqual(await lateIn(assignmentId), [0, 0]);
 });
 
@@ -533,6 +535,7 @@ test("a student who leaves a group with a draft takes none of its dates along", 
   });
   await call("outsider", "assignments.saveDraft", { assignmentId, text: "Half of it", version: 0 });
   const next = await addGroup(groupSetId, "Next");
+  await place("classmate", null);
   for (const who of ["student", "outsider"] as const) await place(who, next);
   assert.equal((await get("student", assignmentId)).mine?.dueAt, day(5));
 });

@@ -16,7 +16,7 @@ const pauseMsMax = 250;
 export interface FailoverDependencies {
   readonly clock: Clock;
   readonly leadership: Leadership;
-  /** For a submission or answer, which can wait in a leader's queue for long. Only the time without a leader is then limited. */
+  /** For a command of high priority, such as a submission. Its time in a leader's queue doesn't count toward `failoverMsMax`. */
   readonly isPatient?: boolean;
 }
 
@@ -27,16 +27,18 @@ export async function throughFailover<T>(
   attempt: (msLeft: number) => Promise<T>,
 ): Promise<T> {
   let giveUpAt = clock.monotonic() + failoverMsMax;
+  // A leader that saves nothing for this long is broken, even if it still sends heartbeats.
+  const latestAt = clock.monotonic() + hourMs;
   let unknown: OutcomeUnknown | null = null;
   for (let pauseMs = pauseMsMin; ; pauseMs = Math.min(pauseMs * 2, pauseMsMax)) {
     const beganAt = clock.monotonic();
     try {
-      return await attempt(isPatient ? hourMs : Math.max(1, giveUpAt - beganAt));
+      return await attempt(Math.max(1, (isPatient ? latestAt : giveUpAt) - beganAt));
     } catch (error) {
       // This attempt did nothing, but an earlier one may still count.
       if (!passes(error)) throw unknown !== null && error instanceof Unavailable ? asFinal(unknown) : error;
       if (error instanceof OutcomeUnknown) unknown = error;
-      if (isPatient) giveUpAt += clock.monotonic() - beganAt;
+      if (isPatient) giveUpAt = Math.min(latestAt, giveUpAt + clock.monotonic() - beganAt);
       if (signal?.aborted === true) throw abandoned(error);
       if (clock.monotonic() + pauseMs >= giveUpAt) throw reasonOf(error);
       await leadership.changed(pauseMs, signal);

@@ -87,7 +87,7 @@ export function createReadiness(dependencies: {
       ? 0
       : Math.max(0, clock.monotonic() - since - leaderlessMsMax);
 
-  // A node that was cut off hears of the leader before it has what it missed.
+  // A node that was cut off hears of the leader before it has what it missed, so it refuses reads until it has caught up.
   let lostSince = leadership.leaderlessSince;
   leadership.onChange(() => {
     if (hasArrived && leadership.leaderlessSince === null && cutOffMs(lostSince) > 0) {

@@ -103,7 +103,7 @@ export function createRouter(dependencies: RouterDependencies): CommandRouter {
 
 /**
  * Asks `leader`, but stops when there is a new one, because a node that hangs would answer too late. A patient call has no short
- * timeout, so it already stops when the leader is lost.
+ * timeout, so it stops as soon as no leader is known.
  */
 async function askLeader(
   { leadership, peers, clock, isPatient }: RouterDependencies & FailoverDependencies,

@@ -10,7 +10,7 @@ import type { Log } from "../declare/log.ts";
 import type { FairShare } from "./fair-share.ts";
 import { patientStore } from "./patience.ts";
 
-/** A hold is written once work has waited this long. That leaves at least 20 seconds for the write itself. */
+/** A hold is written once work has waited this long. Work can wait 50 seconds without one, so a check and its write have 30. */
 const holdAfterMs = 20_000;
 const checkEveryMs = 10_000;
 /** The kind of request with which a follower asks the leader for a hold. */

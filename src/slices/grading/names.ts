@@ -72,8 +72,8 @@ export function openNames(people: ReadonlyMap<string, Pick<Person, "name">>): Na
 }
 
 /**
- * The view with pseudonyms. A group's work has its own, instead of that of the member who owns it. It gets another owner when that
- * member switches groups, and a new pseudonym at that moment would tell whose it is.
+ * The view with pseudonyms. A group's pseudonym comes from the id of its submission, and not from the member who owns that. The
+ * submission gets another owner when that member switches groups, and a new pseudonym at that moment would tell whose it is.
  */
 export function hiddenNames(key: string, { isGroupWork = false } = {}): NameView {
   const pseudonym = (studentId: string, workId: string | null) =>

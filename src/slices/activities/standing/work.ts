@@ -6,7 +6,7 @@ import type { Looking, School } from "#contributions/subject.ts";
 import { workProgress } from "#contributions/work-limits.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { positionOf } from "../activity/places.ts";
-import { activitiesByIds, activitiesIn, allActivitiesIn } from "../activity/rows.ts";
+import { activitiesByIds, activitiesIn, allActivitiesIn, anyActivitiesById } from "../activity/rows.ts";
 import { visibleToStudents } from "../activity/visibility.ts";
 import { extensionsOf } from "../extensions/extensions.ts";
 import { isDue, isProgress, kindOf, kindsOf, pathsOf } from "../kind.ts";
@@ -133,8 +133,10 @@ export const progressOfWork = workProgress({
     const own = (await extensionsOf(database, { ownerId })).find(({ scope_id }) => scope_id === id);
     return own === undefined ? {} : datesOfExtension(own);
   },
-  async mainDates({ database, slices }, courseId, id) {
-    const [row] = await activitiesByIds(database, [id]);
+  async mainDates({ database, slices }, courseId, id, options) {
+    const [row] = options?.inTrash
+      ? (await anyActivitiesById(database, [id])).values()
+      : await activitiesByIds(database, [id]);
     return row?.course_id === courseId ? usualDates(kindOf(slices, row), row, undefined) : undefined;
   },
   async settableDates({ database, slices }, id) {

@@ -41,7 +41,10 @@ export async function loadAssigned(
     [...new Set(activities.values().map(({ courseId }) => courseId))],
     hasGroups ? undefined : studentIds,
   );
-  const keptOf = (id: string, studentId: string) => kept.get(studentId)?.get(id) ?? [];
+  const keptOf = (id: string, studentId: string) =>
+    (kept.get(studentId)?.get(id) ?? []).filter(
+      ({ groupId }) => groupId === undefined || activities.get(id)?.teams?.get(groupId)?.has(studentId),
+    );
 
   function assigneeIds(id: string, studentId: string): string[] {
     const dates = activities.get(id)?.dates;

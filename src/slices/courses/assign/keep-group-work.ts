@@ -15,7 +15,7 @@ import { decideDates } from "./dates.ts";
 import { type AssignStep, isMissed, keep, loadProgress } from "./keep-work.ts";
 import type { KeptActivity } from "./tables.ts";
 
-/** Call it before a member leaves a group. Without `leaverId`, all of them do. */
+/** Call it before a member leaves a group. Omit `leaverId` when the group is deleted. */
 export async function keepGroupWork(step: AssignStep, groupId: string, leaverId?: string): Promise<void> {
   const { tx: database, slices, now } = step;
   const group = await loadGroup(database, groupId);
@@ -39,27 +39,32 @@ export async function keepGroupWork(step: AssignStep, groupId: string, leaverId?
     // If another member's deadline passed while this one was in the group, the group has relied on this member's later dates.
     return tookPart || earlier.some((at) => since <= at && at <= now);
   });
+  const staying = leaverId === undefined ? [] : studentIds.filter((each) => each !== leaverId);
   for (const studentId of studentIds) {
     const throughGroup = ids.filter((id) => assigned.isFor(id, studentId) && !assigned.isOwn(id, studentId));
     const kept = throughGroup.flatMap((id): KeptActivity[] => {
       const progress = progressOf(id, studentId);
-      const stays = leaverId !== undefined && leaverId !== studentId;
       const hasDraft = progress.isStarted && !progress.isSubmitted && !progress.isStartSecret;
-      // Those who stay keep the work if the group has a draft, so that they can still reach it.
-      const keepsDraft = stays && hasDraft && assigned.assigneeIds(id, studentId).length === 0;
-      const assigneeIds = keepsDraft ? assigned.sharedAssigneeIds(id, groupId) : [];
+      // If the work was only the group's through the member who leaves, the others keep it so that they can reach their draft.
+      const keepsDraft =
+        hasDraft &&
+        staying.includes(studentId) &&
+        staying.every((each) => assigned.assigneeIds(id, each).length === 0);
       const wasOverdue = isMissed({ ...progress, since: assigned.since(id, studentId) }, now);
-      return keepsDraft || wasOverdue
-        ? [
-            {
-              id,
-              assigneeIds,
-              since: 0,
-              ...(keepsDraft && { isOptional: true }),
-              ...(wasOverdue && { wasOverdue }),
-            },
-          ]
-        : [];
+      return [
+        ...(keepsDraft
+          ? [
+              {
+                id,
+                assigneeIds: assigned.sharedAssigneeIds(id, groupId),
+                since: 0,
+                isOptional: true as const,
+                groupId,
+              },
+            ]
+          : []),
+        ...(wasOverdue ? [{ id, assigneeIds: [], since: 0, wasOverdue }] : []),
+      ];
     });
     await keep(step, courseId, studentId, kept);
   }

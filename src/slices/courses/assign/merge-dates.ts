@@ -23,16 +23,13 @@ export async function uniteOwnDates(
   for (const [id, both] of Map.groupBy(rows, (row) => row.activity_id)) {
     const kept = both.find((row) => row.assignee_id === into);
     if (kept === undefined || both.length < 2) continue;
-    const main = await workProgress.of(slices)[0]?.mainDates({ database, slices }, kept.course_id, id);
+    const main = await workProgress
+      .of(slices)[0]
+      ?.mainDates({ database, slices }, kept.course_id, id, { inTrash: true });
     const all = both.map(datesOfAssignee);
-    // For work in the trash we can't ask for the activity's dates, so each account's own date fills the other's gaps.
-    const first = (name: keyof Dates) => all.find((dates) => dates[name] !== null)?.[name] ?? null;
-    const united = decideDates(
-      main ?? { opensAt: first("opensAt"), dueAt: first("dueAt"), closesAt: first("closesAt") },
-      all,
-    );
+    const united = decideDates(main ?? {}, all);
     // A date that neither has of their own goes on following the activity's.
-    const own = (name: keyof Dates) => (first(name) === null ? null : united[name]);
+    const own = (name: keyof Dates) => (all.every((dates) => dates[name] === null) ? null : united[name]);
     await tx
       .updateTable("assignees")
       .set({ opens_at: own("opensAt"), due_at: own("dueAt"), closes_at: own("closesAt") })

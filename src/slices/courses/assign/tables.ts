@@ -13,6 +13,8 @@ export const KeptActivity = z.object({
   isOptional: z.literal(true).exactOptional(),
   /** It was overdue when the change took it away, so it's as overdue if they get it back. */
   wasOverdue: z.literal(true).exactOptional(),
+  /** The entry only counts while the student is in this group. */
+  groupId: z.string().exactOptional(),
   /** For anonymous work: the sections whose assistants see it until names are shown. The last such entry counts. */
   sectionIds: z.array(z.string()).readonly().exactOptional(),
   /** When the change gave them the activity. 0 if they had it before. */

@@ -13,7 +13,7 @@ import type { KeptActivity } from "../assign/tables.ts";
 import type { CoursesTables } from "../tables.ts";
 import { peopleInSections, sectionIdsByPerson, visibleStudents } from "./sections-of-people.ts";
 
-/** An activity, as far as it decides who sees its students. */
+/** The fields of an activity that decide who sees its work. */
 interface Work {
   readonly id: string;
   readonly hides_names: boolean;
