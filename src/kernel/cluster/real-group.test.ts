@@ -365,7 +365,7 @@ test("a node that comes back is asked only once it has what it missed", async (t
   // This node can't learn how far the others are. After a while it opens, but answers nothing.
   cluster.network.isolate(away.id);
   const kernel = await cluster.during(opening);
-  assert.match(kernel.unready() ?? "", /has just started/);
+  assert.match(kernel.unready() ?? "", /is catching up/);
   await assert.rejects(cluster.during(ask(away.id, "countGuests", {}, { token: "ada" })), Unavailable);
   heal();
   await cluster.until(() => kernel.unready() === null, "its readiness");
