@@ -71,7 +71,7 @@ const text = async ({ blobs }: TestNode, { sha256 }: BlobStat) =>
 async function until(isSo: () => Promise<boolean>): Promise<void> {
   for (let looks = 0; looks < 2_000; looks++) {
     if (await isSo()) return;
-    await new Promise((resolve) => setImmediate(resolve));
+    await new Promise((resolve) => setTimeout(resolve, 2));
   }
   assert.fail("it did not come to that");
 }
