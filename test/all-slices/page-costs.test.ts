@@ -23,7 +23,7 @@ const budgets = { home: [60, 10], course: [12, 1], material: [12, 0], assignment
 /** Statements for what a class shares on the home page. Its first visitor pays them. */
 const classBudget = 18;
 /** These have a few rows, however large the school is. */
-const settingsTables = /\b(consent_defaults|prediction_versions)\b/;
+const settingsTables = /\b(consent_defaults|kernel_result_holds|prediction_versions)\b/;
 
 /** Whether a statement that names one student is answered from the rows of their whole class. */
 function readsWholeClass(sql: string, plan: string): boolean {
