@@ -162,8 +162,9 @@ export const readerAhead: Reader = {
   pages: (name, input) => shownOr([name, input, "pages"], () => cacheReader.pages(name, input)),
 };
 
-async function shownOr<Output>(queryKey: QueryKey, read: () => Promise<Output>): Promise<Output> {
-  return queryClient.getQueryCache().find<Output>({ queryKey, type: "active" })?.state.data ?? read();
+function shownOr<Output>(queryKey: QueryKey, read: () => Promise<Output>): Promise<Output> {
+  const shown = queryClient.getQueryCache().find<Output>({ queryKey, type: "active" })?.state.data;
+  return shown === undefined ? read() : Promise.resolve(shown);
 }
 
 interface CommandOptions {

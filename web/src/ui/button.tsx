@@ -47,7 +47,7 @@ export function IconButton({ icon, label, look = "quiet", ...rest }: IconButtonP
 
 /**
  * Removes React Aria's announcement of a busy button when the button goes away. It refers to the button by id and stays for
- * seconds, so it would be an image without a name. React Aria delays a page's first announcement by 100 ms, so we wait as long.
+ * seconds, so it would be an image without a name.
  */
 function useAnnouncementCleanUp(isPending = false): void {
   const wasPending = useRef(false);
@@ -55,9 +55,7 @@ function useAnnouncementCleanUp(isPending = false): void {
   useEffect(
     () => () => {
       if (wasPending.current)
-        setTimeout(() => {
-          for (const node of document.querySelectorAll("[data-live-announcer] [role=img]")) node.remove();
-        }, 100);
+        for (const node of document.querySelectorAll("[data-live-announcer] [role=img]")) node.remove();
     },
     [],
   );
