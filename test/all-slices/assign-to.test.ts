@@ -527,6 +527,19 @@ test("a student can still reach their group's draft when the member who had the 
   assert.notDeepEqual(await isMissing("outsider"), [true]);
 });
 
+test("a student keeps work that they submitted after the member who had it left, also once they leave too", async () => {
+  const { groupSetId, place } = await pair("student", "outsider");
+  const assignmentId = await assign({ groupSetId, ...onlyFor(section(early)) });
+  await call("outsider", "assignments.saveDraft", { assignmentId, text: "Done.", version: 0 });
+  await place("student", null);
+  await call("outsider", "assignments.submitDraft", { assignmentId, version: 1 });
+  await place("outsider", null);
+  assert.match(
+    JSON.stringify(await call("outsider", "assignments.getMySubmission", { assignmentId })),
+    /Done/,
+  );
+});
+
 test("a student who leaves a group with a draft takes none of its dates along", async () => {
   const { groupSetId, place } = await pair("classmate", "outsider");
   const assignmentId = await assign({

@@ -163,7 +163,8 @@ async function keepDates(
   await keep(step, courseId, groupId, shared);
   for (const studentId of studentIds) {
     const kept = shared.flatMap((each) => {
-      const own = assigned.assigneeIds(each.id, studentId);
+      // What a student only has as optional work can end when they leave the group, so it doesn't count here.
+      const own = assigned.isOwn(each.id, studentId) ? assigned.assigneeIds(each.id, studentId) : [];
       // Dates by name always win, so there is nothing to keep for those students.
       const needsOthers = !own.includes(studentId) && each.assigneeIds.some((other) => !own.includes(other));
       return needsOthers && isKept(each.id, studentId) ? { ...each, isOptional: true as const } : [];
