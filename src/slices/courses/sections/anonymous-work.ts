@@ -10,6 +10,7 @@ import { isLimited } from "../access/course-access.ts";
 import type { InCourse } from "../access/decide-in-course.ts";
 import { type AssignStep, keep } from "../assign/keep-work.ts";
 import type { KeptActivity } from "../assign/tables.ts";
+import { loadEnrollmentPeriods } from "../members/periods.ts";
 import type { CoursesTables } from "../tables.ts";
 import { peopleInSections, sectionIdsByPerson, visibleStudents } from "./sections-of-people.ts";
 
@@ -80,19 +81,12 @@ export async function loadSectionsToKeep(
     work.startedAnonymousIds({ database, slices }, courseId),
   );
   if (ids.length === 0) return () => [];
-  const earlier = await tablesOf<CoursesTables>(database)
-    .selectFrom("enrollments")
-    .select("person_id")
-    .where("course_id", "=", courseId)
-    .where("person_id", "in", personIds)
-    .where("since", "<", now)
-    .execute();
-  const earlierIds = new Set(earlier.map((row) => row.person_id));
+  const periodsOf = await loadEnrollmentPeriods(database, { courseIds: [courseId], personIds });
   const before = await gather(ids, async (id) => [
     { id, byPerson: await sectionsInAnonymousWork(database, courseId, id) },
   ]);
   return (personId) =>
-    earlierIds.has(personId)
+    periodsOf(courseId, personId).since < now
       ? before.map(({ id, byPerson }) => keptSections(id, byPerson.get(personId)))
       : [];
 }
