@@ -94,6 +94,7 @@ export function dateActions(play: Play, work: Work, field: "dueAt" | "closesAt")
         [field]: dueAt,
       });
       work.extensions.set(owner, dueAt);
+      if (!work.extendedAt.has(owner)) work.extendedAt.set(owner, play.now());
     });
   }
   return field === "dueAt" ? [move, extend, () => changePolicy(play, work)] : [move, extend];

@@ -146,11 +146,13 @@ export async function leave(play: Play, student: Player): Promise<void> {
   play.tell(`${student.name} leaves`);
   await play.course.remove(student.name);
   student.hasLeft = true;
+  student.moves.push({ at: play.now(), from: student.team });
   student.timesAway.push({ from: play.now(), until: Number.POSITIVE_INFINITY });
 }
 
 function recordArrival(play: Play, student: Player): void {
   student.hasLeft = false;
+  student.moves.push({ at: play.now(), from: null });
   present(student.timesAway.at(-1), "they were away").until = play.now();
 }
 

@@ -22,6 +22,7 @@ export function recordWork(play: Play, given: Pick<Work, "title" | "maximum"> & 
     },
     ...{
       extensions: new Map(),
+      extendedAt: new Map(),
       entered: new Map(),
       dueAt: null,
       latePolicy: noLatePolicy,

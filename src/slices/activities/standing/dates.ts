@@ -1,5 +1,6 @@
 /** A student's dates in an activity. Everything asks here, so that no one is told one date and held to another. */
 
+import { timeOfId } from "#base/ids.ts";
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import type { Assigned, Dates } from "#contributions/assigned.ts";
 import type { AfterClosing } from "#kernel/access/result-hold.ts";
@@ -24,6 +25,9 @@ export const commonDates = (activity: DatedActivity): Dates => ({
   dueAt: activity.due_at,
   closesAt: activity.closes_at,
 });
+
+/** The time after which work is missing. Null if it never is. */
+export const deadlineOf = ({ dueAt, closesAt }: Dates) => dueAt ?? closesAt;
 
 /** The dates that an extension grants. */
 export const datesOfExtension = (row: ExtensionRow): Dates => ({
@@ -93,6 +97,8 @@ export function termsOf(
     /** Their dates without extensions. */
     base,
     isExtended: dates.dueAt !== base.dueAt || dates.closesAt !== base.closesAt,
+    /** When their extension for this activity was first given, or null. Changing it later keeps this time. */
+    extendedAt: own === undefined ? null : timeOfId(own.id),
     timePercent,
     extraMinutes,
     addedMinutes,

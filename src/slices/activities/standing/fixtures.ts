@@ -1,5 +1,7 @@
 /** One student's situation as plain values, for tests of the rules that need no store. */
 
+import { uuidv7 } from "#base/ids.ts";
+import { seededRandom } from "#base/random.ts";
 import { dayMs } from "#base/time-units.ts";
 import type { GradebookCell } from "#contributions/gradebook.ts";
 import { newActivity } from "../activity/rows.ts";
@@ -29,9 +31,10 @@ export function activityWith(given: Partial<ActivityRow> = {}): ActivityRow {
 }
 
 /** Ada's extension for that work. */
-export function extensionWith(given: Partial<ExtensionRow>): ExtensionRow {
-  const place = { id: "extension", course_id: "course", scope_id: "work", owner_id: "ada" };
-  return { ...place, ...noExtras, version: 1, updated_at: day(0), updated_by: "grace", ...given };
+export function extensionWith(given: Partial<ExtensionRow>, givenAt = day(0)): ExtensionRow {
+  const id = uuidv7(givenAt, seededRandom(1));
+  const place = { id, course_id: "course", scope_id: "work", owner_id: "ada" };
+  return { ...place, ...noExtras, version: 1, updated_at: givenAt, updated_by: "grace", ...given };
 }
 
 /** What was entered for her in the gradebook. */

@@ -86,6 +86,44 @@ test("work is never missing if the student couldn't have done it", () => {
   }
 });
 
+test("an extension only changes whether work is missing for students who could use it", () => {
+  const until = (owner_id: string, givenAt: number) => ({
+    extensions: [extensionWith({ owner_id, due_at: day(9) }, givenAt)],
+  });
+  const joined = { ownerId: "new team", inGroupSince: day(8) };
+  const moved = { ...joined, formerGroups: [{ group_id: "old team", since: day(0), until: day(8) }] };
+  const away = { absences: [{ from: day(6), until: day(8) }] };
+  const table: [string, Given, isMissing: boolean][] = [
+    ["her team got it before she left", { ...moved, ...until("old team", day(8)) }, false],
+    ["her team got it after she left", { ...moved, ...until("old team", day(8) + 1) }, true],
+    ["she has no other team since", { ...moved, ownerId: null, ...until("old team", day(8) + 1) }, false],
+    ["she joined a team that got it in time", { ...joined, ...until("new team", day(9)) }, true],
+    ["she joined a team that got it afterward", { ...joined, ...until("new team", day(9) + 1) }, false],
+    [
+      "she has left that team again",
+      {
+        ownerId: null,
+        formerGroups: [{ group_id: "new team", since: day(8), until: day(11) }],
+        ...until("new team", day(10)),
+      },
+      false,
+    ],
+    ["she joined the course late, and got it in time", { since: day(8), ...until("ada", day(9)) }, true],
+    ["she joined late, and got it afterward", { since: day(8), ...until("ada", day(9) + 1) }, false],
+    ["she was away, and got it afterward", { ...away, ...until("ada", day(9) + 1) }, false],
+    ["she missed it, and got it afterward", until("ada", day(9) + 1), true],
+    [
+      "she missed it with one team, and joined another after its extension",
+      { ...moved, inGroupSince: day(10), ...until("new team", day(1)) },
+      true,
+    ],
+  ];
+  assert.deepEqual(
+    table.flatMap(([about, given, isMissing]) => (standing(given).isMissing === isMissing ? [] : about)),
+    [],
+  );
+});
+
 test("a student with nothing to review has only missed the reviews if they missed the assignment", () => {
   const activity = { opens_at: null, due_at: null, closes_at: null, due_after_ms: 3 * dayMs };
   const table: [string, assignment: Given, givenUntil: number | null, states: string][] = [

@@ -16,10 +16,11 @@ import {
 } from "#shared/grade-totals/work-grade.ts";
 import type { Absence } from "#slices/courses/api.ts";
 import type { ActivityKind } from "../kind.ts";
-import { acceptsLateWork, isDue } from "../kind.ts";
+import { acceptsLateWork } from "../kind.ts";
 import type { WorkState } from "../schema.ts";
 import type { ActivityRow, Facts, KeptGrade } from "../tables.ts";
-import { dueAfterParent, shownDates } from "./dates.ts";
+import { deadlineOf, dueAfterParent, shownDates } from "./dates.ts";
+import { isExpectedOf } from "./expected.ts";
 import { passedInTrash, workOf } from "./lateness.ts";
 
 /**
@@ -38,6 +39,7 @@ export interface Situation {
     readonly dates: Dates;
     readonly base: Dates;
     readonly isExtended: boolean;
+    readonly extendedAt: number | null;
   };
   readonly isAssigned: boolean;
   /** The student's id or, for group work, their group's. Null if they have no group. */
@@ -150,7 +152,7 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
 
   const own = ownDates(situation, recorded, situation.ownerId);
   const { dates, isExtended } = own;
-  const deadline = dates.dueAt ?? dates.closesAt;
+  const deadline = deadlineOf(dates);
   const acceptsLate = acceptsLateWork(kind, activity);
   // A due date includes its last millisecond. A window that only closes doesn't.
   const isAfter = (at: Time, limit: number | null) =>
@@ -300,50 +302,4 @@ function countedAsItIs({ graded: isGraded }: ActivityRow, facts: Facts, at: numb
   if (facts.is_submitted || facts.partial_hundredths === null) return facts;
   const graded = isGraded ? { hundredths: facts.partial_hundredths, graded_at: at, released_at: 0 } : {};
   return { ...facts, ...graded, is_submitted: true, submitted_at: at, is_in_progress: false };
-}
-
-/** Work that a student couldn't submit in time is never missing. */
-function isExpectedOf(
-  {
-    kind,
-    activity,
-    isAssigned,
-    ownerId,
-    inGroupSince,
-    formerGroups,
-    termsOf,
-    since,
-    absences,
-    parent,
-  }: Situation,
-  facts: Facts,
-  { opensAt, dueAt, closesAt }: Dates,
-  isAfter: (at: number, limit: number | null) => boolean,
-): boolean {
-  const deadline = dueAt ?? closesAt;
-  // Leaving a group after its deadline doesn't undo having missed it.
-  const hadGroup = formerGroups.some((group) => {
-    const { dates } = termsOf(group.group_id);
-    return (
-      !isAfter(group.since, dates.dueAt ?? dates.closesAt) &&
-      isAfter(group.until, dates.dueAt ?? dates.closesAt) &&
-      isAfter(group.until, deadline)
-    );
-  });
-  if (
-    !isAssigned ||
-    kind.isInPerson ||
-    ((ownerId === null || isAfter(inGroupSince, deadline)) && !hadGroup) ||
-    !(kind.canBeMissing?.(activity) ?? isDue(kind, activity))
-  )
-    return false;
-  if (absences.some(({ from, until }) => !isAfter(from, deadline) && isAfter(until, deadline))) return false;
-  if (activity.due_after_ms === null)
-    return !isAfter(since, deadline) && !(activity.ended_at !== null && isAfter(opensAt ?? 0, deadline));
-  // A student who was given nothing to do has only missed it if they missed the work that it follows.
-  const hasMissedParent =
-    parent !== undefined &&
-    parent.missingAfter !== null &&
-    (parent.isZeroForMissing ? !parent.isExcused : !parent.isDone);
-  return facts.own_due_at !== null || (activity.graded && hasMissedParent);
 }

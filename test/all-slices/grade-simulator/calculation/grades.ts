@@ -1,6 +1,16 @@
 import { afterDeduction, amountOff, daysLate, dueDateOf, lateDaysTaken } from "./lateness.ts";
 import { attendancePointsOf, curved, pointsOf, rounded, sum } from "./points.ts";
-import type { Attempt, Category, GradeState, Reader, Student, Submission, Term, Work } from "./record.ts";
+import type {
+  Attempt,
+  Category,
+  GradeState,
+  Owner,
+  Reader,
+  Student,
+  Submission,
+  Term,
+  Work,
+} from "./record.ts";
 import { choicesOfBetterGrades, inPlaceOf, originalOf, placesOf } from "./replacing.ts";
 import { lessAbsences, totalOf } from "./total.ts";
 
@@ -133,15 +143,20 @@ const isSubmitted = (work: Work, submission: Submission, student: Student) =>
   !submission.attempts.at(-1)?.isWithdrawn || hasPoints(work, submission, student);
 
 /**
- * "Someone who joins a group after its deadline only misses the work if they were in another group when its own
- * deadline passed, and left it after both deadlines."
+ * "An extension that was already over when you first gave it makes no one's work missing. A group's extension isn't for
+ * those who have moved to another group before you first gave it."
  */
-function joinedTooLate(work: Work, { moves }: Student, dueAt: number): boolean {
-  if (!work.isForTeams || (moves.at(-1)?.at ?? 0) <= dueAt) return false;
-  return !moves.some(({ at: leftAt, from }, index) => {
-    const earlierDueAt = from && dueDateOf(work, from);
-    const joinedAt = moves[index - 1]?.at ?? 0;
-    return earlierDueAt !== null && joinedAt <= earlierDueAt && leftAt > Math.max(earlierDueAt, dueAt);
+function dueDateToMiss(work: Work, owner: Owner | null, leftAt = Number.POSITIVE_INFINITY): number | null {
+  const dueAt = dueDateOf(work, owner);
+  const givenAt = (owner && work.extendedAt.get(owner)) ?? 0;
+  return dueAt !== null && givenAt > Math.min(dueAt, leftAt) ? work.dueAt : dueAt;
+}
+
+/** "Group work is only missing for a student who was in a group, now or earlier, when that group's deadline passed" */
+function wasInTeamAtDeadline(work: Work, { moves, team }: Student): boolean {
+  return [...moves, { at: Number.POSITIVE_INFINITY, from: team }].some(({ at: leftAt, from }, index) => {
+    const dueAt = from && dueDateToMiss(work, from, team ? leftAt : undefined);
+    return dueAt !== null && (moves[index - 1]?.at ?? 0) <= dueAt && dueAt < leftAt;
   });
 }
 
@@ -153,11 +168,11 @@ function gradeOf(view: View, work: Work, lateDaysAvailable: number): Grade {
   const dueAt = dueDateOf(work, owner);
   const wasAway = (at: number) => student.timesAway.some(({ from, until }) => from <= at && at < until);
   const isOverdue =
-    owner !== null &&
     dueAt !== null &&
     dueAt < now &&
     !wasAway(work.reviewed?.dueAt ?? dueAt) &&
-    !joinedTooLate(work, student, dueAt);
+    !wasAway(work.reviewed?.dueAt ?? dueDateToMiss(work, owner) ?? dueAt) &&
+    (!work.isForTeams || wasInTeamAtDeadline(work, student));
 
   const own = submission
     ? ownGradeOf(view, work, submission, lateDaysAvailable)

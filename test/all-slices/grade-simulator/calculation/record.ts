@@ -19,7 +19,7 @@ export interface Student {
   readonly timesAway: Period[];
   hasLeft: boolean;
   team: Team | null;
-  /** Their changes of team, the oldest first. */
+  /** Their changes of team, the oldest first. They have none while they're away. */
   readonly moves: Move[];
   extraLateDays: number;
 }
@@ -88,6 +88,8 @@ export interface Work {
   readonly questions: readonly Question[];
   readonly submissions: Submission[];
   readonly extensions: Map<Owner, number>;
+  /** When each owner first got an extension. */
+  readonly extendedAt: Map<Owner, number>;
   /** What was entered in the gradebook. */
   readonly entered: Map<Student, number | "excused">;
   readonly attendance: Attendance | null;
