@@ -286,6 +286,24 @@ test("an edit stays with its student and its version when the table changes unde
   await cell(page, /^Jonas Weber, Oral exam: 12/).waitFor();
 });
 
+test("a sign or a letter before a number is refused, in the gradebook and in what-if grades", async () => {
+  const page = await demo.openAs("ines", `${at}/grades`);
+  for (const typed of ["-3", "+1", "B2"]) {
+    await cell(page, /^Jonas Weber, Oral exam: 12/).click();
+    await page.keyboard.type(typed);
+    await page.keyboard.press("Enter");
+    await page.getByText(say("grid.problem.number")).last().waitFor();
+    assert.equal(await page.locator(".gradebook-cell input").inputValue(), typed);
+    await page.keyboard.press("Escape");
+  }
+  await cell(page, /^Jonas Weber, Oral exam: 12/).waitFor();
+
+  const student = await demo.openAs("lena", `${at}/grades`);
+  await student.getByRole("button", { name: say("whatIf.start") }).click();
+  await student.getByLabel(say("whatIf.field", { title: "Oral exam" })).fill("-3");
+  await student.getByRole("alert").getByText(say("whatIf.number")).waitFor();
+});
+
 test("an instructor sees what is open, curves, overrides and finalizes, and a later change shows", async () => {
   const page = await demo.openAs("ines", `${at}/grades/final`);
   const dialog = page.getByRole("dialog");

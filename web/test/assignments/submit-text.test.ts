@@ -253,3 +253,18 @@ test("only students who haven't submitted are told that the assignment is closed
     assert.equal(await isClosed.count(), hasSubmitted ? 0 : 1);
   }
 });
+
+test("a file that was refused doesn't hold up Submit after a reload", async () => {
+  const { page, submit } = await openDesk();
+  const add = (name: string, content: string) =>
+    page
+      .locator('main input[type="file"]')
+      .last()
+      .setInputFiles({ name, mimeType: "text/plain", buffer: Buffer.from(content) });
+  await add("empty.txt", "");
+  await page.getByText(/empty\.txt is empty/).waitFor();
+  await add("report.txt", "My report");
+  await submit.click({ trial: true });
+  await page.reload();
+  await submit.click({ trial: true, timeout: 5_000 });
+});

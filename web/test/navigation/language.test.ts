@@ -28,7 +28,7 @@ test("a language that is chosen on the sign-in page is used for errors too, and 
   const password = page.locator("input[name=password]");
   await password.fill("not the password");
   await password.press("Enter");
-  await page.getByText(translator("ar")("Wrong email or password.")).waitFor();
+  await page.getByText(translator("ar")("Wrong email, username or password.")).waitFor();
   await password.fill(demoPassword);
   await page.locator("button[type=submit]:not([data-pending])").click();
 

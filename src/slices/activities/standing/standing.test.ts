@@ -53,6 +53,8 @@ test("work that is done isn't missing, and is only late after the student's own 
     ["a quiz with an open attempt", { ...exam, facts: { ...released, ...draft } }, "draft"],
     ["unfinished, with some points", { facts: { ...draft, partial_hundredths: 300 } }, "graded"],
     ["excused", { cell: cellWith({ excused: true }) }, "excused"],
+    ["excused, with entered points", { cell: cellWith({ excused: true, hundredths: 50 }) }, "excused"],
+    ["excused, with a released grade", { facts: released, cell: cellWith({ excused: true }) }, "excused"],
     ["a zero in the gradebook", { cell: cellWith({ hundredths: 0 }) }, "graded"],
   ];
   for (const [about, given, state] of table)

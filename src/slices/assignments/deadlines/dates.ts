@@ -72,7 +72,7 @@ export function dateProblems({
     problems.push({
       field: "dueAt",
       message:
-        "Students can't see the assignment before its due date. Choose a later due date, or make it available earlier.",
+        "The due date must be after the opening date. Choose a later due date or an earlier opening date.",
     });
   if (untilAt !== null && dueAt !== null && untilAt < dueAt)
     problems.push({

@@ -108,7 +108,7 @@ function accountMerged(email: string | null): Refusal {
 }
 
 function wrongCredentials(): Refusal {
-  return new Refusal("wrong_credentials", "Wrong email or password.", {
+  return new Refusal("wrong_credentials", "Wrong email, username or password.", {
     kind: "unauthenticated",
   });
 }

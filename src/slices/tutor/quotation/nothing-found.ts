@@ -44,7 +44,7 @@ export async function* nothingFound(
     );
   return yield* reply(
     "off_topic",
-    `That doesn't seem to be part of ${asMarkdown(courseTitle)}. I can help with the course's materials, due dates and your grades. For anything else, you can ask your instructor.`,
+    `I found nothing about that in ${asMarkdown(courseTitle)}. I can help with the course's materials, due dates and your grades. For anything else, you can ask your instructor.`,
     topics,
   );
 }

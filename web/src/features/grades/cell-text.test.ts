@@ -9,6 +9,7 @@ test("a cell takes points with a point or a comma, EX, or nothing", () => {
   assert.deepEqual(readTyped("ex", 10), { points: null, excused: true });
   assert.deepEqual(readTyped("A", 10), { problem: "number" });
   assert.deepEqual(readTyped("-3", 10), { problem: "number" });
+  assert.deepEqual(readTyped("+1", 10), { problem: "number" });
   assert.deepEqual(readTyped("1.2345", 10), { problem: "number" });
   assert.deepEqual(readTyped("1,250", 2_000), { problem: "ambiguous" });
   assert.deepEqual(readTyped("1,250.5", 2_000), { points: 1_250.5, excused: false });
@@ -31,5 +32,9 @@ test("keys move within the table and not beyond", () => {
   assert.deepEqual(moveBy("Home", { row: 2, column: 1 }, size), { row: 2, column: 0 });
   assert.deepEqual(moveBy("End", { row: 0, column: 0 }, size, true), { row: 2, column: 1 });
   assert.equal(moveBy("a", { row: 0, column: 0 }, size), null);
-  assert.deepEqual(["5", ",", "E", "x", "Enter"].map(beginsTyping), [true, true, true, false, false]);
+});
+
+test("every character starts typing, so that none is dropped from what is saved", () => {
+  assert.ok(["5", ",", "E", "B", "-", "+", "٣"].every(beginsTyping));
+  assert.ok(!["Tab", "Shift", "F5"].some(beginsTyping));
 });

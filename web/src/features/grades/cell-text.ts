@@ -12,6 +12,8 @@ export function readTyped(text: string, pointsMax: number): Typed {
   const typed = text.trim();
   if (typed === "" || typed === "-" || typed === "–") return { points: null, excused: false };
   if (excusedWords.includes(typed.toLowerCase())) return { points: null, excused: true };
+  // "+1" may mean one more point, so it mustn't replace the grade with 1.
+  if (typed.startsWith("+")) return { problem: "number" };
   const read = readNumber(typed);
   if (read.kind === "ambiguous") return { problem: "ambiguous" };
   if (read.kind === "none" || read.value < 0 || !hasTwoDecimals(read.value)) return { problem: "number" };
@@ -57,7 +59,7 @@ export function moveBy(
   return to[key] ?? null;
 }
 
-/** Whether the key starts typing in a cell. */
+/** Whether the key starts typing in a cell. Every character does: if a key were ignored, "-3" would be saved as 3. */
 export function beginsTyping(key: string): boolean {
-  return /^[\d.,eE]$/.test(key);
+  return key.length === 1;
 }

@@ -102,7 +102,7 @@ export function useCellSaver(book: Book, studentCount: number): CellSaver {
     function say(said: string) {
       const count = cellChanges
         .slice(0, undone.length)
-        .filter(({ points, column }) => isAboveMax(points, column.pointsMax)).length;
+        .filter(({ points, excused, column }) => !excused && isAboveMax(points, column.pointsMax)).length;
       const more = count === 0 ? left : `${text("grid.aboveMax", { count })} ${left}`;
       toast(more === "" ? said : `${said}. ${more}`, () => void save(undone), { stays: more !== "" });
     }

@@ -24,18 +24,30 @@ export function WhatIf({ grades }: { readonly grades: Grades }) {
       isExcused: false,
     };
   });
-  const field = (cell: Cell, column: Column) => (
-    <input
-      className="input what-if"
-      data-unkept=""
-      inputMode="decimal"
-      aria-label={text("whatIf.field", { title: column.title })}
-      aria-invalid={"problem" in readOf(column)}
-      placeholder={String(cell.points ?? "")}
-      value={typed[column.columnId] ?? ""}
-      onChange={({ target }) => setTyped({ ...typed, [column.columnId]: target.value })}
-    />
-  );
+  function field(cell: Cell, column: Column) {
+    const read = readOf(column);
+    const problem = "problem" in read ? read.problem : null;
+    return (
+      <>
+        {problem !== null && (
+          <span className="field-error" role="alert">
+            {text(problem === "number" ? "whatIf.number" : `grid.problem.${problem}`)}
+          </span>
+        )}
+        <input
+          className="input what-if"
+          data-unkept=""
+          data-invalid={problem ?? undefined}
+          inputMode="decimal"
+          aria-label={text("whatIf.field", { title: column.title })}
+          aria-invalid={problem !== null}
+          placeholder={String(cell.points ?? "")}
+          value={typed[column.columnId] ?? ""}
+          onChange={({ target }) => setTyped({ ...typed, [column.columnId]: target.value })}
+        />
+      </>
+    );
+  }
   return (
     <div className="stack what-if-page">
       <Notice>{text("whatIf.hint")}</Notice>

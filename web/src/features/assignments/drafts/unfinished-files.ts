@@ -1,5 +1,6 @@
 /** Remembers which files are being uploaded, so that the page can say after a reload which ones are incomplete. */
 import { useEffect, useEffectEvent, useRef, useState } from "react";
+import { isRefusal } from "../../../client/client.ts";
 import type { MySubmission } from "../../../client/contract.ts";
 import { draftOf, keepField } from "../../../client/drafts.ts";
 import type { UploadItem } from "../../../shared/files/upload-queue.ts";
@@ -17,7 +18,10 @@ export function useUnfinishedFiles(
 ): UnfinishedFiles {
   const draft = `uploads:${assignmentId}`;
   const [kept, setKept] = useState(() => Object.keys(draftOf(draft)));
-  const current = items.filter(({ state }) => state !== "done").map(({ file }) => file.name);
+  // A file that the server has refused isn't incomplete, and choosing it again wouldn't help.
+  const current = items
+    .filter(({ state, error }) => state !== "done" && !isRefusal(error))
+    .map(({ file }) => file.name);
   const before = useRef<readonly string[]>([]);
   // File names have no slashes. As text, the list only changes when a file is added or has arrived.
   const list = current.join("/");

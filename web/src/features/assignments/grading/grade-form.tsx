@@ -296,7 +296,7 @@ export function GradeForm({
       )}
       <RichTextField
         label={text("grading.feedback")}
-        {...(isOpenCourse ? { hint: text("grading.feedbackHint") } : {})}
+        {...(isOpenCourse && !work.grade?.releasedAt ? { hint: text("grading.feedbackHint") } : {})}
         rows={2}
         isCompact
         maxLength={limitOf("assignments.gradeSubmission", "feedback")}

@@ -117,7 +117,7 @@ export function CountedWork({ book: { scheme, columns } }: { readonly book: Book
       <div>
         <dt className="item-title">{text(`scheme.method.${scheme.method}`)}</dt>
         <dd className="soft">
-          {text(`gradebook.fate.missing_${scheme.missing === "zero" ? "counted" : "ignored"}`)}
+          {text(scheme.missing === "zero" ? "final.missingCounted" : "final.missingIgnored")}
         </dd>
       </div>
       {categories.map(({ categoryId, title, weight, dropLowest, rankWeights }) => {
