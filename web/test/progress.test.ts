@@ -304,6 +304,19 @@ test("a sign or a letter before a number is refused, in the gradebook and in wha
   await student.getByRole("alert").getByText(say("whatIf.number")).waitFor();
 });
 
+test("a student's list of work says that they are excused, instead of a grade that doesn't count", async () => {
+  const { columnId } = await demo.call<{ columnId: string }>("ines", "grades.addGradeColumn", {
+    ...{ courseId, title: "Field notes", pointsMax: 5 },
+  });
+  const { items } = await demo.call<{ items: Enrollment[] }>("ines", "courses.listEnrollments", { courseId });
+  const studentId = items.find(({ name }) => name === "Lena Fischer")?.personId;
+  const cells = [{ columnId, studentId, version: 1, points: 0.5, excused: true }];
+  await demo.call("ines", "grades.setGradeCells", { courseId, cells });
+  const page = await demo.openAs("lena", `${at}/work`);
+  const badges = page.getByRole("listitem").filter({ hasText: "Field notes" }).locator(".work-badges");
+  assert.equal(await badges.innerText(), say("work.state.excused"));
+});
+
 test("an instructor sees what is open, curves, overrides and finalizes, and a later change shows", async () => {
   const page = await demo.openAs("ines", `${at}/grades/final`);
   const dialog = page.getByRole("dialog");

@@ -111,6 +111,10 @@ const OwnStanding = z
     isColumnHidden: z
       .boolean()
       .meta({ description: "Whether it's left out of your grades until its column is shown." }),
+    isExcused: z.boolean().meta({
+      description:
+        "Whether you're excused, so that any `points` don't count. False while its column is hidden.",
+    }),
   })
   .meta({ id: "OwnStanding" });
 

@@ -134,6 +134,7 @@ export async function shownActivities(
               ...shownDeduction(own.isOverride ? undefined : lateDeductionIn(own)),
               isExtended: own.isExtended,
               isColumnHidden: row.graded && !row.posted,
+              isExcused: own.isExcused && row.posted,
             },
       counts: counts.get(row.id) ?? null,
       deletedAt: row.deleted_at,

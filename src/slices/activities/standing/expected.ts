@@ -41,8 +41,11 @@ function missedInFormerGroup(situation: Situation, isAfter: IsAfter): boolean {
   const { formerGroups, ownerId, termsOf } = situation;
   return formerGroups.some(({ group_id, since: from, until }) => {
     const wasThereAt = (deadline: number | null) => spans({ from, until }, deadline, isAfter);
+    const leftAt = Math.max(
+      ...formerGroups.flatMap((each) => (each.group_id === group_id ? each.until : [])),
+    );
     return (
-      wasThereAt(usableDeadline(situation, group_id, until, isAfter)) &&
+      wasThereAt(usableDeadline(situation, group_id, leftAt, isAfter)) &&
       isAfter(until, deadlineOf(termsOf(null).dates)) &&
       // A student who has no other group can be put back into this one, so its later extensions count for them too.
       (ownerId !== null || wasThereAt(deadlineOf(termsOf(group_id).dates)))
@@ -51,7 +54,7 @@ function missedInFormerGroup(situation: Situation, isAfter: IsAfter): boolean {
 }
 
 /**
- * An owner's deadline, for a student who belongs to it until `leftAt`. It leaves out an extension that gave them no
+ * An owner's deadline, for a student who last belongs to it at `leftAt`. It leaves out an extension that gave them no
  * time to submit: one that came after they had left, or that was already over when it was given, to forgive lateness.
  */
 function usableDeadline(

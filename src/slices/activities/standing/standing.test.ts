@@ -53,8 +53,6 @@ test("work that is done isn't missing, and is only late after the student's own 
     ["a quiz with an open attempt", { ...exam, facts: { ...released, ...draft } }, "draft"],
     ["unfinished, with some points", { facts: { ...draft, partial_hundredths: 300 } }, "graded"],
     ["excused", { cell: cellWith({ excused: true }) }, "excused"],
-    ["excused, with entered points", { cell: cellWith({ excused: true, hundredths: 50 }) }, "excused"],
-    ["excused, with a released grade", { facts: released, cell: cellWith({ excused: true }) }, "excused"],
     ["a zero in the gradebook", { cell: cellWith({ hundredths: 0 }) }, "graded"],
   ];
   for (const [about, given, state] of table)
@@ -98,6 +96,16 @@ test("an extension only changes whether work is missing for students who could u
   const table: [string, Given, isMissing: boolean][] = [
     ["her team got it before she left", { ...moved, ...until("old team", day(8)) }, false],
     ["her team got it after she left", { ...moved, ...until("old team", day(8) + 1) }, true],
+    [
+      "she came back to use it, and was moved again",
+      {
+        ownerId: "new team",
+        inGroupSince: day(8.6),
+        formerGroups: [...moved.formerGroups, { group_id: "old team", since: day(8.4), until: day(8.6) }],
+        ...until("old team", day(8.2)),
+      },
+      false,
+    ],
     ["she has no other team since", { ...moved, ownerId: null, ...until("old team", day(8) + 1) }, false],
     ["she joined a team that got it in time", { ...joined, ...until("new team", day(9)) }, true],
     ["she joined a team that got it afterward", { ...joined, ...until("new team", day(9) + 1) }, false],

@@ -201,7 +201,8 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   // The order of the checks matters.
   function stateOf(): WorkState {
     if (isTaking) return "draft";
-    if (override !== null || isShown) return isExcused ? "excused" : "graded";
+    if (isExcused && isZeroForMissing) return "excused";
+    if (override !== null || isShown) return "graded";
     if (facts.is_submitted) return isLate ? "late" : "submitted";
     if (isExcused) return "excused";
     if (isMissing) return "missing";

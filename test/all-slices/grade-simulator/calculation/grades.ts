@@ -144,7 +144,7 @@ const isSubmitted = (work: Work, submission: Submission, student: Student) =>
 
 /**
  * "An extension that was already over when you first gave it makes no one's work missing. A group's extension isn't for
- * those who have moved to another group before you first gave it."
+ * those who had left it for good when you first gave it, unless they have no group now."
  */
 function dueDateToMiss(work: Work, owner: Owner | null, leftAt = Number.POSITIVE_INFINITY): number | null {
   const dueAt = dueDateOf(work, owner);
@@ -155,7 +155,8 @@ function dueDateToMiss(work: Work, owner: Owner | null, leftAt = Number.POSITIVE
 /** "Group work is only missing for a student who was in a group, now or earlier, when that group's deadline passed" */
 function wasInTeamAtDeadline(work: Work, { moves, team }: Student): boolean {
   return [...moves, { at: Number.POSITIVE_INFINITY, from: team }].some(({ at: leftAt, from }, index) => {
-    const dueAt = from && dueDateToMiss(work, from, team ? leftAt : undefined);
+    const lastLeftAt = team ? moves.findLast((move) => move.from === from)?.at : undefined;
+    const dueAt = from && dueDateToMiss(work, from, index < moves.length ? lastLeftAt : undefined);
     return dueAt !== null && (moves[index - 1]?.at ?? 0) <= dueAt && dueAt < leftAt;
   });
 }

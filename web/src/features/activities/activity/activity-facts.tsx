@@ -57,14 +57,15 @@ export function WorkStateBadge({ state }: { readonly state: WorkState }) {
 /** A student's state or grade, or the counts for people who teach. */
 export function ActivityBadges({ activity }: { readonly activity: Activity }) {
   const { mine, counts, isPublished, isGraded, pointsMax } = activity;
-  const points = mine?.state === "excused" ? null : (mine?.points ?? null);
+  const state = mine?.isExcused && mine.state === "graded" ? "excused" : mine?.state;
+  const points = state === "excused" ? null : (mine?.points ?? null);
   return (
     <span className="work-badges">
       {!isPublished && <Badge tone="warm">{text("work.draft")}</Badge>}
       {isPublished && activity.isInHiddenModule && <Badge tone="warm">{text("hiddenByModule")}</Badge>}
       {isGraded && !activity.countsInTotal && <Badge>{text("work.notCounted")}</Badge>}
       {mine?.isExtended && <Badge>{text("work.extended")}</Badge>}
-      {mine !== null && (mine.state !== "graded" || points === null) && <WorkStateBadge state={mine.state} />}
+      {state !== undefined && (state !== "graded" || points === null) && <WorkStateBadge state={state} />}
       {points !== null && (
         <Badge tone="good">
           {text("work.pointsOf", { points: pointsText(points), max: pointsText(pointsMax) })}
