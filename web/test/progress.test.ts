@@ -296,7 +296,10 @@ test("a sign or a letter before a number is refused, in the gradebook and in wha
     assert.equal(await page.locator(".gradebook-cell input").inputValue(), typed);
     await page.keyboard.press("Escape");
   }
-  await cell(page, /^Jonas Weber, Oral exam: 12/).waitFor();
+  await cell(page, /^Jonas Weber, Oral exam: 12/).press(" ");
+  const points = page.getByRole("dialog").locator("input:focus");
+  await points.press("5");
+  assert.equal(await points.inputValue(), "5", "typing in the dialog replaces the old grade");
 
   const student = await demo.openAs("lena", `${at}/grades`);
   await student.getByRole("button", { name: say("whatIf.start") }).click();

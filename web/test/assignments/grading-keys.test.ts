@@ -49,7 +49,9 @@ test("an assistant grades two papers with keys, and the instructor changes their
   const path = `/courses/${courseId}/assignments/${assignmentId}`;
   const tomas = await demo.openAs("tomas", `${path}/grade`, laptop);
   await addDeduction(tomas, "2", "Sign error");
-  await press(tomas, "1", "0", "8", "Enter", "2");
+  await press(tomas, "1", "0", "1", "o");
+  assert.equal(await tomas.locator(":focus").inputValue(), "1o", "a mistyped 10 must not become 1");
+  await press(tomas, "Backspace", "Backspace", "8", "Enter", "2");
   await tomas.getByText("23 of 30").waitFor();
   const feedback = await tomas.getByRole("textbox", { name: say("grading.feedback") }).boundingBox();
   const actions = await tomas.locator(".grade-actions").boundingBox();

@@ -51,10 +51,10 @@ export function Deductions({ part, chosenIds, onChange, isDisabled }: Deductions
   useKeys((event) => {
     const letter = letterOf(event);
     if (letter === null || isDisabled) return;
-    // Swallow letters without a deduction too, or they would be typed into the field for points.
-    event.preventDefault();
     const deduction = items.find((each) => keyOf(each) === letter);
+    // Any other letter goes into the field for points, which refuses it. Dropping it would save a mistyped "1o" as 1.
     if (deduction === undefined) return;
+    event.preventDefault();
     toggle(deduction.deductionId);
     document.getElementById(deduction.deductionId)?.scrollIntoView({ block: "nearest" });
   });

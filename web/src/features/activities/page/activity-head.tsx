@@ -88,6 +88,7 @@ function ChangedGrade({ activity }: { readonly activity: Activity }) {
   const points = adjustedPoints(activity);
   // While the gradebook column is hidden, every graded student gets this notice, so it doesn't reveal whose grade was changed.
   if (activity.mine?.isColumnHidden) return <Notice tone="warm">{text("work.hiddenGrade")}</Notice>;
+  if (activity.mine?.isExcused) return <Notice>{text("work.excusedGrade")}</Notice>;
   // An assignment says this next to its grade.
   if (points === undefined || activity.kind === "assignment") return null;
   return (
