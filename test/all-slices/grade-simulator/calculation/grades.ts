@@ -143,8 +143,8 @@ const isSubmitted = (work: Work, submission: Submission, student: Student) =>
   !submission.attempts.at(-1)?.isWithdrawn || hasPoints(work, submission, student);
 
 /**
- * "An extension that was already over when you first gave it makes no one's work missing. A group's extension isn't for
- * those who had left it for good when you first gave it, unless they have no group now."
+ * "An extension that was already over when you first gave it never makes work missing. A group's extension isn't for
+ * students who had left it for good when you first gave it, unless they have no group now."
  */
 function dueDateToMiss(work: Work, owner: Owner | null, leftAt = Number.POSITIVE_INFINITY): number | null {
   const dueAt = dueDateOf(work, owner);
