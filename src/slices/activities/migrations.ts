@@ -183,4 +183,29 @@ export const migrations = [
   migration("activities/0010-add-trash-periods", [
     { addColumn: "trash_periods", to: "activities", as: "json" },
   ]),
+  migration("activities/0011-add-former-extensions", [
+    { addColumn: "has_history", to: "extensions", as: "flag not null default 0" },
+    {
+      createTable: "former_extensions",
+      columns: {
+        id: "text not null",
+        version: "integer not null",
+        course_id: "text not null",
+        scope_id: "text not null",
+        owner_id: "text not null",
+        opens_at: "integer",
+        due_at: "integer",
+        closes_at: "integer",
+        time_percent: "integer",
+        extra_minutes: "integer not null",
+        extra_attempts: "integer not null",
+        has_history: "flag not null",
+        updated_at: "integer not null",
+        until: "integer not null",
+      },
+      key: ["id", "version"],
+    },
+    { createIndex: "former_extensions_by_owner", on: "former_extensions", columns: ["owner_id"] },
+    { createIndex: "former_extensions_by_course", on: "former_extensions", columns: ["course_id"] },
+  ]),
 ];

@@ -273,6 +273,8 @@ export const activitiesTables = declareTables({
       extra_late_days: integer.withDefault(0),
       /** Always empty for timed work, where it's often medical. */
       reason: text,
+      /** False for one that was last saved by 0.4, which didn't keep the earlier versions. */
+      has_history: flag.withDefault(false),
       ...versioned,
     },
     assistantsMay: "do anything",
@@ -293,12 +295,42 @@ export const activitiesTables = declareTables({
       inView: true,
     },
   }),
+
+  /**
+   * A version of an extension that was changed or removed. It applied from `updated_at` to `until`, and the other columns are
+   * copied from `extensions`. It gives no time. It only tells whether a student had the chance to submit (`standing/expected.ts`).
+   */
+  former_extensions: table({
+    columns: {
+      id: text,
+      version: integer,
+      course_id: text,
+      scope_id: text,
+      owner_id: text,
+      opens_at: integer.orNull,
+      due_at: integer.orNull,
+      closes_at: integer.orNull,
+      time_percent: integer.orNull,
+      extra_minutes: integer,
+      extra_attempts: integer,
+      has_history: flag,
+      updated_at: integer,
+      until: integer,
+    },
+    assistantsMay: "add rows",
+    key: ["id", "version"],
+    indexes: { former_extensions_by_owner: ["owner_id"], former_extensions_by_course: ["course_id"] },
+    personal: ["owner_id", "time_percent", "extra_minutes"],
+    person: { theirs: ["owner_id"], shown: "Earlier extensions and accommodations", inView: true },
+  }),
 });
 export type ActivitiesTables = RowsOf<typeof activitiesTables>;
 export type ActivityRow = ActivitiesTables["activities"];
 export type FactsRow = ActivitiesTables["activity_facts"];
 export type KeptGrade = ActivitiesTables["kept_grades"];
 export type ExtensionRow = ActivitiesTables["extensions"];
+/** What a current extension and a former one have in common. */
+export type ExtensionVersion = Omit<ActivitiesTables["former_extensions"], "until">;
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<ActivitiesTables>();

@@ -1,7 +1,7 @@
 /** Due dates, extensions and late policies, with the law that leniency never lowers a grade. */
 import { dayMs, hourMs } from "#base/time-units.ts";
 import { amountOff, dueDateOf } from "./calculation/lateness.ts";
-import type { LatePolicy, Work } from "./calculation/record.ts";
+import type { LatePolicy, Owner, Work } from "./calculation/record.ts";
 import type { Action, Play } from "./play.ts";
 import { describePolicy, noLatePolicy } from "./recording.ts";
 
@@ -73,6 +73,7 @@ export async function changePolicy(play: Play, work: Work): Promise<void> {
 export function dateActions(play: Play, work: Work, field: "dueAt" | "closesAt"): Action[] {
   const { chance, course } = play;
   const activityId = play.idOf(work);
+  const extensionIds = new Map<Owner, string>();
   async function move() {
     const dueAt = play.someDueDate();
     play.tell(`${work.title}: is now due ${play.dateOf(dueAt)}`);
@@ -87,15 +88,28 @@ export function dateActions(play: Play, work: Work, field: "dueAt" | "closesAt")
     play.tell(`${work.title}: ${owner.name} gets an extension until ${play.dateOf(dueAt)}`);
     const whose = team ? { groupId: play.teamId(team) } : { studentId: play.personId(student) };
     await neverLowering(play, work, async () => {
-      await play.teach("activities.setExtension", {
+      const { extensionId } = await play.teach<{ extensionId: string }>("activities.setExtension", {
         courseId: course.courseId,
         activityId,
         ...whose,
         [field]: dueAt,
       });
       work.extensions.set(owner, dueAt);
-      if (!work.extendedAt.has(owner)) work.extendedAt.set(owner, play.now());
+      work.extensionChanges.push({ owner, at: play.now(), dueAt });
+      extensionIds.set(owner, extensionId);
     });
   }
-  return field === "dueAt" ? [move, extend, () => changePolicy(play, work)] : [move, extend];
+  async function removeExtension() {
+    if (extensionIds.size === 0) return;
+    const [owner, extensionId] = chance.pick([...extensionIds]);
+    play.tell(`${work.title}: ${owner.name} loses their extension`);
+    await play.teach("activities.removeExtension", { extensionId });
+    extensionIds.delete(owner);
+    work.extensions.delete(owner);
+    work.extensionChanges.push({ owner, at: play.now(), dueAt: null });
+  }
+  const changeExtension = () => (chance.oneIn(4) ? removeExtension() : extend());
+  return field === "dueAt"
+    ? [move, changeExtension, () => changePolicy(play, work)]
+    : [move, changeExtension];
 }

@@ -22,7 +22,7 @@ export function recordWork(play: Play, given: Pick<Work, "title" | "maximum"> & 
     },
     ...{
       extensions: new Map(),
-      extendedAt: new Map(),
+      extensionChanges: [],
       entered: new Map(),
       dueAt: null,
       latePolicy: noLatePolicy,

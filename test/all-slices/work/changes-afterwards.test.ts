@@ -126,6 +126,39 @@ test("changes afterwards", async (t) => {
   );
 });
 
+test("students who have left a team keep the deadline that it had when they left", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada", "ben"], ["cleo"]] });
+  const { courseId, groupSetId, idOf } = course;
+  const extend = (title: string, dueDay: number) =>
+    term.teach<{ extensionId: string }>("activities.setExtension", {
+      courseId,
+      activityId: idOf(title),
+      groupId: course.teamId(0),
+      dueAt: day(dueDay),
+    });
+  for (const title of ["New", "Longer", "Again"])
+    await adding(course).assignment(title, { dueAt: day(1), groupSetId });
+  await extend("Longer", 2);
+  const { extensionId } = await extend("Again", 5);
+  await term.skipTo(day(3));
+  await course.putInTeam("ada", 1);
+  await term.teach("courses.setGroupOfPerson", {
+    groupSetId,
+    personId: term.person("ben").id,
+    groupId: null,
+  });
+  await term.skipTo(day(4));
+  await term.teach("activities.removeExtension", { extensionId });
+  for (const title of ["New", "Longer", "Again"]) await extend(title, 5);
+  await term.skipTo(day(6));
+  for (const who of ["ada", "ben"] as const) {
+    const { cells } = await ask(course, who, "grades.getStudentGrades");
+    const missed = cells.flatMap(({ columnId, isMissing }) => (isMissing ? columnId : []));
+    assert.deepEqual(new Set(missed), new Set([idOf("New"), idOf("Longer")]), who);
+  }
+});
+
 test("no one has missed work whose deadline passed in the trash", async (t) => {
   const term = await termFor(t);
   const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada", "ben"]] });

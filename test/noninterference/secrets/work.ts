@@ -168,11 +168,13 @@ export const workSecrets = [
     async ({ teacher, student, maybe, text }) => {
       const { assignmentId } = await teacher.does("assignments.createAssignment", essay);
       await maybe(async () => {
-        await teacher.does("assignments.grantExtension", {
-          assignmentId,
-          studentId: student.id,
-          extraAttempts: 1,
-        });
+        // The second one leaves the first as a former extension.
+        for (const extraAttempts of [2, 1])
+          await teacher.does("assignments.grantExtension", {
+            assignmentId,
+            studentId: student.id,
+            extraAttempts,
+          });
         const submissionId = await submit(student, assignmentId, text());
         await teacher.does("assignments.gradeSubmission", { submissionId, version: 1, points: 5 });
         await teacher.does("assignments.releaseGrades", { assignmentId, submissionIds: [submissionId] });

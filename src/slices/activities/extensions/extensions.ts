@@ -23,6 +23,7 @@ import type { ExtensionPart } from "../schema.ts";
 import type { DatedActivity, Timing } from "../standing/dates.ts";
 import { termsOf } from "../standing/dates.ts";
 import type { ActivitiesTables, ActivityRow, ExtensionRow } from "../tables.ts";
+import { keepAsFormer } from "./history.ts";
 
 export const timeFactorMax = 10;
 export const extraAttemptsMax = 100;
@@ -92,16 +93,20 @@ export async function saveExtension(
   const before = (await extensionsOf(tx, { ownerId: place.owner_id })).find(
     (row) => row.scope_id === place.scope_id,
   );
-  const changes = { ...noExtras, ...extras, ...nextVersion(before ?? { version: 0 }, changedBy(actor), now) };
+  const version = nextVersion(before ?? { version: 0 }, changedBy(actor), now);
+  const changes = { ...noExtras, ...extras, ...version, has_history: true };
   const row = { ...changes, ...place, id: before?.id ?? newId() };
   const db = tablesOf<ActivitiesTables>(tx);
+  if (before !== undefined) await keepAsFormer(tx, before, now);
   if (before === undefined) await db.insertInto("extensions").values(row).execute();
   else await db.updateTable("extensions").set(changes).where("id", "=", row.id).execute();
   return row;
 }
 
-export async function dropExtension(tx: Database, id: string): Promise<void> {
-  await tablesOf<ActivitiesTables>(tx).deleteFrom("extensions").where("id", "=", id).execute();
+/** Removes an extension. It checks nothing. */
+export async function dropExtension(tx: Database, row: ExtensionRow, now: number): Promise<void> {
+  await keepAsFormer(tx, row, now);
+  await tablesOf<ActivitiesTables>(tx).deleteFrom("extensions").where("id", "=", row.id).execute();
 }
 
 /** Moves the closing dates of all extensions for an activity. */

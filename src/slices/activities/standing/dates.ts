@@ -1,12 +1,12 @@
 /** A student's dates in an activity. Everything asks here, so that no one is told one date and held to another. */
 
-import { timeOfId } from "#base/ids.ts";
 import { dayMs, minuteMs } from "#base/time-units.ts";
 import type { Assigned, Dates } from "#contributions/assigned.ts";
 import type { AfterClosing } from "#kernel/access/result-hold.ts";
 import { decideDates } from "#slices/courses/api.ts";
+import { type AnyExtension, extensionChanges } from "../extensions/history.ts";
 import type { ActivityKind } from "../kind.ts";
-import type { ActivityRow, ExtensionRow, GradeRelease } from "../tables.ts";
+import type { ActivityRow, ExtensionRow, ExtensionVersion, GradeRelease } from "../tables.ts";
 
 /** Without a time limit, the time from opening to closing counts as the limit if it's at most this long. */
 export const minutesMax = 24 * 60;
@@ -30,7 +30,7 @@ export const commonDates = (activity: DatedActivity): Dates => ({
 export const deadlineOf = ({ dueAt, closesAt }: Dates) => dueAt ?? closesAt;
 
 /** The dates that an extension grants. */
-export const datesOfExtension = (row: ExtensionRow): Dates => ({
+export const datesOfExtension = (row: ExtensionVersion): Dates => ({
   opensAt: row.opens_at,
   dueAt: row.due_at,
   closesAt: row.closes_at,
@@ -73,7 +73,7 @@ export function termsOf(
   kind: Timing,
   activity: DatedActivity,
   assigned: readonly Dates[],
-  extensions: readonly ExtensionRow[],
+  extensions: readonly ExtensionVersion[],
 ) {
   const base = assignedDates(kind, activity, assigned);
   const own = extensions.find(({ scope_id }) => scope_id === activity.id);
@@ -97,13 +97,25 @@ export function termsOf(
     /** Their dates without extensions. */
     base,
     isExtended: dates.dueAt !== base.dueAt || dates.closesAt !== base.closesAt,
-    /** When their extension for this activity was first given, or null. Changing it later keeps this time. */
-    extendedAt: own === undefined ? null : timeOfId(own.id),
     timePercent,
     extraMinutes,
     addedMinutes,
     extraAttempts: (own?.extra_attempts ?? 0) + (general?.extra_attempts ?? 0),
   };
+}
+
+/** The dates that a student or group had after each change of their extensions, oldest first. `all` includes former ones. */
+export function datesOverTime(
+  kind: Timing,
+  activity: DatedActivity,
+  assigned: readonly Dates[],
+  all: readonly AnyExtension[],
+) {
+  return extensionChanges(activity, all).map(({ at, extensions }) => ({
+    since: at,
+    dates: termsOf(kind, activity, assigned, extensions).dates,
+    isFromUpdate: extensions.some((row) => !row.has_history),
+  }));
 }
 
 /** The dates that people are shown. Ending an activity closes it for everyone, and work that can't be late is due when it closes. */

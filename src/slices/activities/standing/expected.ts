@@ -38,33 +38,39 @@ const spans = ({ from, until }: { from: number; until: number }, deadline: numbe
 
 /** Leaving a group after its deadline doesn't undo having missed it, unless the student's own date was still to come. */
 function missedInFormerGroup(situation: Situation, isAfter: IsAfter): boolean {
-  const { formerGroups, ownerId, termsOf } = situation;
+  const { formerGroups, ownerId, termsOf, datesOverTime } = situation;
   return formerGroups.some(({ group_id, since: from, until }) => {
     const wasThereAt = (deadline: number | null) => spans({ from, until }, deadline, isAfter);
     const leftAt = Math.max(
       ...formerGroups.flatMap((each) => (each.group_id === group_id ? each.until : [])),
     );
+    // In 0.4, any extension for a group also counted for former members without a group. The update must not give them a zero.
+    const old = ownerId === null ? datesOverTime(group_id).find((each) => each.isFromUpdate) : undefined;
     return (
       wasThereAt(usableDeadline(situation, group_id, leftAt, isAfter)) &&
       isAfter(until, deadlineOf(termsOf(null).dates)) &&
-      // A student who has no other group can be put back into this one, so its later extensions count for them too.
-      (ownerId !== null || wasThereAt(deadlineOf(termsOf(group_id).dates)))
+      (old === undefined || wasThereAt(deadlineOf(old.dates)))
     );
   });
 }
 
 /**
- * An owner's deadline, for a student who last belongs to it at `leftAt`. It leaves out an extension that gave them no
- * time to submit: one that came after they had left, or that was already over when it was given, to forgive lateness.
+ * The deadline that an owner had at `leftAt`, when the student last belonged to it. A later deadline doesn't count if it had
+ * already passed when it was given: that forgives lateness, but gives no one time to submit.
  */
 function usableDeadline(
-  { kind, activity, termsOf }: Situation,
+  { kind, activity, termsOf, datesOverTime }: Situation,
   ownerId: string | null,
   leftAt: number,
   isAfter: IsAfter,
 ): number | null {
-  const { dates, base, extendedAt } = termsOf(ownerId);
-  const extended = deadlineOf(shownDates(kind, activity, dates));
-  const gaveNoTime = extendedAt !== null && (extendedAt > leftAt || isAfter(extendedAt, extended));
-  return gaveNoTime ? deadlineOf(shownDates(kind, activity, base)) : extended;
+  const deadlineIn = (dates: Dates) => deadlineOf(shownDates(kind, activity, dates));
+  let usable = deadlineIn(termsOf(ownerId).base);
+  for (const { since, dates } of datesOverTime(ownerId)) {
+    if (since > leftAt) break;
+    const given = deadlineIn(dates);
+    const isLater = (given ?? Infinity) > (usable ?? Infinity);
+    if (!(isLater && isAfter(since, given))) usable = given;
+  }
+  return usable;
 }

@@ -7,9 +7,10 @@ import type { GradebookCell } from "#contributions/gradebook.ts";
 import { newActivity } from "../activity/rows.ts";
 import { activitySubject } from "../activity/visibility.ts";
 import { noExtras } from "../extensions/extensions.ts";
+import type { AnyExtension } from "../extensions/history.ts";
 import type { ActivityKind } from "../kind.ts";
 import type { ActivityRow, ExtensionRow, Facts } from "../tables.ts";
-import { termsOf } from "./dates.ts";
+import { datesOverTime, termsOf } from "./dates.ts";
 import { noFacts, type Situation } from "./standing.ts";
 
 /** The start of a day of the term. */
@@ -34,7 +35,15 @@ export function activityWith(given: Partial<ActivityRow> = {}): ActivityRow {
 export function extensionWith(given: Partial<ExtensionRow>, givenAt = day(0)): ExtensionRow {
   const id = uuidv7(givenAt, seededRandom(1));
   const place = { id, course_id: "course", scope_id: "work", owner_id: "ada" };
-  return { ...place, ...noExtras, version: 1, updated_at: givenAt, updated_by: "grace", ...given };
+  return {
+    ...place,
+    ...noExtras,
+    has_history: true,
+    version: 1,
+    updated_at: givenAt,
+    updated_by: "grace",
+    ...given,
+  };
 }
 
 /** What was entered for her in the gradebook. */
@@ -51,10 +60,11 @@ export function cellWith(given: Partial<GradebookCell>): GradebookCell {
   };
 }
 
-export interface Given extends Partial<Omit<Situation, "activity" | "facts" | "termsOf">> {
+export interface Given extends Partial<Omit<Situation, "activity" | "facts" | "termsOf" | "datesOverTime">> {
   readonly activity?: Partial<ActivityRow>;
   readonly facts?: Partial<Facts>;
-  readonly extensions?: readonly ExtensionRow[];
+  /** An extension with `until` is a former one. */
+  readonly extensions?: readonly AnyExtension[];
 }
 
 /** Ada has been in the course from its first day, and has done nothing, unless `given` says otherwise. */
@@ -64,7 +74,14 @@ export function situationWith({ kind = essay, activity, facts, extensions = [], 
   return {
     kind,
     activity: row,
-    termsOf: (ownerId) => termsOf(kind, row, [], extensionsOf(ownerId)),
+    termsOf: (ownerId) =>
+      termsOf(
+        kind,
+        row,
+        [],
+        extensionsOf(ownerId).filter(({ until }) => until === undefined),
+      ),
+    datesOverTime: (ownerId) => datesOverTime(kind, row, [], extensionsOf(ownerId)),
     isAssigned: true,
     ownerId: "ada",
     inGroupSince: 0,

@@ -19,11 +19,12 @@ import {
 } from "#slices/courses/api.ts";
 import { topIdOf, withParents } from "../activity/visibility.ts";
 import { extensionsIn } from "../extensions/extensions.ts";
+import { type AnyExtension, formerExtensionsIn } from "../extensions/history.ts";
 import { loadKeptDuringUpdate } from "../kept-grades/old-calculation.ts";
 import type { CorrectedFacts } from "../kind.ts";
 import { kindsOf } from "../kind.ts";
 import type { ActivityRow, Facts, FactsRow } from "../tables.ts";
-import { closedForAllAt, datesOfAll, shownFrom, termsOf } from "./dates.ts";
+import { closedForAllAt, datesOfAll, datesOverTime, shownFrom, termsOf } from "./dates.ts";
 import { loadFacts, namedOwnersMax } from "./facts.ts";
 import { afterLateDays, coursesWithLateDays } from "./late-days.ts";
 import { loadMakeUps } from "./make-ups.ts";
@@ -60,7 +61,8 @@ export async function loadStandings(
   const byId = await withParents(database, [...makeUps.related, ...related, ...asked]);
   const all = [...byId.values()];
   const courseIds = [...new Set(all.map((row) => row.course_id))].sort();
-  const extensions = Map.groupBy(await extensionsIn(database, courseIds), (row) => row.owner_id);
+  const extensionRows = await extensionsIn(database, courseIds);
+  const extensions = Map.groupBy(extensionRows, (row) => row.owner_id);
   // Grades that wait for the last student depend on the sections of everyone with an extension.
   const isWaitingForAll = all.some((row) => row.grade_release === "after_close");
   const assigned = await loadAssigned(database, courseIds, [
@@ -74,6 +76,12 @@ export async function loadStandings(
   const groups = new Map(memberships.map((row) => [gradeKey(row.group_set_id, row.person_id), row]));
   const formerGroups = Map.groupBy(await formerMemberships(database, setIds, studentIds), (row) =>
     gradeKey(row.group_set_id, row.person_id),
+  );
+  // Once an owner has no extension any more, the former ones only matter to students who have left that group.
+  const needsHistory = extensions.size > 0 || formerGroups.size > 0;
+  const history = Map.groupBy<string, AnyExtension>(
+    [...extensionRows, ...(needsHistory ? await formerExtensionsIn(database, courseIds) : [])],
+    (row) => row.owner_id,
   );
   const factRows = await loadFacts(looking, all, [
     ...studentIds,
@@ -137,6 +145,11 @@ export async function loadStandings(
         return assigned.ids.has(id) || extensions.has(owner)
           ? termsOf(kind, activity, assigned.of(id, owner), extensions.get(owner) ?? [])
           : common;
+      },
+      datesOverTime(given) {
+        const owner = given ?? studentId;
+        const all = history.get(owner);
+        return all === undefined ? [] : datesOverTime(kind, activity, assigned.of(id, owner), all);
       },
       isAssigned: assigned.isFor(topId, studentId),
       ownerId,

@@ -90,6 +90,18 @@ test("an extension only changes whether work is missing for students who could u
   const until = (owner_id: string, givenAt: number) => ({
     extensions: [extensionWith({ owner_id, due_at: day(9) }, givenAt)],
   });
+  /** Each change has its day, and the day on which the work is then due. Null removes the extension. */
+  const changed = (owner_id: string, ...changes: [number, number | null][]) => ({
+    extensions: changes.flatMap(([on, dueOn], index) => {
+      const next = changes[index + 1];
+      if (dueOn === null) return [];
+      return {
+        ...extensionWith({ owner_id, due_at: day(dueOn) }, day(on)),
+        ...(next && { until: day(next[0]) }),
+      };
+    }),
+  });
+  const fromUpdate = extensionWith({ owner_id: "old team", due_at: day(9), has_history: false }, day(8.5));
   const joined = { ownerId: "new team", inGroupSince: day(8) };
   const moved = { ...joined, formerGroups: [{ group_id: "old team", since: day(0), until: day(8) }] };
   const away = { absences: [{ from: day(6), until: day(8) }] };
@@ -106,7 +118,34 @@ test("an extension only changes whether work is missing for students who could u
       },
       false,
     ],
-    ["she has no other team since", { ...moved, ownerId: null, ...until("old team", day(8) + 1) }, false],
+    ["she has no other team since", { ...moved, ownerId: null, ...until("old team", day(8) + 1) }, true],
+    ["in 0.4, that wasn't a zero", { ...moved, ownerId: null, extensions: [fromUpdate] }, false],
+    ["with another team, it was", { ...moved, extensions: [fromUpdate] }, true],
+    ["one that she missed was made longer", { ...moved, ...changed("old team", [1, 7.5], [8.5, 9]) }, true],
+    ["it was removed after she left", { ...moved, ...changed("old team", [1, 9], [8.5, null]) }, false],
+    ["and given again", { ...moved, ...changed("old team", [1, 9], [8.5, null], [8.6, 9]) }, false],
+    ["it was shortened after she left", { ...moved, ...changed("old team", [1, 9], [8.5, 7.5]) }, false],
+    ["it was removed before she left", { ...moved, ...changed("old team", [1, 9], [7.5, null]) }, true],
+    [
+      "she joined after one that was made longer too late",
+      { ...joined, ...changed("new team", [1, 7.5], [10, 9]) },
+      false,
+    ],
+    [
+      "she joined during one that was made longer too late",
+      { ...joined, ...changed("new team", [1, 8.5], [10, 9]) },
+      true,
+    ],
+    [
+      "one that was over was made longer in time",
+      { ...joined, ...changed("new team", [8.2, 7.5], [8.4, 9]) },
+      true,
+    ],
+    [
+      "it was shortened to before she joined",
+      { ...joined, ...changed("new team", [1, 9], [8.5, 7.5]) },
+      false,
+    ],
     ["she joined a team that got it in time", { ...joined, ...until("new team", day(9)) }, true],
     ["she joined a team that got it afterward", { ...joined, ...until("new team", day(9) + 1) }, false],
     [

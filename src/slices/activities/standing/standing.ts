@@ -19,7 +19,7 @@ import type { ActivityKind } from "../kind.ts";
 import { acceptsLateWork } from "../kind.ts";
 import type { WorkState } from "../schema.ts";
 import type { ActivityRow, Facts, KeptGrade } from "../tables.ts";
-import { deadlineOf, dueAfterParent, shownDates } from "./dates.ts";
+import { type datesOverTime, deadlineOf, dueAfterParent, shownDates } from "./dates.ts";
 import { isExpectedOf } from "./expected.ts";
 import { passedInTrash, workOf } from "./lateness.ts";
 
@@ -39,8 +39,9 @@ export interface Situation {
     readonly dates: Dates;
     readonly base: Dates;
     readonly isExtended: boolean;
-    readonly extendedAt: number | null;
   };
+  /** The dates that an owner had after each change of their extensions, oldest first. */
+  datesOverTime(ownerId: string | null): ReturnType<typeof datesOverTime>;
   readonly isAssigned: boolean;
   /** The student's id or, for group work, their group's. Null if they have no group. */
   readonly ownerId: string | null;
@@ -293,7 +294,8 @@ function ownDates({ kind, activity, parent, termsOf }: Situation, facts: Facts, 
   const { dates, base, isExtended } = termsOf(ownerId);
   if (activity.due_after_ms === null)
     return { dates: shownDates(kind, activity, dates), usualDueAt: base.dueAt, isExtended };
-  const dueAt = facts.own_due_at ?? dueAfterParent(activity, parent?.dueAt ?? parent?.closesAt ?? null);
+  const dueAt =
+    facts.own_due_at ?? dueAfterParent(activity, parent === undefined ? null : deadlineOf(parent));
   return { dates: { ...dates, dueAt }, usualDueAt: dueAt, isExtended };
 }
 

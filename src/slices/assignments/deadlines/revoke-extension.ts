@@ -28,7 +28,7 @@ export const revokeExtension = operation({
 });
 
 /** Deletes it, with its event. */
-export async function revoke({ tx, emit }: ActivityCommand, row: ExtensionRow): Promise<void> {
-  await dropExtension(tx, row.id);
+export async function revoke({ tx, now, emit }: ActivityCommand, row: ExtensionRow): Promise<void> {
+  await dropExtension(tx, row, now);
   emit(extensionRevoked, { assignmentId: row.scope_id, courseId: row.course_id, extensionId: row.id });
 }

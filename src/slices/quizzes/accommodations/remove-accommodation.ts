@@ -29,7 +29,7 @@ export const removeAccommodation = operation({
 /** Removes an accommodation, unless that would break the limits for teaching assistants. */
 export async function dropAccommodation(
   { tx, now, found }: ActivityCommand,
-  { id }: ExtensionRow,
+  row: ExtensionRow,
 ): Promise<void> {
-  await withinAssistantLimits({ tx: tablesOf(tx), now, found }, () => dropExtension(tx, id));
+  await withinAssistantLimits({ tx: tablesOf(tx), now, found }, () => dropExtension(tx, row, now));
 }

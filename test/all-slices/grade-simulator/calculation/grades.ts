@@ -143,19 +143,27 @@ const isSubmitted = (work: Work, submission: Submission, student: Student) =>
   !submission.attempts.at(-1)?.isWithdrawn || hasPoints(work, submission, student);
 
 /**
- * "An extension that was already over when you first gave it never makes work missing. A group's extension isn't for
- * students who had left it for good when you first gave it, unless they have no group now."
+ * "A later deadline that has already passed when you give it never makes work missing. Students who have left a group for good
+ * keep the deadline that it had when they left."
  */
 function dueDateToMiss(work: Work, owner: Owner | null, leftAt = Number.POSITIVE_INFINITY): number | null {
-  const dueAt = dueDateOf(work, owner);
-  const givenAt = (owner && work.extendedAt.get(owner)) ?? 0;
-  return dueAt !== null && givenAt > Math.min(dueAt, leftAt) ? work.dueAt : dueAt;
+  const usual = work.dueAt;
+  if (usual === null) return null;
+  const own = work.extensionChanges.filter((change) => change.owner === owner && change.at <= leftAt);
+  // A deadline that was replaced in the same millisecond never applied.
+  const applied = own.filter(({ at }, index) => at !== own[index + 1]?.at);
+  const given = [{ at: 0, dueAt: null }, ...applied].map(({ at, dueAt }) => ({
+    at,
+    dueAt: Math.max(usual, dueAt ?? usual),
+  }));
+  const lastInTime = given.findLastIndex(({ at, dueAt }) => at <= dueAt);
+  return Math.min(...given.slice(lastInTime).map(({ dueAt }) => dueAt));
 }
 
 /** "Group work is only missing for a student who was in a group, now or earlier, when that group's deadline passed" */
 function wasInTeamAtDeadline(work: Work, { moves, team }: Student): boolean {
   return [...moves, { at: Number.POSITIVE_INFINITY, from: team }].some(({ at: leftAt, from }, index) => {
-    const lastLeftAt = team ? moves.findLast((move) => move.from === from)?.at : undefined;
+    const lastLeftAt = moves.findLast((move) => move.from === from)?.at;
     const dueAt = from && dueDateToMiss(work, from, index < moves.length ? lastLeftAt : undefined);
     return dueAt !== null && (moves[index - 1]?.at ?? 0) <= dueAt && dueAt < leftAt;
   });

@@ -88,8 +88,8 @@ export interface Work {
   readonly questions: readonly Question[];
   readonly submissions: Submission[];
   readonly extensions: Map<Owner, number>;
-  /** When each owner first got an extension. */
-  readonly extendedAt: Map<Owner, number>;
+  /** Each time that an extension was given or changed, oldest first. `dueAt` is null if it was removed. */
+  readonly extensionChanges: { readonly owner: Owner; readonly at: number; readonly dueAt: number | null }[];
   /** What was entered in the gradebook. */
   readonly entered: Map<Student, number | "excused">;
   readonly attendance: Attendance | null;
