@@ -300,6 +300,9 @@ test("a sign or a letter before a number is refused, in the gradebook and in wha
   const points = page.getByRole("dialog").locator("input:focus");
   await points.press("5");
   assert.equal(await points.inputValue(), "5", "typing in the dialog replaces the old grade");
+  await points.fill("+1");
+  await page.keyboard.press("Enter");
+  await page.getByRole("dialog").getByText(say("number.plus")).waitFor();
 
   const student = await demo.openAs("lena", `${at}/grades`);
   await student.getByRole("button", { name: say("whatIf.start") }).click();

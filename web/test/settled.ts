@@ -9,7 +9,8 @@ const quietMs = 100;
  * requests.
  */
 export function openSettled(page: Page, path: string): Promise<void> {
-  return settledAfter(page, () => page.goto(path));
+  // If the address has a fragment and is already open, going to it only scrolls, so that takes a reload.
+  return settledAfter(page, async () => (await page.goto(path)) ?? page.reload());
 }
 
 /** The same, but inside the app if it's running. */

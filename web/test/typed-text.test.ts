@@ -10,7 +10,7 @@ import type { BrowserContext, Page } from "playwright-core";
 import { pagesOf } from "./all-pages.ts";
 import { type Demo, openDemo } from "./demo.ts";
 import { type Fields, fillIn, formOn, go, secret, valuesIn, type Way, waysFrom } from "./forms.ts";
-import { settledAfter, visitSettled } from "./settled.ts";
+import { openSettled, settledAfter, visitSettled } from "./settled.ts";
 
 /** These pages ask for an address, a password or a join code, which a shared browser should not keep. */
 const keepsNothing = ["sign-in", "sign-up"];
@@ -61,11 +61,6 @@ async function refuseCommands(context: BrowserContext): Promise<void> {
   });
 }
 
-/** Loads the page anew. If the address has a fragment and is already open, going to it only scrolls, so that takes a reload. */
-function load(page: Page, path: string): Promise<void> {
-  return settledAfter(page, async () => (await page.goto(path)) ?? page.reload());
-}
-
 interface Typed {
   readonly way: Way;
   readonly fields: Fields;
@@ -75,13 +70,13 @@ interface Typed {
 async function lostOn(page: Page, path: string, seen: Set<string>): Promise<string[]> {
   const lost: string[] = [];
   const inDialogs: Typed[] = [];
-  await load(page, path);
+  await openSettled(page, path);
   const own = await formOn(page);
   const ways: Way[] = [[]];
   for (let way = ways.shift(); way !== undefined; way = ways.shift()) {
     if (!(await go(page, way))) {
       // A press before this one has changed the page, or left a toast that only a reload removes.
-      await load(page, path);
+      await openSettled(page, path);
       if (!(await go(page, way))) continue;
     }
     const form = await formOn(page);
@@ -96,7 +91,7 @@ async function lostOn(page: Page, path: string, seen: Set<string>): Promise<stri
     }
     await leave(page, path, { isInPage: !isDialog && way.length > 0 && form !== own });
   }
-  if (inDialogs.length > 0) await load(page, path);
+  if (inDialogs.length > 0) await openSettled(page, path);
   for (const typed of inDialogs) {
     await go(page, typed.way);
     if ((await differences(page, typed)).length > 0) lost.push(...(await lostAlone(page, path, typed.way)));
@@ -111,7 +106,7 @@ async function lostOn(page: Page, path: string, seen: Set<string>): Promise<stri
  */
 async function lostAlone(page: Page, path: string, way: Way): Promise<string[]> {
   async function open() {
-    await load(page, path);
+    await openSettled(page, path);
     for (const name of way) await settledAfter(page, () => go(page, [name]));
   }
   await open();
@@ -126,13 +121,13 @@ async function lostAlone(page: Page, path: string, way: Way): Promise<string[]> 
 async function lostInPage(page: Page, path: string, way: Way): Promise<string[]> {
   const before = await draftsOn(page);
   const fields = await fillIn(page);
-  await load(page, path);
+  await openSettled(page, path);
   let lost = await differences(page, { way, fields });
   // What a button added to the page can be kept with the text, or needs another press.
   if (lost.length > 0 && way.length > 0 && (await go(page, way)))
     lost = await differences(page, { way, fields });
   lost.push(...(await forget(page, before)));
-  await load(page, path);
+  await openSettled(page, path);
   await go(page, way);
   return lost;
 }

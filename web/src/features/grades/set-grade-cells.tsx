@@ -96,6 +96,7 @@ export function SetGradeCellDialog({
                 }
                 defaultValue={own === null ? "" : String(own)}
                 hint={text(isAssignment ? "cell.overrideHint" : "cell.pointsHint")}
+                refusesPlus
                 autoFocus
                 // As in the table, typing replaces the grade. Otherwise "5" would turn 8.5 into 8.55.
                 onFocus={({ target }) => target instanceof HTMLInputElement && target.select()}

@@ -11,12 +11,17 @@ export interface NumberFieldProps extends Omit<TextFieldProps, "type" | "validat
   readonly max?: number;
   /** 0.01 for two decimals; whole numbers when absent. */
   readonly step?: 0.01 | 1;
+  /** For a number that replaces another, where someone may type "+1" to mean one more. */
+  readonly refusesPlus?: boolean;
 }
 
-export function NumberField({ min, max, step = 1, ...props }: NumberFieldProps) {
+export function NumberField({ min, max, step = 1, refusesPlus = false, ...props }: NumberFieldProps) {
   // Only a phone's full keyboard has a minus.
   const keyboard = min === undefined || min < 0 ? "text" : step === 1 ? "numeric" : "decimal";
-  const validate = (typed: string) => (typed.trim() === "" ? null : problemOf(typed, { min, max, step }));
+  function validate(typed: string) {
+    if (refusesPlus && typed.trim().startsWith("+")) return text("number.plus");
+    return typed.trim() === "" ? null : problemOf(typed, { min, max, step });
+  }
   return <TextField {...props} inputMode={keyboard} autoComplete="off" validate={validate} />;
 }
 
