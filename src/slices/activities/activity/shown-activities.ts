@@ -30,7 +30,7 @@ import {
 import { seesActivity } from "../policy.ts";
 import { activityIdField, CourseActivity, type ExtensionPart } from "../schema.ts";
 import { countWork } from "../standing/counts.ts";
-import { settableDates, usualDates } from "../standing/dates.ts";
+import { deadlineOf, settableDates, usualDates } from "../standing/dates.ts";
 import { ownStandings } from "../standing/load-standings.ts";
 import { lateDeductionIn, type Standing } from "../standing/standing.ts";
 import type { ActivityRow } from "../tables.ts";
@@ -190,9 +190,8 @@ async function listedTo(asking: Asking, { courseId, access }: InCourse): Promise
   const standingIn = studies(access) ? await ownStandings(asking, seen) : null;
   const byId = new Map(seen.map((row) => [row.id, row]));
   const keyed = seen.map((row) => {
-    const { dueAt, closesAt } =
-      standingIn?.(row) ?? usualDates(row.declared, row, lookUp(byId, row.parent_id));
-    return { row, key: dueKey(dueAt ?? closesAt) };
+    const dates = standingIn?.(row) ?? usualDates(row.declared, row, lookUp(byId, row.parent_id));
+    return { row, key: dueKey(deadlineOf(dates)) };
   });
   return keyed
     .sort((one, other) => one.key - other.key || (one.row.id < other.row.id ? -1 : 1))

@@ -11,7 +11,7 @@ import { visibleToStudents } from "../activity/visibility.ts";
 import { extensionsOf } from "../extensions/extensions.ts";
 import { isDue, isProgress, kindOf, kindsOf, pathsOf } from "../kind.ts";
 import type { ActivityRow } from "../tables.ts";
-import { datesOfExtension, settableDates, usualDates } from "./dates.ts";
+import { datesOfExtension, deadlineOf, settableDates, usualDates } from "./dates.ts";
 import { isStarted as isStartedByAnyone } from "./facts.ts";
 import { loadStandings } from "./load-standings.ts";
 import type { Reader, Standing } from "./standing.ts";
@@ -115,7 +115,7 @@ export const progressOfWork = workProgress({
           submittedAt: standing.submittedAt,
           ownerId: standing.ownerId,
           isStartSecret: secret.includes(activity),
-          deadline: standing.dueAt ?? standing.closesAt,
+          deadline: deadlineOf(standing),
         };
         return [gradeKey(activity.id, studentId), progress] as const;
       }),
