@@ -477,4 +477,8 @@ export const migrations = [
     { createIndex: "admissions_by_course", on: "admissions", columns: ["course_id"] },
     { createIndex: "admissions_by_request", on: "admissions", columns: ["request_id"] },
   ]),
+  migration("courses/0004-mark-former-members", [
+    { addColumn: "is_from_update", to: "former_group_members", as: "flag not null default 0" },
+    { moveRows: "update former_group_members set is_from_update = 1" },
+  ]),
 ];

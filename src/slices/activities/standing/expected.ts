@@ -4,6 +4,7 @@ import type { Dates } from "#contributions/assigned.ts";
 import { isDue } from "../kind.ts";
 import type { Facts } from "../tables.ts";
 import { deadlineOf, shownDates } from "./dates.ts";
+import { passedInTrash } from "./lateness.ts";
 import type { Situation } from "./standing.ts";
 
 /** Whether a time is past a deadline, by the rules of this work. Nothing is past a deadline of null. */
@@ -16,14 +17,15 @@ export function isExpectedOf(situation: Situation, facts: Facts, dates: Dates, i
     return false;
   const followsParent = activity.due_after_ms !== null;
   const deadline = followsParent ? deadlineOf(dates) : usableDeadline(situation, ownerId, Infinity, isAfter);
-  if ((ownerId === null || isAfter(inGroupSince, deadline)) && !missedInFormerGroup(situation, isAfter))
-    return false;
-  if (absences.some((away) => spans(away, deadline, isAfter) || spans(away, deadlineOf(dates), isAfter)))
-    return false;
-  if (!followsParent)
-    return (
-      !isAfter(since, deadline) && !(activity.ended_at !== null && isAfter(dates.opensAt ?? 0, deadline))
-    );
+  const missed = missedInFormerGroups(situation, isAfter);
+  if (missed.length === 0 && (ownerId === null || isAfter(inGroupSince, deadline))) return false;
+  const couldMeetDeadline =
+    !passedInTrash(activity, deadline) &&
+    !absences.some((away) => spans(away, deadline, isAfter) || spans(away, deadlineOf(dates), isAfter)) &&
+    (followsParent || !isAfter(since, deadline));
+  // 0.4 only asked about the current deadline here, and the update must not give anyone a zero.
+  if (!couldMeetDeadline && missed.every((membership) => membership.is_from_update)) return false;
+  if (!followsParent) return !(activity.ended_at !== null && isAfter(dates.opensAt ?? 0, deadline));
   // A student who was given nothing to do has only missed it if they missed the work that it follows.
   const hasMissedParent =
     parent !== undefined &&
@@ -36,27 +38,35 @@ export function isExpectedOf(situation: Situation, facts: Facts, dates: Dates, i
 const spans = ({ from, until }: { from: number; until: number }, deadline: number | null, isAfter: IsAfter) =>
   !isAfter(from, deadline) && isAfter(until, deadline);
 
-/** Leaving a group after its deadline doesn't undo having missed it, unless the student's own date was still to come. */
-function missedInFormerGroup(situation: Situation, isAfter: IsAfter): boolean {
-  const { formerGroups, ownerId, termsOf, datesOverTime } = situation;
-  return formerGroups.some(({ group_id, since: from, until }) => {
-    const wasThereAt = (deadline: number | null) => spans({ from, until }, deadline, isAfter);
-    const leftAt = Math.max(
-      ...formerGroups.flatMap((each) => (each.group_id === group_id ? each.until : [])),
-    );
-    // In 0.4, any extension for a group also counted for former members without a group. The update must not give them a zero.
-    const old = ownerId === null ? datesOverTime(group_id).find((each) => each.isFromUpdate) : undefined;
+/**
+ * The former memberships during which the student missed the group's deadline. Leaving doesn't undo that, unless their own date
+ * was still to come, or they came back while the group had more time.
+ */
+export function missedInFormerGroups(situation: Situation, isAfter: IsAfter): Situation["formerGroups"] {
+  const { activity, formerGroups, ownerId, since, termsOf, datesOverTime } = situation;
+  const inTime = formerGroups
+    .map((each) => ({ ...each, deadline: usableDeadline(situation, each.group_id, each.until, isAfter) }))
+    .filter((each) => !isAfter(each.since, each.deadline));
+  return inTime.filter(({ group_id, since: from, until, deadline, is_from_update }) => {
+    // In 0.4, a group's extension also counted for former members without a group. The update must not give them a zero.
+    const old =
+      is_from_update && ownerId === null
+        ? datesOverTime(group_id).find((each) => each.isFromUpdate)
+        : undefined;
     return (
-      wasThereAt(usableDeadline(situation, group_id, leftAt, isAfter)) &&
+      isAfter(until, deadline) &&
       isAfter(until, deadlineOf(termsOf(null).dates)) &&
-      (old === undefined || wasThereAt(deadlineOf(old.dates)))
+      !isAfter(since, deadline) &&
+      !passedInTrash(activity, deadline) &&
+      !inTime.some((later) => later.group_id === group_id && later.until > until) &&
+      (old === undefined || spans({ from, until }, deadlineOf(old.dates), isAfter))
     );
   });
 }
 
 /**
- * The deadline that an owner had at `leftAt`, when the student last belonged to it. A later deadline doesn't count if it had
- * already passed when it was given: that forgives lateness, but gives no one time to submit.
+ * The deadline that an owner had at `leftAt`, when the student left it, but no later than they really had time to submit.
+ * An extension that is already over when it's given only forgives lateness.
  */
 function usableDeadline(
   { kind, activity, termsOf, datesOverTime }: Situation,
@@ -64,13 +74,13 @@ function usableDeadline(
   leftAt: number,
   isAfter: IsAfter,
 ): number | null {
-  const deadlineIn = (dates: Dates) => deadlineOf(shownDates(kind, activity, dates));
-  let usable = deadlineIn(termsOf(ownerId).base);
+  const deadlineIn = (dates: Dates) => deadlineOf(shownDates(kind, activity, dates)) ?? Infinity;
+  let deadline = deadlineIn(termsOf(ownerId).base);
+  let hadTimeUntil = deadline;
   for (const { since, dates } of datesOverTime(ownerId)) {
     if (since > leftAt) break;
-    const given = deadlineIn(dates);
-    const isLater = (given ?? Infinity) > (usable ?? Infinity);
-    if (!(isLater && isAfter(since, given))) usable = given;
+    deadline = deadlineIn(dates);
+    hadTimeUntil = isAfter(since, deadline) ? Math.min(hadTimeUntil, since) : deadline;
   }
-  return usable;
+  return deadline === Infinity ? null : Math.min(deadline, hadTimeUntil);
 }

@@ -22,6 +22,12 @@ const standing = (given: Given, now = day(30), reader: Reader = "own") =>
 const submitted = (submitted_at: number) => ({ is_started: true, is_submitted: true, submitted_at });
 const graded = { ...submitted(day(2)), hundredths: 800, graded_at: day(3), graded_by: "grace" };
 const released = { ...graded, released_at: day(4) };
+const membership = (group_id: string, since: number, until: number, is_from_update = false) => ({
+  group_id,
+  since,
+  until,
+  is_from_update,
+});
 const draft = { is_in_progress: true };
 const exam = { kind: quiz, activity: { due_at: null, closes_at: due } };
 
@@ -63,7 +69,7 @@ test("work is never missing if the student couldn't have done it", () => {
   const away = (from: number, until: number) => ({ absences: [{ from, until }] });
   const inGroupUntil = (until: number) => ({
     ownerId: null,
-    formerGroups: [{ group_id: "team", since: day(0), until }],
+    formerGroups: [membership("team", day(0), until)],
   });
   const endedAt = (ended_at: number) => ({ ...exam, activity: { ...exam.activity, ended_at } });
   /** Each reason, and the nearest case in which they could have done it. */
@@ -101,9 +107,24 @@ test("an extension only changes whether work is missing for students who could u
       };
     }),
   });
-  const fromUpdate = extensionWith({ owner_id: "old team", due_at: day(9), has_history: false }, day(8.5));
+  const old = { owner_id: "old team", due_at: day(9), has_history: false };
+  const fromUpdate = extensionWith(old, day(8.5));
   const joined = { ownerId: "new team", inGroupSince: day(8) };
-  const moved = { ...joined, formerGroups: [{ group_id: "old team", since: day(0), until: day(8) }] };
+  const moved = { ...joined, formerGroups: [membership("old team", day(0), day(8))] };
+  const movedIn04 = { ...joined, formerGroups: [membership("old team", day(0), day(8), true)] };
+  const movedOn = { ownerId: "new team", inGroupSince: day(11) };
+  const backFrom = (from: number) => ({
+    ...movedOn,
+    formerGroups: [...moved.formerGroups, membership("old team", day(from), day(11))],
+  });
+  const missedExtension = {
+    ...movedOn,
+    formerGroups: [membership("old team", day(8), day(11))],
+    ...until("old team", day(1)),
+  };
+  const inTrash = (from: number, to: number) => ({
+    activity: { trash_periods: [{ from: day(from), until: day(to) }] },
+  });
   const away = { absences: [{ from: day(6), until: day(8) }] };
   const table: [string, Given, isMissing: boolean][] = [
     ["her team got it before she left", { ...moved, ...until("old team", day(8)) }, false],
@@ -113,14 +134,53 @@ test("an extension only changes whether work is missing for students who could u
       {
         ownerId: "new team",
         inGroupSince: day(8.6),
-        formerGroups: [...moved.formerGroups, { group_id: "old team", since: day(8.4), until: day(8.6) }],
+        formerGroups: [...moved.formerGroups, membership("old team", day(8.4), day(8.6))],
         ...until("old team", day(8.2)),
       },
       false,
     ],
     ["she has no other team since", { ...moved, ownerId: null, ...until("old team", day(8) + 1) }, true],
-    ["in 0.4, that wasn't a zero", { ...moved, ownerId: null, extensions: [fromUpdate] }, false],
-    ["with another team, it was", { ...moved, extensions: [fromUpdate] }, true],
+    ["in 0.4, that wasn't a zero", { ...movedIn04, ownerId: null, extensions: [fromUpdate] }, false],
+    ["with another team, it was", { ...movedIn04, extensions: [fromUpdate] }, true],
+    [
+      "she left in 0.4, and her team got it later",
+      { ...movedIn04, ownerId: null, ...until("old team", day(8.5)) },
+      true,
+    ],
+    [
+      "her team's from 0.4 was removed before she left",
+      { ...moved, ownerId: null, extensions: [{ ...extensionWith(old), until: day(1) }] },
+      true,
+    ],
+    ["she was back for a while after it", { ...backFrom(9.5), ...until("old team", day(8.5)) }, true],
+    [
+      "she left in time, and was back after it was removed",
+      { ...backFrom(9), ...changed("old team", [1, 20], [8.5, null]) },
+      false,
+    ],
+    ["she was moved after it ended in the trash", { ...missedExtension, ...inTrash(8, 10) }, false],
+    [
+      "she was moved after it, to a deadline that ended in the trash",
+      { ...missedExtension, ...inTrash(6, 8) },
+      true,
+    ],
+    ["she was moved after it, to a deadline when she was away", { ...missedExtension, ...away }, true],
+    ["she was moved after it, to a deadline before she joined", { ...missedExtension, since: day(8) }, true],
+    [
+      "that move was in 0.4",
+      { ...missedExtension, since: day(8), formerGroups: [membership("old team", day(8), day(11), true)] },
+      false,
+    ],
+    [
+      "she got it too late, after a deadline in the trash",
+      { ...inTrash(6, 8), ...until("ada", day(10)) },
+      false,
+    ],
+    [
+      "one that she missed was mistyped and corrected",
+      { ...joined, ...changed("new team", [1, 9], [10, 7.5], [11, 9]) },
+      true,
+    ],
     ["one that she missed was made longer", { ...moved, ...changed("old team", [1, 7.5], [8.5, 9]) }, true],
     ["it was removed after she left", { ...moved, ...changed("old team", [1, 9], [8.5, null]) }, false],
     ["and given again", { ...moved, ...changed("old team", [1, 9], [8.5, null], [8.6, 9]) }, false],
@@ -152,7 +212,7 @@ test("an extension only changes whether work is missing for students who could u
       "she has left that team again",
       {
         ownerId: null,
-        formerGroups: [{ group_id: "new team", since: day(8), until: day(11) }],
+        formerGroups: [membership("new team", day(8), day(11))],
         ...until("new team", day(10)),
       },
       false,

@@ -20,7 +20,7 @@ import { acceptsLateWork } from "../kind.ts";
 import type { WorkState } from "../schema.ts";
 import type { ActivityRow, Facts, KeptGrade } from "../tables.ts";
 import { type datesOverTime, deadlineOf, dueAfterParent, shownDates } from "./dates.ts";
-import { isExpectedOf } from "./expected.ts";
+import { isExpectedOf, missedInFormerGroups } from "./expected.ts";
 import { passedInTrash, workOf } from "./lateness.ts";
 
 /**
@@ -52,6 +52,8 @@ export interface Situation {
     readonly group_id: string;
     readonly since: number;
     readonly until: number;
+    /** Whether they left before the update from 0.4. */
+    readonly is_from_update: boolean;
   }[];
   /** When they joined the course, or a change of sections gave them the activity. */
   readonly since: number;
@@ -158,7 +160,10 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   // A due date includes its last millisecond. A window that only closes doesn't.
   const isAfter = (at: Time, limit: number | null) =>
     limit !== null && (acceptsLate ? hasPassed(limit, at) : hasCome(limit, at));
-  const isWaived = !kind.isInPerson && passedInTrash(activity, deadline);
+  const isWaived =
+    !kind.isInPerson &&
+    passedInTrash(activity, deadline) &&
+    missedInFormerGroups(situation, isAfter).length === 0;
   const reachesDeadline = stoppedAt === null || isAfter(stoppedAt, deadline);
   const isOverdue = !isWaived && reachesDeadline && isAfter(now, deadline);
   const facts = isOverdue ? countedAsItIs(activity, recorded, deadline) : recorded;

@@ -143,8 +143,8 @@ const isSubmitted = (work: Work, submission: Submission, student: Student) =>
   !submission.attempts.at(-1)?.isWithdrawn || hasPoints(work, submission, student);
 
 /**
- * "A later deadline that has already passed when you give it never makes work missing. Students who have left a group for good
- * keep the deadline that it had when they left."
+ * "Extending a deadline to a time that has already passed only forgives lateness. It never makes work missing. Students who
+ * have left a group keep the deadline that it had when they left, unless they come back while it has more time."
  */
 function dueDateToMiss(work: Work, owner: Owner | null, leftAt = Number.POSITIVE_INFINITY): number | null {
   const usual = work.dueAt;
@@ -156,17 +156,23 @@ function dueDateToMiss(work: Work, owner: Owner | null, leftAt = Number.POSITIVE
     at,
     dueAt: Math.max(usual, dueAt ?? usual),
   }));
-  const lastInTime = given.findLastIndex(({ at, dueAt }) => at <= dueAt);
-  return Math.min(...given.slice(lastInTime).map(({ dueAt }) => dueAt));
+  const [inTime, next] = given.slice(given.findLastIndex(({ at, dueAt }) => at <= dueAt));
+  return Math.min(...[inTime?.dueAt, next?.at, given.at(-1)?.dueAt].flatMap((at) => at ?? []));
 }
 
-/** "Group work is only missing for a student who was in a group, now or earlier, when that group's deadline passed" */
-function wasInTeamAtDeadline(work: Work, { moves, team }: Student): boolean {
-  return [...moves, { at: Number.POSITIVE_INFINITY, from: team }].some(({ at: leftAt, from }, index) => {
-    const lastLeftAt = moves.findLast((move) => move.from === from)?.at;
-    const dueAt = from && dueDateToMiss(work, from, index < moves.length ? lastLeftAt : undefined);
-    return dueAt !== null && (moves[index - 1]?.at ?? 0) <= dueAt && dueAt < leftAt;
+/**
+ * "Group work is only missing for a student who was in a group, now or earlier, when that group's deadline passed". These
+ * are the times when the student left such a team. For their current team, it's Infinity.
+ */
+function teamsLeftAfterDeadline(work: Work, { moves, team }: Student): number[] {
+  const all = [...moves, { at: Number.POSITIVE_INFINITY, from: team }];
+  const inTime = all.flatMap(({ at: leftAt, from }, index) => {
+    const dueAt = from && dueDateToMiss(work, from, leftAt);
+    return dueAt !== null && (moves[index - 1]?.at ?? 0) <= dueAt ? { from, leftAt, dueAt } : [];
   });
+  const cameBack = ({ from, leftAt }: (typeof inTime)[number]) =>
+    inTime.some((later) => later.from === from && later.leftAt > leftAt && Number.isFinite(later.leftAt));
+  return inTime.flatMap((each) => (each.dueAt < each.leftAt && !cameBack(each) ? each.leftAt : []));
 }
 
 function gradeOf(view: View, work: Work, lateDaysAvailable: number): Grade {
@@ -176,12 +182,12 @@ function gradeOf(view: View, work: Work, lateDaysAvailable: number): Grade {
   const owner = work.isForTeams ? student.team : student;
   const dueAt = dueDateOf(work, owner);
   const wasAway = (at: number) => student.timesAway.some(({ from, until }) => from <= at && at < until);
+  const left = work.isForTeams ? teamsLeftAfterDeadline(work, student) : [Number.POSITIVE_INFINITY];
+  const couldMeet = (at: number) =>
+    !wasAway(work.reviewed?.dueAt ?? at) &&
+    !wasAway(work.reviewed?.dueAt ?? dueDateToMiss(work, owner) ?? at);
   const isOverdue =
-    dueAt !== null &&
-    dueAt < now &&
-    !wasAway(work.reviewed?.dueAt ?? dueAt) &&
-    !wasAway(work.reviewed?.dueAt ?? dueDateToMiss(work, owner) ?? dueAt) &&
-    (!work.isForTeams || wasInTeamAtDeadline(work, student));
+    dueAt !== null && dueAt < now && left.some((at) => Number.isFinite(at) || couldMeet(dueAt));
 
   const own = submission
     ? ownGradeOf(view, work, submission, lateDaysAvailable)
