@@ -113,7 +113,16 @@ async function remember(
   await keepGroupWork(writing, group_id, person_id);
   await tx
     .insertInto("former_group_members")
-    .values({ id: newId(), group_set_id, group_id, person_id, since, until: now, ended_by: by })
+    .values({
+      id: newId(),
+      group_set_id,
+      group_id,
+      person_id,
+      since,
+      until: now,
+      ended_by: by,
+      is_from_update: false,
+    })
     .execute();
   emit(groupLeft, { groupId: group_id, groupSetId: group_set_id, courseId, personId: person_id });
 }

@@ -27,7 +27,15 @@ export const removeGroup = operation({
     if (members.length > 0)
       await tx
         .insertInto("former_group_members")
-        .values(members.map((member) => ({ id: newId(), ...member, until: now, ended_by: by })))
+        .values(
+          members.map((member) => ({
+            id: newId(),
+            ...member,
+            until: now,
+            ended_by: by,
+            is_from_update: false,
+          })),
+        )
         .execute();
     await tx.updateTable("course_groups").set({ removed_at: now }).where("id", "=", group.id).execute();
     emit(groupRemoved, { groupId: group.id, groupSetId: set.id, courseId: set.course_id });

@@ -84,6 +84,7 @@ async function leaveOtherGroup(
       person_id: into.person_id,
       since,
       until: now,
+      is_from_update: false,
       ended_by: by,
     })
     .execute();
