@@ -24,7 +24,7 @@ export {
   permittedCourses,
 } from "./access/decide-in-course.ts";
 export { loadAccessByCourse, loadCourseAccess } from "./access/load-course-access.ts";
-export { everyoneElse, loadAssigned } from "./assign/assigned.ts";
+export { type AssignedWithReasons, loadAssigned } from "./assign/assigned.ts";
 export { areInOrder, loadIsOwn } from "./assign/checks.ts";
 export { decideDates } from "./assign/dates.ts";
 export {
@@ -34,6 +34,7 @@ export {
   onlyAssigned,
 } from "./assign/look-ups.ts";
 export { ownActivityIds } from "./assign/own-activities.ts";
+export { everyoneElse } from "./assign/rows.ts";
 export {
   assignToOf,
   dropAssignTo,

@@ -477,8 +477,10 @@ export const migrations = [
     { createIndex: "admissions_by_course", on: "admissions", columns: ["course_id"] },
     { createIndex: "admissions_by_request", on: "admissions", columns: ["request_id"] },
   ]),
-  migration("courses/0004-mark-former-members", [
+  migration("courses/0004-add-history-of-dates", [
     { addColumn: "is_from_update", to: "former_group_members", as: "flag not null default 0" },
     { moveRows: "update former_group_members set is_from_update = 1" },
+    { addColumn: "changed_at", to: "kept_activities", as: "integer" },
+    { addColumn: "section_ids_before", to: "kept_activities", as: "json" },
   ]),
 ];

@@ -159,6 +159,48 @@ test("students who have left a team keep the deadline that it had when they left
   }
 });
 
+test("a section's date that arrives after it has passed neither gives a zero nor takes one away", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada", "ben"], ["cleo"]] });
+  const { groupSetId, idOf } = course;
+  const { sectionId } = await ask(course, "grace", "courses.createSection", { name: "Evening" });
+  const putInSection = (who: Student) =>
+    ask(course, "grace", "courses.setSectionsOfPeople", {
+      people: [{ personId: term.person(who).id, sectionIds: [sectionId] }],
+    });
+  const takeOutOfTeam = (who: Student) =>
+    term.teach("courses.setGroupOfPerson", { groupSetId, personId: term.person(who).id, groupId: null });
+  async function missedBy(who: Student) {
+    const { cells } = await ask(course, who, "grades.getStudentGrades");
+    return ["Project", "Essay"].filter(
+      (title) => cells.find(({ columnId }) => columnId === idOf(title))?.isMissing,
+    );
+  }
+  const assignTo = { everyoneElse: true, assignees: [{ kind: "section", id: sectionId, dueAt: day(6) }] };
+  await adding(course).assignment("Project", { dueAt: day(2), groupSetId, assignTo });
+  await adding(course).assignment("Essay", { dueAt: day(2), assignTo });
+  await putInSection("cleo");
+  await takeOutOfTeam("ben");
+  await course.remove("ben");
+  await term.skipTo(day(3));
+  await course.restore("ben");
+  await course.putInTeam("ben", 0);
+  await takeOutOfTeam("ada");
+  await term.skipTo(day(8));
+  const changes = {
+    nothing: async () => {},
+    "Cleo joins the team": () => course.putInTeam("cleo", 0),
+    "Ben joins the section": () => putInSection("ben"),
+    "Ada joins the section": () => putInSection("ada"),
+  };
+  for (const [about, change] of Object.entries(changes)) {
+    await change();
+    assert.deepEqual(await missedBy("ada"), ["Project", "Essay"], about);
+    assert.deepEqual(await missedBy("ben"), [], about);
+    assert.deepEqual(await missedBy("cleo"), ["Project", "Essay"], about);
+  }
+});
+
 test("no one has missed work whose deadline passed in the trash", async (t) => {
   const term = await termFor(t);
   const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada", "ben"]] });

@@ -169,11 +169,12 @@ export const workSecrets = [
       const { assignmentId } = await teacher.does("assignments.createAssignment", essay);
       await maybe(async () => {
         // The second one leaves the first as a former extension.
-        for (const extraAttempts of [2, 1])
+        for (const version of [0, 1])
           await teacher.does("assignments.grantExtension", {
             assignmentId,
             studentId: student.id,
-            extraAttempts,
+            extraAttempts: 1,
+            version,
           });
         const submissionId = await submit(student, assignmentId, text());
         await teacher.does("assignments.gradeSubmission", { submissionId, version: 1, points: 5 });

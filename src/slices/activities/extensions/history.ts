@@ -3,7 +3,7 @@
 import { timeOfId } from "#base/ids.ts";
 import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import type { ActivitiesTables, ActivityRow, ExtensionRow, ExtensionVersion } from "../tables.ts";
+import type { ActivitiesTables, ExtensionRow, ExtensionVersion } from "../tables.ts";
 
 /** A current extension, or a former one with the time when it was changed or removed. */
 export type AnyExtension = ExtensionVersion & { readonly until?: number };
@@ -30,20 +30,10 @@ export const formerExtensionsIn = oncePerSnapshot(async (database, courseIds: re
 /** For an extension from 0.4, we only know when it was first given and what it ended up as. */
 const givenAt = (row: AnyExtension) => (row.has_history ? row.updated_at : timeOfId(row.id));
 
-/**
- * Each time that an owner's extensions for an activity were given, changed or removed, oldest first, with the ones that applied
- * from then on. `all` are the owner's current and former ones, and may include some for other activities.
- */
-export function extensionChanges(
-  { id, course_id }: Pick<ActivityRow, "id" | "course_id">,
-  all: readonly AnyExtension[],
-) {
-  const rows = all.filter(({ scope_id }) => scope_id === id || scope_id === course_id);
-  const times = new Set(rows.flatMap((row) => [givenAt(row), row.until ?? givenAt(row)]));
-  return [...times]
-    .sort((one, other) => one - other)
-    .map((at) => ({
-      at,
-      extensions: rows.filter((row) => givenAt(row) <= at && at < (row.until ?? Infinity)),
-    }));
-}
+/** The times at which these extensions were given, changed or removed, in any order. */
+export const extensionChangeTimes = (all: readonly AnyExtension[]) =>
+  all.flatMap((row) => [givenAt(row), row.until ?? givenAt(row)]);
+
+/** The extensions that applied at a time. */
+export const extensionsAt = (all: readonly AnyExtension[], at: number) =>
+  all.filter((row) => givenAt(row) <= at && at < (row.until ?? Infinity));

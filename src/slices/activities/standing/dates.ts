@@ -4,7 +4,6 @@ import { dayMs, minuteMs } from "#base/time-units.ts";
 import type { Assigned, Dates } from "#contributions/assigned.ts";
 import type { AfterClosing } from "#kernel/access/result-hold.ts";
 import { decideDates } from "#slices/courses/api.ts";
-import { type AnyExtension, extensionChanges } from "../extensions/history.ts";
 import type { ActivityKind } from "../kind.ts";
 import type { ActivityRow, ExtensionRow, ExtensionVersion, GradeRelease } from "../tables.ts";
 
@@ -102,20 +101,6 @@ export function termsOf(
     addedMinutes,
     extraAttempts: (own?.extra_attempts ?? 0) + (general?.extra_attempts ?? 0),
   };
-}
-
-/** The dates that a student or group had after each change of their extensions, oldest first. `all` includes former ones. */
-export function datesOverTime(
-  kind: Timing,
-  activity: DatedActivity,
-  assigned: readonly Dates[],
-  all: readonly AnyExtension[],
-) {
-  return extensionChanges(activity, all).map(({ at, extensions }) => ({
-    since: at,
-    dates: termsOf(kind, activity, assigned, extensions).dates,
-    isFromUpdate: extensions.some((row) => !row.has_history),
-  }));
 }
 
 /** The dates that people are shown. Ending an activity closes it for everyone, and work that can't be late is due when it closes. */

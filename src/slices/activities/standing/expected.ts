@@ -39,45 +39,44 @@ const spans = ({ from, until }: { from: number; until: number }, deadline: numbe
   !isAfter(from, deadline) && isAfter(until, deadline);
 
 /**
- * The former memberships during which the student missed the group's deadline. Leaving doesn't undo that, unless their own date
- * was still to come, or they came back while the group had more time.
+ * The former memberships during which the student missed the group's deadline. Leaving doesn't undo that, unless they came back
+ * while the group had more time.
  */
 export function missedInFormerGroups(situation: Situation, isAfter: IsAfter): Situation["formerGroups"] {
-  const { activity, formerGroups, ownerId, since, termsOf, datesOverTime } = situation;
+  const { activity, formerGroups, ownerId, since, termsOf, pastDatesOf } = situation;
   const inTime = formerGroups
     .map((each) => ({ ...each, deadline: usableDeadline(situation, each.group_id, each.until, isAfter) }))
     .filter((each) => !isAfter(each.since, each.deadline));
   return inTime.filter(({ group_id, since: from, until, deadline, is_from_update }) => {
-    // In 0.4, a group's extension also counted for former members without a group. The update must not give them a zero.
-    const old =
-      is_from_update && ownerId === null
-        ? datesOverTime(group_id).find((each) => each.isFromUpdate)
-        : undefined;
+    // 0.4 held students without a group to the dates as they are now, and the update must not give them a zero.
+    const wasMissedInOldVersion = () =>
+      spans({ from, until }, deadlineOf(pastDatesOf(group_id).inOldVersion()), isAfter) &&
+      isAfter(until, deadlineOf(termsOf(null).dates));
     return (
       isAfter(until, deadline) &&
-      isAfter(until, deadlineOf(termsOf(null).dates)) &&
       !isAfter(since, deadline) &&
       !passedInTrash(activity, deadline) &&
       !inTime.some((later) => later.group_id === group_id && later.until > until) &&
-      (old === undefined || spans({ from, until }, deadlineOf(old.dates), isAfter))
+      (!is_from_update || ownerId !== null || wasMissedInOldVersion())
     );
   });
 }
 
 /**
  * The deadline that an owner had at `leftAt`, when the student left it, but no later than they really had time to submit.
- * An extension that is already over when it's given only forgives lateness.
+ * A deadline that has already passed when they get it, from an extension, a section or a new member, only forgives lateness.
  */
 function usableDeadline(
-  { kind, activity, termsOf, datesOverTime }: Situation,
+  { kind, activity, pastDatesOf }: Situation,
   ownerId: string | null,
   leftAt: number,
   isAfter: IsAfter,
 ): number | null {
   const deadlineIn = (dates: Dates) => deadlineOf(shownDates(kind, activity, dates)) ?? Infinity;
-  let deadline = deadlineIn(termsOf(ownerId).base);
+  const { first, changes } = pastDatesOf(ownerId);
+  let deadline = deadlineIn(first);
   let hadTimeUntil = deadline;
-  for (const { since, dates } of datesOverTime(ownerId)) {
+  for (const { since, dates } of changes) {
     if (since > leftAt) break;
     deadline = deadlineIn(dates);
     hadTimeUntil = isAfter(since, deadline) ? Math.min(hadTimeUntil, since) : deadline;

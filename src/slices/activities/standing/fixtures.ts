@@ -10,7 +10,8 @@ import { noExtras } from "../extensions/extensions.ts";
 import type { AnyExtension } from "../extensions/history.ts";
 import type { ActivityKind } from "../kind.ts";
 import type { ActivityRow, ExtensionRow, Facts } from "../tables.ts";
-import { datesOverTime, termsOf } from "./dates.ts";
+import { termsOf } from "./dates.ts";
+import { pastDatesIn } from "./past-dates.ts";
 import { noFacts, type Situation } from "./standing.ts";
 
 /** The start of a day of the term. */
@@ -60,17 +61,32 @@ export function cellWith(given: Partial<GradebookCell>): GradebookCell {
   };
 }
 
-export interface Given extends Partial<Omit<Situation, "activity" | "facts" | "termsOf" | "datesOverTime">> {
+export interface Given extends Partial<Omit<Situation, "activity" | "facts" | "termsOf" | "pastDatesOf">> {
   readonly activity?: Partial<ActivityRow>;
   readonly facts?: Partial<Facts>;
   /** An extension with `until` is a former one. */
   readonly extensions?: readonly AnyExtension[];
 }
 
+/** "Assign to" is empty. */
+const forEveryone = {
+  ids: new Set<string>(),
+  of: () => [],
+  ofAt: () => [],
+  changeTimes: () => [],
+  allDates: () => [],
+};
+
 /** Ada has been in the course from its first day, and has done nothing, unless `given` says otherwise. */
 export function situationWith({ kind = essay, activity, facts, extensions = [], ...rest }: Given): Situation {
   const row = activityWith(activity);
   const extensionsOf = (ownerId: string | null) => extensions.filter(({ owner_id }) => owner_id === ownerId);
+  const pastDatesOf = pastDatesIn(
+    kind,
+    row,
+    forEveryone,
+    Map.groupBy(extensions, ({ owner_id }) => owner_id),
+  );
   return {
     kind,
     activity: row,
@@ -81,7 +97,7 @@ export function situationWith({ kind = essay, activity, facts, extensions = [], 
         [],
         extensionsOf(ownerId).filter(({ until }) => until === undefined),
       ),
-    datesOverTime: (ownerId) => datesOverTime(kind, row, [], extensionsOf(ownerId)),
+    pastDatesOf: (ownerId) => pastDatesOf(ownerId ?? "ada"),
     isAssigned: true,
     ownerId: "ada",
     inGroupSince: 0,

@@ -24,10 +24,11 @@ import { loadKeptDuringUpdate } from "../kept-grades/old-calculation.ts";
 import type { CorrectedFacts } from "../kind.ts";
 import { kindsOf } from "../kind.ts";
 import type { ActivityRow, Facts, FactsRow } from "../tables.ts";
-import { closedForAllAt, datesOfAll, datesOverTime, shownFrom, termsOf } from "./dates.ts";
+import { closedForAllAt, datesOfAll, shownFrom, termsOf } from "./dates.ts";
 import { loadFacts, namedOwnersMax } from "./facts.ts";
 import { afterLateDays, coursesWithLateDays } from "./late-days.ts";
 import { loadMakeUps } from "./make-ups.ts";
+import { pastDatesIn } from "./past-dates.ts";
 import type { Reader, Situation, Standing } from "./standing.ts";
 import { noFacts, standingOf } from "./standing.ts";
 
@@ -122,12 +123,16 @@ export async function loadStandings(
         );
       const common = termsOf(kind, activity, [], []);
       const shown = shownFrom(activity.grade_release, activity, closedAt);
-      return [activity.id, { kind, activity, common, shown }];
+      const pastDatesOf = pastDatesIn(kind, activity, assigned, history);
+      return [activity.id, { kind, activity, common, shown, pastDatesOf }];
     }),
   );
 
   function standingIn(id: string, studentId: string, asReader: Reader): Standing {
-    const { kind, activity, common, shown } = present(prepared.get(id), "its standings were loaded");
+    const { kind, activity, common, shown, pastDatesOf } = present(
+      prepared.get(id),
+      "its standings were loaded",
+    );
     const { group_set_id: setId, parent_id: parentId } = activity;
     const group = setId === null ? undefined : groups.get(gradeKey(setId, studentId));
     const ownerId = setId === null ? studentId : (group?.group_id ?? null);
@@ -146,11 +151,7 @@ export async function loadStandings(
           ? termsOf(kind, activity, assigned.of(id, owner), extensions.get(owner) ?? [])
           : common;
       },
-      datesOverTime(given) {
-        const owner = given ?? studentId;
-        const all = history.get(owner);
-        return all === undefined ? [] : datesOverTime(kind, activity, assigned.of(id, owner), all);
-      },
+      pastDatesOf: (given) => pastDatesOf(given ?? studentId),
       isAssigned: assigned.isFor(topId, studentId),
       ownerId,
       inGroupSince: group?.since ?? 0,

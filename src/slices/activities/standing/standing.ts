@@ -19,9 +19,10 @@ import type { ActivityKind } from "../kind.ts";
 import { acceptsLateWork } from "../kind.ts";
 import type { WorkState } from "../schema.ts";
 import type { ActivityRow, Facts, KeptGrade } from "../tables.ts";
-import { type datesOverTime, deadlineOf, dueAfterParent, shownDates } from "./dates.ts";
+import { deadlineOf, dueAfterParent, shownDates } from "./dates.ts";
 import { isExpectedOf, missedInFormerGroups } from "./expected.ts";
 import { passedInTrash, workOf } from "./lateness.ts";
+import type { PastDates } from "./past-dates.ts";
 
 /**
  * Who is looking. `own` is the student or their observer, who see released grades only. `staff` see all grades, but
@@ -40,8 +41,7 @@ export interface Situation {
     readonly base: Dates;
     readonly isExtended: boolean;
   };
-  /** The dates that an owner had after each change of their extensions, oldest first. */
-  datesOverTime(ownerId: string | null): ReturnType<typeof datesOverTime>;
+  pastDatesOf(ownerId: string | null): PastDates;
   readonly isAssigned: boolean;
   /** The student's id or, for group work, their group's. Null if they have no group. */
   readonly ownerId: string | null;

@@ -1,22 +1,11 @@
 /** Who activities are for. A course where everything is for everyone costs one query, which the whole class shares. */
 
 import type { Assigned, Dates } from "#contributions/assigned.ts";
-import { oncePerSnapshot } from "#engines/store/once-per-snapshot.ts";
-import { type Database, tablesOf } from "#engines/store/port.ts";
-import { sectionIdsByPerson } from "../sections/sections-of-people.ts";
-import type { CoursesTables } from "../tables.ts";
+import type { Database } from "#engines/store/port.ts";
 import { decideDates, noDates } from "./dates.ts";
-import type { AssigneesTable, KeptActivity } from "./tables.ts";
+import { everyoneElse, loadActivities, loadStudents } from "./rows.ts";
 
-/** Represents all students that no assignee covers. */
-export const everyoneElse = "";
 const forEveryone = [noDates];
-
-export const datesOfAssignee = (row: AssigneesTable): Dates => ({
-  opensAt: row.opens_at,
-  dueAt: row.due_at,
-  closesAt: row.closes_at,
-});
 
 /** Also says why an activity is for someone, which decides what they keep after a change. */
 export interface AssignedWithReasons extends Assigned {
@@ -26,6 +15,10 @@ export interface AssignedWithReasons extends Assigned {
   sharedAssigneeIds(id: string, ownerId: string): string[];
   /** Whether the student has to do the activity even without their group. */
   isOwn(id: string, studentId: string): boolean;
+  /** Like `of`, with the sections and group members of an earlier time. The assignees' dates are today's. */
+  ofAt(id: string, ownerId: string, at: number): readonly Dates[];
+  /** The times from which `ofAt` may give something else than before, in any order. */
+  changeTimes(id: string, ownerId: string): number[];
 }
 
 /** Loads who the activities of these courses are for. With `studentIds`, the result can only answer for those students and for groups. */
@@ -36,27 +29,37 @@ export async function loadAssigned(
 ): Promise<AssignedWithReasons> {
   const activities = await loadActivities(database, courseIds);
   const hasGroups = activities.values().some(({ teams }) => teams !== undefined);
-  const { sections, kept } = await loadStudents(
+  const { sections, kept, changes } = await loadStudents(
     database,
     [...new Set(activities.values().map(({ courseId }) => courseId))],
     hasGroups ? undefined : studentIds,
   );
-  const keptOf = (id: string, studentId: string) =>
+  const keptOf = (id: string, studentId: string, at = Infinity) =>
     (kept.get(studentId)?.get(id) ?? []).filter(
-      ({ groupId }) => groupId === undefined || activities.get(id)?.teams?.get(groupId)?.has(studentId),
+      ({ groupId, keptAt }) =>
+        keptAt <= at && (groupId === undefined || activities.get(id)?.teams?.get(groupId)?.has(studentId)),
     );
+  const changesOf = (id: string, ownerId: string) =>
+    (changes.get(ownerId) ?? []).filter((row) => row.course_id === activities.get(id)?.courseId);
+  const sectionsAt = (id: string, studentId: string, at: number) =>
+    changesOf(id, studentId).find((row) => row.section_ids_before !== null && (row.changed_at ?? 0) > at)
+      ?.section_ids_before ??
+    sections.get(studentId) ??
+    [];
 
-  function assigneeIds(id: string, studentId: string): string[] {
+  function assigneeIds(id: string, studentId: string, at = Infinity): string[] {
     const dates = activities.get(id)?.dates;
     if (dates === undefined) return [everyoneElse];
     if (dates.has(studentId)) return [studentId];
-    const isStarted = keptOf(id, studentId).some(
+    const allKept = keptOf(id, studentId, at);
+    const isStarted = allKept.some(
       (each) => each.isStarted && each.assigneeIds.some((old) => dates.has(old)),
     );
-    const current = isStarted ? [] : (sections.get(studentId) ?? []);
-    const earlier = keptOf(id, studentId).flatMap((each) => (each.isOptional ? [] : each.assigneeIds));
-    const optional = keptOf(id, studentId).flatMap((each) => (each.isOptional ? each.assigneeIds : []));
-    const hasDates = (each: string) => Object.values(dates.get(each) ?? noDates).some((at) => at !== null);
+    const current = isStarted ? [] : sectionsAt(id, studentId, at);
+    const earlier = allKept.flatMap((each) => (each.isOptional ? [] : each.assigneeIds));
+    const optional = allKept.flatMap((each) => (each.isOptional ? each.assigneeIds : []));
+    const hasDates = (each: string) =>
+      Object.values(dates.get(each) ?? noDates).some((date) => date !== null);
     // Sections with dates win over sections without. Otherwise a lecture section that is listed without dates would cancel the
     // dates of all its labs.
     const deciding = [...current, ...earlier].some(hasDates) ? current.filter(hasDates) : current;
@@ -84,6 +87,33 @@ export async function loadAssigned(
       : sharedAssigneeIds(id, ownerId).flatMap((each) => dates.get(each) ?? []);
   }
 
+  function ofAt(id: string, ownerId: string, at: number): readonly Dates[] {
+    const activity = activities.get(id);
+    if (activity === undefined) return forEveryone;
+    const memberships = activity.memberships?.get(ownerId);
+    const ids =
+      memberships === undefined
+        ? assigneeIds(id, ownerId, at)
+        : [
+            ...memberships.flatMap(({ person_id, since, until }) =>
+              since <= at && at <= (until ?? Infinity) ? assigneeIds(id, person_id, at) : [],
+            ),
+            ...keptOf(id, ownerId, at).flatMap((each) => each.assigneeIds),
+          ];
+    return ids.flatMap((each) => activity.dates.get(each) ?? []);
+  }
+
+  function changeTimes(id: string, ownerId: string): number[] {
+    if (!activities.has(id)) return [];
+    const memberships = activities.get(id)?.memberships?.get(ownerId) ?? [];
+    const rows = [ownerId, ...memberships.map((row) => row.person_id)].flatMap((each) => changesOf(id, each));
+    return [
+      ...rows.flatMap((row) => row.changed_at ?? []),
+      // A member still counts in the millisecond in which they leave.
+      ...memberships.flatMap(({ since, until }) => (until === undefined ? since : [since, until + 1])),
+    ];
+  }
+
   function isOwn(id: string, studentId: string): boolean {
     const dates = activities.get(id)?.dates;
     const earlier = keptOf(id, studentId).flatMap((each) => (each.isOptional ? [] : each.assigneeIds));
@@ -97,9 +127,9 @@ export async function loadAssigned(
 
   /** When a change of their own sections gave the student the activity. Losing and regaining overdue work doesn't count. */
   function ownSince(id: string, studentId: string): number {
-    const changes = keptOf(id, studentId);
-    const lost = changes.findIndex(({ wasOverdue }) => wasOverdue);
-    return Math.max(0, ...changes.slice(0, lost < 0 ? undefined : lost).map(({ since }) => since));
+    const allKept = keptOf(id, studentId);
+    const lost = allKept.findIndex(({ wasOverdue }) => wasOverdue);
+    return Math.max(0, ...allKept.slice(0, lost < 0 ? undefined : lost).map(({ since }) => since));
   }
 
   function since(id: string, studentId: string): number {
@@ -142,85 +172,8 @@ export async function loadAssigned(
     assigneeIds,
     sharedAssigneeIds,
     isOwn,
+    ofAt,
+    changeTimes,
     since,
   };
-}
-
-interface Activity {
-  readonly courseId: string;
-  /** By assignee. */
-  readonly dates: ReadonlyMap<string, Dates>;
-  /** The students among the assignees. */
-  readonly namedIds: readonly string[];
-  /** For group work: the members of each group and when they joined it, by the group's id and by each member's. */
-  readonly teams: ReadonlyMap<string, ReadonlyMap<string, number>> | undefined;
-}
-
-const loadActivities = oncePerSnapshot(
-  async (database, courseIds: readonly string[]): Promise<ReadonlyMap<string, Activity>> => {
-    if (courseIds.length === 0) return new Map();
-    const db = tablesOf<CoursesTables>(database);
-    const ids = [...new Set(courseIds)].sort();
-    const rows = await db
-      .selectFrom("assigned_activities")
-      .selectAll()
-      .where("course_id", "in", ids)
-      .execute();
-    if (rows.length === 0) return new Map();
-    const assignees = Map.groupBy(
-      await db.selectFrom("assignees").selectAll().where("course_id", "in", ids).execute(),
-      (row) => row.activity_id,
-    );
-    const teams = new Map<string | null, Activity["teams"]>();
-    for (const setId of new Set(rows.flatMap((row) => row.group_set_id ?? [])))
-      teams.set(setId, await loadTeams(database, setId));
-    return new Map(
-      rows.map((row) => {
-        const own = assignees.get(row.id) ?? [];
-        const dates = new Map(own.map((each) => [each.assignee_id, datesOfAssignee(each)]));
-        if (row.everyone_else) dates.set(everyoneElse, noDates);
-        const namedIds = own.flatMap(({ kind, assignee_id }) => (kind === "student" ? assignee_id : []));
-        return [row.id, { courseId: row.course_id, dates, namedIds, teams: teams.get(row.group_set_id) }];
-      }),
-    );
-  },
-);
-
-async function loadTeams(database: Database, groupSetId: string): Promise<Activity["teams"]> {
-  const rows = await tablesOf<CoursesTables>(database)
-    .selectFrom("group_members")
-    .select(["group_id", "person_id", "since"])
-    .where("group_set_id", "=", groupSetId)
-    .orderBy("person_id")
-    .execute();
-  return new Map(
-    [...Map.groupBy(rows, (row) => row.group_id)].flatMap(([groupId, members]) => {
-      const joinedAt = new Map(members.map((row) => [row.person_id, row.since]));
-      return [groupId, ...joinedAt.keys()].map((id) => [id, joinedAt] as const);
-    }),
-  );
-}
-
-/** Each student's sections, and what they have kept from earlier ones, by activity. */
-async function loadStudents(
-  database: Database,
-  courseIds: readonly string[],
-  studentIds?: readonly string[],
-) {
-  const db = tablesOf<CoursesTables>(database);
-  let changes = db.selectFrom("kept_activities").selectAll().where("course_id", "in", courseIds);
-  if (studentIds !== undefined) changes = changes.where("student_id", "in", studentIds);
-  const isEmpty = courseIds.length === 0 || studentIds?.length === 0;
-  const kept = new Map<string, Map<string, KeptActivity[]>>();
-  for (const [studentId, rows] of Map.groupBy(
-    isEmpty ? [] : await changes.orderBy("id").execute(),
-    (row) => row.student_id,
-  )) {
-    const activities = rows.flatMap((row) => row.activities);
-    kept.set(
-      studentId,
-      Map.groupBy(activities, ({ id }) => id),
-    );
-  }
-  return { sections: await sectionIdsByPerson(db, courseIds, studentIds), kept };
 }

@@ -12,7 +12,7 @@ import { groupsByIds } from "../groups/groups-of-people.ts";
 import type { CoursesTables } from "../tables.ts";
 import { loadAssigned } from "./assigned.ts";
 import { decideDates } from "./dates.ts";
-import { type AssignStep, isMissed, keep, loadProgress } from "./keep-work.ts";
+import { type AssignStep, isMissed, type KeepStep, keep, loadProgress } from "./keep-work.ts";
 import type { KeptActivity } from "./tables.ts";
 
 /** Call it before a member leaves a group. Omit `leaverId` when the group is deleted. */
@@ -76,7 +76,7 @@ export async function keepAllGroupWork(
   groupId: string,
 ): Promise<void> {
   const group = await loadGroup(step.tx, groupId);
-  if (group !== null) await keepDates(step, group, () => true);
+  if (group !== null) await keepDates({ ...step, now: null }, group, () => true);
 }
 
 /**
@@ -151,7 +151,7 @@ async function earlierDeadlines(school: School, { courseId, groupId, assigned }:
 
 /** The group keeps the dates of the members that `isKept` accepts, and each of those keeps the others' as optional. */
 async function keepDates(
-  step: Pick<AssignStep, "tx" | "newId">,
+  step: KeepStep,
   { courseId, groupId, ids, joinedAt, assigned }: Group,
   isKept: (id: string, studentId: string) => boolean,
 ): Promise<void> {

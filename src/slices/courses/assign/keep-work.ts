@@ -4,6 +4,7 @@ import { gradeKey } from "#contributions/grades.ts";
 import { type WorkProgress, workProgress } from "#contributions/work-limits.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Contributors, gather } from "#kernel/contributions/point.ts";
+import { sectionIdsByPerson } from "../sections/sections-of-people.ts";
 import { loadAssigned } from "./assigned.ts";
 import type { AssignTables, KeptActivity } from "./tables.ts";
 
@@ -31,6 +32,9 @@ export async function keepingWork(
   change: () => Promise<unknown>,
 ): Promise<void> {
   const before = await loadTerms(step, courseId, studentIds);
+  // Without assignees, sections don't decide anyone's dates, so their history isn't needed.
+  const sections =
+    before.ids.size === 0 ? undefined : await sectionIdsByPerson(step.tx, [courseId], studentIds);
   await change();
   const after = before.ids.size === 0 ? before : await loadTerms(step, courseId, studentIds);
   for (const studentId of studentIds) {
@@ -43,7 +47,8 @@ export async function keepingWork(
       );
       return own === null ? [] : { id, ...own };
     });
-    await keep(step, courseId, studentId, [...kept, ...alsoKept(studentId)]);
+    const sectionsBefore = sections && (sections.get(studentId) ?? []);
+    await keep(step, courseId, studentId, [...kept, ...alsoKept(studentId)], sectionsBefore);
   }
 }
 
@@ -112,17 +117,28 @@ function keptInMove(
 export const isMissed = ({ since, deadline }: Pick<Terms, "since" | "deadline">, now: number) =>
   deadline !== null && since <= deadline && deadline <= now;
 
-/** Saves what a student or group keeps after one change. */
+/** Without a time, what is kept also counts for the past. */
+export type KeepStep = Pick<AssignStep, "tx" | "newId"> & { readonly now: number | null };
+
+/** Saves what a student or group keeps after one change. `sectionsBefore` is for a change of sections. */
 export async function keep(
-  { tx, newId }: Pick<AssignStep, "tx" | "newId">,
+  { tx, now, newId }: KeepStep,
   courseId: string,
   ownerId: string,
   kept: readonly KeptActivity[],
+  sectionsBefore?: readonly string[],
 ): Promise<void> {
-  if (kept.length === 0) return;
+  if (kept.length === 0 && sectionsBefore === undefined) return;
   await tablesOf<AssignTables>(tx)
     .insertInto("kept_activities")
-    .values({ id: newId(), course_id: courseId, student_id: ownerId, activities: kept })
+    .values({
+      id: newId(),
+      course_id: courseId,
+      student_id: ownerId,
+      activities: kept,
+      changed_at: now,
+      section_ids_before: sectionsBefore ?? null,
+    })
     .execute();
 }
 

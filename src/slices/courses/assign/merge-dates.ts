@@ -4,9 +4,9 @@ import type { Dates } from "#contributions/assigned.ts";
 import { workProgress } from "#contributions/work-limits.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { AccountMerge } from "#kernel/declare/person-life.ts";
-import { datesOfAssignee } from "./assigned.ts";
 import { decideDates } from "./dates.ts";
 import type { AssignStep } from "./keep-work.ts";
+import { datesOfAssignee } from "./rows.ts";
 import type { AssignTables } from "./tables.ts";
 
 /** Where both accounts are named, the kept one gets the earlier opening and the later deadlines. */

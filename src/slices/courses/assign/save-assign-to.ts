@@ -6,9 +6,10 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { studentIdsOf } from "../members/students.ts";
-import { datesOfAssignee, loadAssigned } from "./assigned.ts";
+import { loadAssigned } from "./assigned.ts";
 import { requireAssignees, requireDates } from "./checks.ts";
 import { type AssignStep, loadProgress } from "./keep-work.ts";
+import { datesOfAssignee } from "./rows.ts";
 import type { AssignTo } from "./schema.ts";
 import type { AssignTables } from "./tables.ts";
 

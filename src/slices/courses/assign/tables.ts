@@ -71,11 +71,15 @@ export const assignTables = declareTables({
       student_id: text,
       /** One row has them all, so that moving a whole section fits in a command. */
       activities: json(z.array(KeptActivity).readonly()),
+      /** When the change was made. Null if it counts for the past too: it's from 0.4, or replaces an account that is gone. */
+      changed_at: integer.orNull,
+      /** For a change of sections: the sections that the student was in until then. */
+      section_ids_before: json(z.array(z.string()).readonly()).orNull,
     },
     assistantsMay: "do anything",
     key: ["id"],
     indexes: { kept_activities_by_course: ["course_id", "student_id"] },
-    personal: ["student_id", "activities"],
+    personal: ["student_id", "activities", "section_ids_before"],
     person: { theirs: ["student_id"], shown: "Work kept after changing sections", inView: true },
   }),
 });

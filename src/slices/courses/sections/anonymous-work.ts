@@ -119,5 +119,5 @@ export async function keepSectionsOfWork(
     ...changes.map(({ from, to }) => [to, before.get(from)] as const),
   ]);
   for (const [personId, sectionIds] of after)
-    await keep(step, courseId, personId, [keptSections(id, sectionIds)]);
+    await keep({ ...step, now: null }, courseId, personId, [keptSections(id, sectionIds)]);
 }
