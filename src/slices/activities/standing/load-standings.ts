@@ -78,8 +78,8 @@ export async function loadStandings(
   const formerGroups = Map.groupBy(await formerMemberships(database, setIds, studentIds), (row) =>
     gradeKey(row.group_set_id, row.person_id),
   );
-  // Once an owner has no extension any more, the former ones only matter to students who have left that group.
-  const needsHistory = extensions.size > 0 || formerGroups.size > 0;
+  // Removing an extension restores the usual deadline. After that, it only matters to students whose group or section changes.
+  const needsHistory = extensions.size > 0 || formerGroups.size > 0 || assigned.ids.size > 0;
   const history = Map.groupBy<string, AnyExtension>(
     [...extensionRows, ...(needsHistory ? await formerExtensionsIn(database, courseIds) : [])],
     (row) => row.owner_id,

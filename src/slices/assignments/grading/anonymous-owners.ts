@@ -9,7 +9,7 @@ import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "../t
 
 /** Call it before a group submits, and call what it returns afterward. `earlier` is the group's submission so far. */
 export async function watchOwners(
-  step: Pick<Step<AssignmentsTables>, "tx" | "newId">,
+  step: Pick<Step<AssignmentsTables>, "tx" | "now" | "newId">,
   assignment: AssignmentsTable,
   { groupId, memberIds }: { readonly groupId: string | null; readonly memberIds: readonly string[] },
   earlier: Pick<SubmissionsTable, "student_id"> | undefined,

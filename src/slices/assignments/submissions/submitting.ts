@@ -137,7 +137,7 @@ export async function addAttempt(
   const { attempt } = next;
   // Normal ids start with a timestamp, which could reveal whose anonymous submission it is.
   const submissionId = earlier?.id ?? (assignment.anonymous ? uuidv4(random(16)) : newId());
-  const keepSections = await watchOwners({ tx, newId }, assignment, owner, earlier);
+  const keepSections = await watchOwners({ tx, now, newId }, assignment, owner, earlier);
   const part =
     owner.groupId === null ? null : await takePart(tx, assignment.id, submissionId, owner.memberIds);
   // Graders find the grade of a group's submission by this student, so it must be one for whom it counts.

@@ -9,8 +9,8 @@ const forEveryone = [noDates];
 
 /** Also says why an activity is for someone, which decides what they keep after a change. */
 export interface AssignedWithReasons extends Assigned {
-  /** The assignees that cover a student, without those of their group. */
-  assigneeIds(id: string, studentId: string): string[];
+  /** The assignees that cover a student, without those of their group. `at` is for an earlier time. */
+  assigneeIds(id: string, studentId: string, at?: number): string[];
   /** The assignees whose dates the owner has, including those of their group. */
   sharedAssigneeIds(id: string, ownerId: string): string[];
   /** Whether the student has to do the activity even without their group. */
@@ -36,8 +36,10 @@ export async function loadAssigned(
   );
   const keptOf = (id: string, studentId: string, at = Infinity) =>
     (kept.get(studentId)?.get(id) ?? []).filter(
-      ({ groupId, keptAt }) =>
-        keptAt <= at && (groupId === undefined || activities.get(id)?.teams?.get(groupId)?.has(studentId)),
+      ({ groupId, keptAt, until = Infinity }) =>
+        keptAt <= at &&
+        at <= until &&
+        (groupId === undefined || activities.get(id)?.teams?.get(groupId)?.has(studentId)),
     );
   const changesOf = (id: string, ownerId: string) =>
     (changes.get(ownerId) ?? []).filter((row) => row.course_id === activities.get(id)?.courseId);
@@ -109,6 +111,7 @@ export async function loadAssigned(
     const rows = [ownerId, ...memberships.map((row) => row.person_id)].flatMap((each) => changesOf(id, each));
     return [
       ...rows.flatMap((row) => row.changed_at ?? []),
+      ...(kept.get(ownerId)?.get(id) ?? []).flatMap(({ until }) => (until === undefined ? [] : until + 1)),
       // A member still counts in the millisecond in which they leave.
       ...memberships.flatMap(({ since, until }) => (until === undefined ? since : [since, until + 1])),
     ];

@@ -71,12 +71,9 @@ export async function keepGroupWork(step: AssignStep, groupId: string, leaverId?
 }
 
 /** Like `keepGroupWork`, for an account that is erased or merged. Its submissions are already gone, so all of its dates are kept. */
-export async function keepAllGroupWork(
-  step: Pick<AssignStep, "tx" | "newId">,
-  groupId: string,
-): Promise<void> {
+export async function keepAllGroupWork(step: KeepStep, groupId: string): Promise<void> {
   const group = await loadGroup(step.tx, groupId);
-  if (group !== null) await keepDates({ ...step, now: null }, group, () => true);
+  if (group !== null) await keepDates(step, group, () => true);
 }
 
 /**
@@ -111,7 +108,7 @@ export async function moveKeptDates(
 type Group = NonNullable<Awaited<ReturnType<typeof loadGroup>>>;
 
 /** A group with its members, and the `ids` of its activities that have assignees. Null if there are none. */
-async function loadGroup(database: Database, groupId: string) {
+export async function loadGroup(database: Database, groupId: string) {
   const db = tablesOf<CoursesTables>(database);
   const group = (await groupsByIds(db, [groupId])).get(groupId);
   if (group === undefined) return null;

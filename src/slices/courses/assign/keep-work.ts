@@ -117,8 +117,7 @@ function keptInMove(
 export const isMissed = ({ since, deadline }: Pick<Terms, "since" | "deadline">, now: number) =>
   deadline !== null && since <= deadline && deadline <= now;
 
-/** Without a time, what is kept also counts for the past. */
-export type KeepStep = Pick<AssignStep, "tx" | "newId"> & { readonly now: number | null };
+export type KeepStep = Omit<AssignStep, "slices">;
 
 /** Saves what a student or group keeps after one change. `sectionsBefore` is for a change of sections. */
 export async function keep(

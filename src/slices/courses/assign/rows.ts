@@ -18,7 +18,7 @@ export const datesOfAssignee = (row: AssigneesTable): Dates => ({
 });
 
 /** Someone's time in a group. A current member has no `until`. */
-interface Membership {
+export interface Membership {
   readonly group_id: string;
   readonly person_id: string;
   readonly since: number;

@@ -19,6 +19,8 @@ export const KeptActivity = z.object({
   sectionIds: z.array(z.string()).readonly().exactOptional(),
   /** When the change gave them the activity. 0 if they had it before. */
   since: z.number(),
+  /** For dates that a group had through a member who was erased: the last millisecond in which it had them. */
+  until: z.number().exactOptional(),
 });
 export type KeptActivity = z.output<typeof KeptActivity>;
 
@@ -71,7 +73,7 @@ export const assignTables = declareTables({
       student_id: text,
       /** One row has them all, so that moving a whole section fits in a command. */
       activities: json(z.array(KeptActivity).readonly()),
-      /** When the change was made. Null if it counts for the past too: it's from 0.4, or replaces an account that is gone. */
+      /** When the change was made. Null for one from 0.4, which counts for all of the past. */
       changed_at: integer.orNull,
       /** For a change of sections: the sections that the student was in until then. */
       section_ids_before: json(z.array(z.string()).readonly()).orNull,

@@ -1,18 +1,35 @@
 /** Takes an erased person out of their group. The others keep the work and dates that they had through them. */
 import { rowErasureFor } from "#kernel/declare/person-life.ts";
 import { keepAllGroupWork, moveKeptDates } from "../assign/keep-group-work.ts";
+import { keepDatesOfMembership } from "../assign/keep-past.ts";
 import type { CoursesTables } from "../tables.ts";
 import { membershipIn } from "./group-members.ts";
 
 export const eraseGroupMember = rowErasureFor<CoursesTables>()(async (step, [groupSetId], personId) => {
   const member = groupSetId === undefined ? null : await membershipIn(step.tx, groupSetId, personId);
   if (member === null) return false;
+  await keepDatesOfMembership(step, { ...member, until: step.now });
   await keepAllGroupWork(step, member.group_id);
   await step.tx
     .deleteFrom("group_members")
     .where("group_set_id", "=", member.group_set_id)
     .where("person_id", "=", personId)
     .execute();
+  step.count({ rows: 1 });
+  return false;
+});
+
+/** Deletes a former membership. The group remembers the dates that it had then. */
+export const eraseFormerMember = rowErasureFor<CoursesTables>()(async (step, key, personId) => {
+  const member = await step.tx
+    .selectFrom("former_group_members")
+    .selectAll()
+    .where("id", "in", key)
+    .where("person_id", "=", personId)
+    .executeTakeFirst();
+  if (member === undefined) return false;
+  await keepDatesOfMembership(step, member);
+  await step.tx.deleteFrom("former_group_members").where("id", "=", member.id).execute();
   step.count({ rows: 1 });
   return false;
 });

@@ -4,6 +4,7 @@ import type { Kysely } from "kysely";
 import { courseRoles } from "#contributions/membership.ts";
 import { type AccountMerge, conflictsShownMax, type MergeConflict } from "#kernel/declare/person-life.ts";
 import { keepAllGroupWork, moveKeptDates } from "../assign/keep-group-work.ts";
+import { unitePast } from "../assign/keep-past.ts";
 import { uniteOwnDates } from "../assign/merge-dates.ts";
 import { courseNameOf } from "../course/courses.ts";
 import { enrollmentRoleChanged } from "../events.ts";
@@ -42,12 +43,13 @@ export function betterEnrollment<Row extends Pick<EnrollmentsTable, "role" | "en
 async function uniteEnrollments(
   step: Writing,
   { from, into }: Pair<EnrollmentsTable>,
-  { by }: AccountMerge,
+  merge: AccountMerge,
 ): Promise<void> {
   const { tx, emit } = step;
   const { course_id: courseId, person_id: personId } = into;
   const { role, origin, ended_at, ended_by } = betterEnrollment(into, from);
   const limited = from.limited || into.limited;
+  await unitePast(tx, courseId, merge);
   await tx.deleteFrom("enrollments").where("id", "=", from.id).execute();
   await tx
     .updateTable("enrollments")
@@ -56,7 +58,7 @@ async function uniteEnrollments(
     .execute();
   if (role !== "student")
     for (const { person_id } of [from, into])
-      await leaveGroupsOfCourse(step, { courseId, personId: person_id }, by);
+      await leaveGroupsOfCourse(step, { courseId, personId: person_id }, merge.by);
   if (role !== into.role) emit(enrollmentRoleChanged, { enrollmentId: into.id, courseId, personId, role });
 }
 
@@ -73,7 +75,15 @@ async function leaveOtherGroup(
     .where("group_set_id", "=", from.group_set_id)
     .where("person_id", "=", from.person_id)
     .execute();
-  if (from.group_id === into.group_id) return;
+  if (from.group_id === into.group_id) {
+    await tx
+      .updateTable("group_members")
+      .set({ since: Math.min(from.since, into.since) })
+      .where("group_set_id", "=", into.group_set_id)
+      .where("person_id", "=", into.person_id)
+      .execute();
+    return;
+  }
   const { group_set_id, group_id, since } = from;
   await tx
     .insertInto("former_group_members")

@@ -8,7 +8,7 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { isLimited } from "../access/course-access.ts";
 import type { InCourse } from "../access/decide-in-course.ts";
-import { type AssignStep, keep } from "../assign/keep-work.ts";
+import { type AssignStep, type KeepStep, keep } from "../assign/keep-work.ts";
 import type { KeptActivity } from "../assign/tables.ts";
 import { loadEnrollmentPeriods } from "../members/periods.ts";
 import type { CoursesTables } from "../tables.ts";
@@ -103,7 +103,7 @@ const keptSections = (id: string, sectionIds: readonly string[] = []): KeptActiv
  * owner's next work belongs to their own sections again.
  */
 export async function keepSectionsOfWork(
-  step: Pick<AssignStep, "tx" | "newId">,
+  step: KeepStep,
   { id, course_id: courseId }: { readonly id: string; readonly course_id: string },
   changes: readonly { readonly from: string; readonly to: string }[],
 ): Promise<void> {
@@ -119,5 +119,5 @@ export async function keepSectionsOfWork(
     ...changes.map(({ from, to }) => [to, before.get(from)] as const),
   ]);
   for (const [personId, sectionIds] of after)
-    await keep({ ...step, now: null }, courseId, personId, [keptSections(id, sectionIds)]);
+    await keep(step, courseId, personId, [keptSections(id, sectionIds)]);
 }

@@ -1,0 +1,121 @@
+/** Whether work is missing depends on the deadline that a student had at the time, whatever changes later. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { adding } from "#app/releases/term/add-work.ts";
+import { addCourse, type Course } from "#app/releases/term/course.ts";
+import { day, type Student } from "#app/releases/term/term.ts";
+import { ask, termFor } from "./pages.ts";
+
+const putInSection = (course: Course, who: Student, sectionId: string) =>
+  ask(course, "grace", "courses.setSectionsOfPeople", {
+    people: [{ personId: course.term.person(who).id, sectionIds: [sectionId] }],
+  });
+
+/** The titles of the work that is missing on the student's page of grades, in alphabetical order. */
+async function missedBy(course: Course, who: Student): Promise<string[]> {
+  const { columns, cells } = await ask(course, who, "grades.getStudentGrades");
+  const missing = cells.flatMap(({ columnId, isMissing }) => (isMissing ? columnId : []));
+  return columns.flatMap(({ columnId, title }) => (missing.includes(columnId) ? title : [])).sort();
+}
+
+test("students who have left a team keep the deadline that it had when they left", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada", "ben"], ["cleo"]] });
+  const { courseId, groupSetId, idOf } = course;
+  const extend = (title: string, dueDay: number) =>
+    term.teach<{ extensionId: string }>("activities.setExtension", {
+      courseId,
+      activityId: idOf(title),
+      groupId: course.teamId(0),
+      dueAt: day(dueDay),
+    });
+  for (const title of ["New", "Longer", "Again"])
+    await adding(course).assignment(title, { dueAt: day(1), groupSetId });
+  await extend("Longer", 2);
+  const { extensionId } = await extend("Again", 5);
+  await term.skipTo(day(3));
+  await course.putInTeam("ada", 1);
+  await term.teach("courses.setGroupOfPerson", {
+    groupSetId,
+    personId: term.person("ben").id,
+    groupId: null,
+  });
+  await term.skipTo(day(4));
+  await term.teach("activities.removeExtension", { extensionId });
+  for (const title of ["New", "Longer", "Again"]) await extend(title, 5);
+  await term.skipTo(day(6));
+  for (const who of ["ada", "ben"] as const)
+    assert.deepEqual(await missedBy(course, who), ["Longer", "New"], who);
+});
+
+test("a section's date that arrives after it has passed neither gives a zero nor takes one away", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada", "ben"], ["cleo"]] });
+  const { groupSetId } = course;
+  const { sectionId } = await ask(course, "grace", "courses.createSection", { name: "Evening" });
+  const takeOutOfTeam = (who: Student) =>
+    term.teach("courses.setGroupOfPerson", { groupSetId, personId: term.person(who).id, groupId: null });
+  const assignTo = { everyoneElse: true, assignees: [{ kind: "section", id: sectionId, dueAt: day(6) }] };
+  await adding(course).assignment("Project", { dueAt: day(2), groupSetId, assignTo });
+  await adding(course).assignment("Essay", { dueAt: day(2), assignTo });
+  await putInSection(course, "cleo", sectionId);
+  await takeOutOfTeam("ben");
+  await course.remove("ben");
+  await term.skipTo(day(3));
+  await course.restore("ben");
+  await course.putInTeam("ben", 0);
+  await takeOutOfTeam("ada");
+  await term.skipTo(day(8));
+  const changes = {
+    nothing: async () => {},
+    "Cleo joins the team": () => course.putInTeam("cleo", 0),
+    "Ben joins the section": () => putInSection(course, "ben", sectionId),
+    "Ada joins the section": () => putInSection(course, "ada", sectionId),
+  };
+  for (const [about, change] of Object.entries(changes)) {
+    await change();
+    assert.deepEqual(await missedBy(course, "ada"), ["Essay", "Project"], about);
+    assert.deepEqual(await missedBy(course, "ben"), [], about);
+    assert.deepEqual(await missedBy(course, "cleo"), ["Essay", "Project"], about);
+  }
+});
+
+test("merging or erasing an account doesn't change what was missed with a section's dates", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada", "ben"]] });
+  const { groupSetId } = course;
+  const { sectionId } = await ask(course, "grace", "courses.createSection", { name: "Evening" });
+  const assignees = [{ kind: "section", id: sectionId, dueAt: day(6) }];
+  await adding(course).assignment("Project", {
+    dueAt: day(2),
+    groupSetId,
+    assignTo: { everyoneElse: true, assignees },
+  });
+  await adding(course).assignment("Essay", { dueAt: day(2), assignTo: { everyoneElse: true, assignees } });
+  await adding(course).assignment("Lab", { dueAt: day(2), assignTo: { everyoneElse: false, assignees } });
+  await putInSection(course, "ben", sectionId);
+  await term.skipTo(day(3));
+  // Both join after the main deadline. Cleo has the later one through Ben, and Dev through the section.
+  for (const who of ["cleo", "dev"] as const) await course.enroll(who);
+  await course.putInTeam("cleo", 0);
+  await putInSection(course, "dev", sectionId);
+  await term.skipTo(day(7));
+
+  await course.enroll("eli");
+  await putInSection(course, "eli", sectionId);
+  const accounts = { fromId: term.person("eli").id, intoId: term.person("dev").id };
+  await term.act("noor", "identity.mergePeople", { ...accounts, confirmName: "Eli" });
+  await term.school().finishWork();
+  assert.deepEqual(await missedBy(course, "dev"), ["Essay", "Lab"]);
+
+  const personId = term.person("ben").id;
+  await term.teach("courses.setGroupOfPerson", { groupSetId, personId, groupId: null });
+  await term.act("noor", "identity.setPersonActive", { personId, active: false });
+  const { id: erasureId } = await term.act<{ id: string }>("noor", "identity.previewErasure", {
+    personId,
+  });
+  await term.school().finishWork();
+  await term.act("noor", "identity.erasePerson", { erasureId, confirmEmail: term.person("ben").email });
+  await term.school().finishWork();
+  assert.deepEqual(await missedBy(course, "cleo"), ["Project"]);
+});
