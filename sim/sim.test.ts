@@ -44,3 +44,10 @@ for (const name of levelNames) {
     assert.notEqual(found, null);
   });
 }
+
+test("store: a cluster that loses a node before its first migration starts once that node is removed", async () => {
+  const { runSeed } = await levelOf("store");
+  const { failure, coverage } = await runSeed(options(171322997));
+  assert.equal(failure, null, failure?.message);
+  assert.ok(coverage.has("lost nodes removed"));
+});

@@ -36,6 +36,25 @@ export class StoreHarms {
       node.disk.crashBefore(Number.MAX_SAFE_INTEGER, () => undefined);
       if (!node.isUp && !node.isGone) world.planRestart(node);
     }
+    this.#keepRemovingLost();
+  }
+
+  /**
+   * A migration waits for every member, so a cluster that loses one before its first migration only starts once that member is
+   * removed. A cluster that has started must serve without this help.
+   */
+  #keepRemovingLost(): void {
+    this.#world.time.after(500, () => {
+      if (this.#world.leader?.ready === null) this.#removeLost();
+      this.#keepRemovingLost();
+    });
+  }
+
+  #removeLost(): void {
+    const { nodes, members, leader } = this.#world;
+    const lost = members.find((id) => nodes.get(id)?.isGone);
+    if (lost !== undefined && leader?.store?.cluster != null)
+      this.#hope(leader.store.cluster.removeMember(lost), "lost nodes removed");
   }
 
   #do(harm: StoreHarm): void {
@@ -213,11 +232,8 @@ export class StoreHarms {
 
   /** What an admin does: removes lost members, and sometimes switches removed nodes off. */
   #repair(): void {
-    const { nodes, members, leader, chance } = this.#world;
-    const lost = members.find((id) => nodes.get(id)?.isGone);
-    if (lost !== undefined && leader?.store?.cluster != null) {
-      this.#hope(leader.store.cluster.removeMember(lost), "lost nodes removed");
-    }
+    const { nodes, members, chance } = this.#world;
+    this.#removeLost();
     for (const id of members) this.#everMembers.add(id);
     for (const node of nodes.values()) {
       if (node.isGone || !this.#everMembers.has(node.id) || this.#mayBeMember(node.id)) continue;
