@@ -55,6 +55,23 @@ const factColumns = {
 };
 export type Facts = RowOf<typeof factColumns>;
 
+/** Whose extension it is and what it gives. Current and former extensions both have these. */
+const extensionColumns = {
+  id: text,
+  course_id: text,
+  /** The id of the activity, or of the course if it applies to all its timed work. */
+  scope_id: text,
+  /** The student's id, or the group's. */
+  owner_id: text,
+  opens_at: integer.orNull,
+  due_at: integer.orNull,
+  closes_at: integer.orNull,
+  /** 150 is time and a half. Null if this row doesn't set it. */
+  time_percent: integer.orNull,
+  extra_minutes: integer,
+  extra_attempts: integer,
+};
+
 export const activitiesTables = declareTables({
   /** What all work has. The kind's own table has a row with the same id. */
   activities: table({
@@ -256,19 +273,7 @@ export const activitiesTables = declareTables({
   /** More time or attempts for one student or group. A date only ever widens the window. */
   extensions: table({
     columns: {
-      id: text,
-      course_id: text,
-      /** The id of the activity, or of the course if it applies to all its timed work. */
-      scope_id: text,
-      /** The student's id, or the group's. */
-      owner_id: text,
-      opens_at: integer.orNull,
-      due_at: integer.orNull,
-      closes_at: integer.orNull,
-      /** 150 is time and a half. Null if this row doesn't set it. */
-      time_percent: integer.orNull,
-      extra_minutes: integer,
-      extra_attempts: integer,
+      ...extensionColumns,
       /** Late days for the term, on top of the course's. Only in a row for the whole course. */
       extra_late_days: integer.withDefault(0),
       /** Always empty for timed work, where it's often medical. */
@@ -302,17 +307,8 @@ export const activitiesTables = declareTables({
    */
   former_extensions: table({
     columns: {
-      id: text,
+      ...extensionColumns,
       version: integer,
-      course_id: text,
-      scope_id: text,
-      owner_id: text,
-      opens_at: integer.orNull,
-      due_at: integer.orNull,
-      closes_at: integer.orNull,
-      time_percent: integer.orNull,
-      extra_minutes: integer,
-      extra_attempts: integer,
       has_history: flag,
       updated_at: integer,
       until: integer,

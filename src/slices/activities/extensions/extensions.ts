@@ -97,9 +97,11 @@ export async function saveExtension(
   const changes = { ...noExtras, ...extras, ...version, has_history: true };
   const row = { ...changes, ...place, id: before?.id ?? newId() };
   const db = tablesOf<ActivitiesTables>(tx);
-  if (before !== undefined) await keepAsFormer(tx, before, now);
   if (before === undefined) await db.insertInto("extensions").values(row).execute();
-  else await db.updateTable("extensions").set(changes).where("id", "=", row.id).execute();
+  else {
+    await keepAsFormer(tx, before, now);
+    await db.updateTable("extensions").set(changes).where("id", "=", row.id).execute();
+  }
   return row;
 }
 
