@@ -34,9 +34,7 @@ export function pastDatesIn(
   const usualDates = datesWith([], []);
   const usual: PastDates = { first: usualDates, changes: [], inOldVersion: () => usualDates };
 
-  return (ownerId) => {
-    // Reports ask for every student and activity, and most have the same dates.
-    if (!assigned.ids.has(id) && !extensions.has(ownerId)) return usual;
+  function pastDatesOf(ownerId: string): PastDates {
     const own = (extensions.get(ownerId) ?? []).filter(
       ({ scope_id }) => scope_id === id || scope_id === course_id,
     );
@@ -54,5 +52,15 @@ export function pastDatesIn(
           own.filter((row) => !row.has_history),
         ),
     };
+  }
+
+  // Every current and former member of a group asks for the same history.
+  const known = new Map<string, PastDates>();
+  return (ownerId) => {
+    // Reports ask for every student and activity, and most have the same dates.
+    if (!assigned.ids.has(id) && !extensions.has(ownerId)) return usual;
+    const dates = known.get(ownerId) ?? pastDatesOf(ownerId);
+    known.set(ownerId, dates);
+    return dates;
   };
 }

@@ -102,29 +102,41 @@ export async function requirePlace(
     throw new Refusal("group_full", `${group.name} is full. Choose another group.`);
 }
 
+/** Records that these memberships end now, because of the person `by`. */
+export async function addFormerMembers(
+  { tx, now, newId }: Pick<Writing, "tx" | "now" | "newId">,
+  members: readonly GroupMembersTable[],
+  by: string,
+): Promise<void> {
+  if (members.length === 0) return;
+  await tx
+    .insertInto("former_group_members")
+    .values(
+      members.map(({ group_set_id, group_id, person_id, since }) => ({
+        id: newId(),
+        group_set_id,
+        group_id,
+        person_id,
+        since,
+        until: now,
+        ended_by: by,
+        is_from_update: false,
+      })),
+    )
+    .execute();
+}
+
 /** Records a membership that is about to end as a former one. */
 async function remember(
   writing: Writing,
   courseId: string,
-  { group_set_id, group_id, person_id, since }: GroupMembersTable,
+  member: GroupMembersTable,
   by: string,
 ): Promise<void> {
-  const { tx, now, newId, emit } = writing;
+  const { group_set_id, group_id, person_id } = member;
   await keepGroupWork(writing, group_id, person_id);
-  await tx
-    .insertInto("former_group_members")
-    .values({
-      id: newId(),
-      group_set_id,
-      group_id,
-      person_id,
-      since,
-      until: now,
-      ended_by: by,
-      is_from_update: false,
-    })
-    .execute();
-  emit(groupLeft, { groupId: group_id, groupSetId: group_set_id, courseId, personId: person_id });
+  await addFormerMembers(writing, [member], by);
+  writing.emit(groupLeft, { groupId: group_id, groupSetId: group_set_id, courseId, personId: person_id });
 }
 
 /** The groups that these people are in now, in these sets. */

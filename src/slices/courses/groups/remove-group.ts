@@ -3,6 +3,7 @@ import { keepGroupWork } from "../assign/keep-group-work.ts";
 import { groupRemoved } from "../events.ts";
 import { operation } from "../tables.ts";
 import { changedBy } from "../versions.ts";
+import { addFormerMembers } from "./group-members.ts";
 import { isStaffOfGroup } from "./group-policy.ts";
 import { GroupSet, groupIdField } from "./group-schema.ts";
 import { groupSetOf } from "./groups.ts";
@@ -23,20 +24,7 @@ export const removeGroup = operation({
       .where("group_id", "=", group.id)
       .returningAll()
       .execute();
-    const by = changedBy(actor);
-    if (members.length > 0)
-      await tx
-        .insertInto("former_group_members")
-        .values(
-          members.map((member) => ({
-            id: newId(),
-            ...member,
-            until: now,
-            ended_by: by,
-            is_from_update: false,
-          })),
-        )
-        .execute();
+    await addFormerMembers({ tx, now, newId }, members, changedBy(actor));
     await tx.updateTable("course_groups").set({ removed_at: now }).where("id", "=", group.id).execute();
     emit(groupRemoved, { groupId: group.id, groupSetId: set.id, courseId: set.course_id });
     return groupSetOf(tx, set, { actor, now });

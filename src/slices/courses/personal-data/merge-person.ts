@@ -8,7 +8,7 @@ import { unitePast } from "../assign/keep-past.ts";
 import { uniteOwnDates } from "../assign/merge-dates.ts";
 import { courseNameOf } from "../course/courses.ts";
 import { enrollmentRoleChanged } from "../events.ts";
-import { leaveGroupsOfCourse, type Writing } from "../groups/group-members.ts";
+import { addFormerMembers, leaveGroupsOfCourse, type Writing } from "../groups/group-members.ts";
 import type { CoursesTables, EnrollmentsTable, GroupMembersTable } from "../tables.ts";
 
 type Db = Kysely<CoursesTables>;
@@ -68,7 +68,7 @@ async function leaveOtherGroup(
   { from, into }: Pair<GroupMembersTable>,
   { by }: AccountMerge,
 ): Promise<void> {
-  const { tx, now, newId } = step;
+  const { tx } = step;
   if (from.group_id !== into.group_id) await keepAllGroupWork(step, from.group_id);
   await tx
     .deleteFrom("group_members")
@@ -84,20 +84,7 @@ async function leaveOtherGroup(
       .execute();
     return;
   }
-  const { group_set_id, group_id, since } = from;
-  await tx
-    .insertInto("former_group_members")
-    .values({
-      id: newId(),
-      group_set_id,
-      group_id,
-      person_id: into.person_id,
-      since,
-      until: now,
-      is_from_update: false,
-      ended_by: by,
-    })
-    .execute();
+  await addFormerMembers(step, [{ ...from, person_id: into.person_id }], by);
 }
 
 /** What to tell people before a merge: different roles, and groups that one of the accounts leaves. */
