@@ -58,6 +58,8 @@ export interface WorkProgress {
   /** If so, nothing that staff can see may depend on the fields above. */
   readonly isStartSecret: boolean;
   readonly deadline: number | null;
+  /** Whether it's missing after the deadline unless they submit it. False if they had no chance to. */
+  readonly isExpected: boolean;
 }
 
 /** What the courses slice has to know about activities. Their slices come after it, so it can't import them. */

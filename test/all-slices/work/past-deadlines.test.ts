@@ -3,8 +3,11 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { adding } from "#app/releases/term/add-work.ts";
 import { addCourse, type Course } from "#app/releases/term/course.ts";
+import { doing } from "#app/releases/term/do-work.ts";
 import { day, type Student } from "#app/releases/term/term.ts";
-import { ask, termFor } from "./pages.ts";
+import { tablesOf } from "#engines/store/port.ts";
+import type { CoursesTables } from "#slices/courses/tables.ts";
+import { agreedStates, ask, termFor } from "./pages.ts";
 
 const putInSection = (course: Course, who: Student, sectionId: string) =>
   ask(course, "grace", "courses.setSectionsOfPeople", {
@@ -16,6 +19,23 @@ async function missedBy(course: Course, who: Student): Promise<string[]> {
   const { columns, cells } = await ask(course, who, "grades.getStudentGrades");
   const missing = cells.flatMap(({ columnId, isMissing }) => (isMissing ? columnId : []));
   return columns.flatMap(({ columnId, title }) => (missing.includes(columnId) ? title : [])).sort();
+}
+
+async function merge({ term }: Course, from: Student, into: Student): Promise<void> {
+  const accounts = { fromId: term.person(from).id, intoId: term.person(into).id };
+  await term.act("noor", "identity.mergePeople", { ...accounts, confirmName: term.person(from).name });
+  await term.school().finishWork();
+}
+
+async function erase({ term }: Course, who: Student): Promise<void> {
+  const personId = term.person(who).id;
+  await term.act("noor", "identity.setPersonActive", { personId, active: false });
+  const { id: erasureId } = await term.act<{ id: string }>("noor", "identity.previewErasure", {
+    personId,
+  });
+  await term.school().finishWork();
+  await term.act("noor", "identity.erasePerson", { erasureId, confirmEmail: term.person(who).email });
+  await term.school().finishWork();
 }
 
 test("students who have left a team keep the deadline that it had when they left", async (t) => {
@@ -103,19 +123,109 @@ test("merging or erasing an account doesn't change what was missed with a sectio
 
   await course.enroll("eli");
   await putInSection(course, "eli", sectionId);
-  const accounts = { fromId: term.person("eli").id, intoId: term.person("dev").id };
-  await term.act("noor", "identity.mergePeople", { ...accounts, confirmName: "Eli" });
-  await term.school().finishWork();
+  await merge(course, "eli", "dev");
   assert.deepEqual(await missedBy(course, "dev"), ["Essay", "Lab"]);
 
   const personId = term.person("ben").id;
   await term.teach("courses.setGroupOfPerson", { groupSetId, personId, groupId: null });
-  await term.act("noor", "identity.setPersonActive", { personId, active: false });
-  const { id: erasureId } = await term.act<{ id: string }>("noor", "identity.previewErasure", {
-    personId,
-  });
-  await term.school().finishWork();
-  await term.act("noor", "identity.erasePerson", { erasureId, confirmEmail: term.person("ben").email });
-  await term.school().finishWork();
+  await erase(course, "ben");
   assert.deepEqual(await missedBy(course, "cleo"), ["Project"]);
+});
+
+test("after a merge, a student was only away while both accounts were", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada", "ben", "cleo"]] });
+  await adding(course).assignment("Essay", { dueAt: day(2) });
+  await adding(course).assignment("Report", { dueAt: day(4) });
+  for (const who of ["ada", "cleo"] as const) await course.remove(who);
+  await term.skipTo(day(3));
+  await course.enroll("dev");
+  await term.skipTo(day(5));
+  await course.restore("cleo");
+  await merge(course, "ada", "dev");
+  assert.deepEqual(await missedBy(course, "dev"), ["Report"]);
+  await merge(course, "ben", "cleo");
+  assert.deepEqual(await missedBy(course, "cleo"), ["Essay", "Report"]);
+});
+
+test("a section that comes with a merge doesn't change what anyone had missed before", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada", "ben"]] });
+  const { groupSetId } = course;
+  const { sectionId } = await ask(course, "grace", "courses.createSection", { name: "Evening" });
+  const assignees = [{ kind: "section", id: sectionId, dueAt: day(6) }];
+  const onlySection = { dueAt: day(2), assignTo: { everyoneElse: false, assignees } };
+  await adding(course).assignment("Lab", onlySection);
+  await adding(course).assignment("Poster", { ...onlySection, groupSetId });
+  await adding(course).assignment("Project", {
+    dueAt: day(2),
+    groupSetId,
+    assignTo: { everyoneElse: true, assignees },
+  });
+  await course.enroll("eli");
+  await putInSection(course, "eli", sectionId);
+  await course.remove("eli");
+  await term.skipTo(day(3));
+  await course.enroll("cleo");
+  await course.putInTeam("cleo", 0);
+  await term.teach("courses.setGroupOfPerson", {
+    groupSetId,
+    personId: term.person("ben").id,
+    groupId: null,
+  });
+  await term.skipTo(day(8));
+  await merge(course, "eli", "ada");
+  assert.deepEqual(await missedBy(course, "ada"), ["Project"]);
+  assert.deepEqual(await missedBy(course, "ben"), ["Project"]);
+  assert.deepEqual(await missedBy(course, "cleo"), []);
+});
+
+test("a section that comes with a merge doesn't make a submission late", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada", "ben"]] });
+  const { sectionId } = await ask(course, "grace", "courses.createSection", { name: "Morning" });
+  const assignTo = { everyoneElse: true, assignees: [{ kind: "section", id: sectionId, dueAt: day(2) }] };
+  await adding(course).assignment("Essay", { dueAt: day(5), assignTo });
+  await putInSection(course, "ben", sectionId);
+  await term.skipTo(day(3));
+  await doing(course).submit("ada", "Essay");
+  await merge(course, "ben", "ada");
+  assert.deepEqual(await agreedStates(course, "ada"), { Essay: "submitted" });
+});
+
+test("a team forgets an erased or merged account that once had dates by name", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, {
+    code: "BIO",
+    title: "Biology",
+    teams: [["ada", "ben", "cleo", "dev"]],
+  });
+  const { groupSetId } = course;
+  const goneIds = [term.person("ada").id, term.person("ben").id];
+  const assignees = goneIds.map((id) => ({ kind: "student", id, dueAt: day(4) }));
+  await adding(course).assignment("Project", {
+    dueAt: day(2),
+    groupSetId,
+    assignTo: { everyoneElse: true, assignees },
+  });
+  await term.skipTo(day(5));
+  for (const personId of goneIds)
+    await term.teach("courses.setGroupOfPerson", { groupSetId, personId, groupId: null });
+  await term.teach("assignments.updateAssignment", {
+    assignmentId: course.idOf("Project"),
+    version: 1,
+    assignTo: { everyoneElse: true, assignees: [] },
+  });
+  async function rememberedIds() {
+    const rows = await term
+      .school()
+      .kernel.store.read((db) =>
+        tablesOf<CoursesTables>(db).selectFrom("kept_activities").selectAll().execute(),
+      );
+    return goneIds.filter((id) => JSON.stringify(rows).includes(id));
+  }
+  assert.deepEqual(await rememberedIds(), goneIds);
+  await erase(course, "ada");
+  await merge(course, "ben", "dev");
+  assert.deepEqual(await rememberedIds(), []);
 });

@@ -116,6 +116,7 @@ export const progressOfWork = workProgress({
           ownerId: standing.ownerId,
           isStartSecret: secret.includes(activity),
           deadline: deadlineOf(standing),
+          isExpected: standing.missingAfter !== null,
         };
         return [gradeKey(activity.id, studentId), progress] as const;
       }),

@@ -13,8 +13,12 @@ export interface AssignedWithReasons extends Assigned {
   assigneeIds(id: string, studentId: string, at?: number): string[];
   /** The assignees whose dates the owner has, including those of their group. */
   sharedAssigneeIds(id: string, ownerId: string): string[];
+  /** Null unless it's group work. */
+  groupSetId(id: string): string | null;
   /** Whether the student has to do the activity even without their group. */
   isOwn(id: string, studentId: string): boolean;
+  /** The assignees whose dates a group had through this member at an earlier time, except those that it keeps itself. */
+  throughMember(id: string, memberId: string, at: number): string[];
   /** Like `of`, with the sections and group members of an earlier time. The assignees' dates are today's. */
   ofAt(id: string, ownerId: string, at: number): readonly Dates[];
   /** The times from which `ofAt` may give something else than before, in any order. */
@@ -89,6 +93,11 @@ export async function loadAssigned(
       : sharedAssigneeIds(id, ownerId).flatMap((each) => dates.get(each) ?? []);
   }
 
+  const lastMerge = (id: string, studentId: string) =>
+    keptOf(id, studentId).findLast(({ groupSince }) => groupSince !== undefined);
+  const throughMember = (id: string, memberId: string, at: number) =>
+    at <= (lastMerge(id, memberId)?.keptAt ?? -1) ? [] : assigneeIds(id, memberId, at);
+
   function ofAt(id: string, ownerId: string, at: number): readonly Dates[] {
     const activity = activities.get(id);
     if (activity === undefined) return forEveryone;
@@ -98,7 +107,7 @@ export async function loadAssigned(
         ? assigneeIds(id, ownerId, at)
         : [
             ...memberships.flatMap(({ person_id, since, until }) =>
-              since <= at && at <= (until ?? Infinity) ? assigneeIds(id, person_id, at) : [],
+              since <= at && at <= (until ?? Infinity) ? throughMember(id, person_id, at) : [],
             ),
             ...keptOf(id, ownerId, at).flatMap((each) => each.assigneeIds),
           ];
@@ -147,7 +156,9 @@ export async function loadAssigned(
     const joinedAt = (memberId: string) => activities.get(id)?.teams?.get(studentId)?.get(memberId) ?? 0;
     // Work that they have through another member is theirs since both have been in the group.
     const togetherSince = (each: string) =>
-      each === studentId ? 0 : Math.max(joinedAt(each), joinedAt(studentId));
+      each === studentId
+        ? 0
+        : Math.max(joinedAt(each), joinedAt(studentId), lastMerge(id, each)?.groupSince ?? 0);
     return Math.min(...required.map((each) => Math.max(ownSince(id, each), togetherSince(each))));
   }
 
@@ -174,7 +185,9 @@ export async function loadAssigned(
     allDates: (id, activity) => all(id).map((own) => decideDates(activity, [own])),
     assigneeIds,
     sharedAssigneeIds,
+    groupSetId: (id) => activities.get(id)?.groupSetId ?? null,
     isOwn,
+    throughMember,
     ofAt,
     changeTimes,
     since,

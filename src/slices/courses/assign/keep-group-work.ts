@@ -77,22 +77,23 @@ export async function keepAllGroupWork(step: KeepStep, groupId: string): Promise
 }
 
 /**
- * Groups may have kept the dates that the student `from` has by name. This makes them refer to `into`, in one activity or in all.
- * Call it before the student's rows in `assignees` change. Returns whether any had kept them.
+ * Groups may have kept the dates that the student `from` has or had by name. This makes them refer to `into`, in the activities
+ * that `isWanted` accepts. Call it before the student's rows in `assignees` change. Returns whether any had kept them.
  */
 export async function moveKeptDates(
   database: Database,
   { from, into }: Pick<AccountMerge, "from" | "into">,
-  activityId?: string,
+  courseIds: readonly string[],
+  isWanted: (activityId: string) => boolean = () => true,
 ): Promise<boolean> {
+  if (courseIds.length === 0) return false;
   const tx = tablesOf<CoursesTables>(database);
   const all = await tx
     .selectFrom("kept_activities")
     .select(["id", "activities"])
-    .where("course_id", "in", tx.selectFrom("assignees").select("course_id").where("assignee_id", "=", from))
+    .where("course_id", "in", courseIds)
     .execute();
-  const isMoved = ({ id, assigneeIds }: KeptActivity) =>
-    id === (activityId ?? id) && assigneeIds.includes(from);
+  const isMoved = ({ id, assigneeIds }: KeptActivity) => isWanted(id) && assigneeIds.includes(from);
   const moved = (kept: KeptActivity) =>
     isMoved(kept) ? { ...kept, assigneeIds: kept.assigneeIds.map((id) => (id === from ? into : id)) } : kept;
   const rows = all.filter(({ activities }) => activities.some(isMoved));

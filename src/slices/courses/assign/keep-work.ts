@@ -148,6 +148,7 @@ const notStarted: WorkProgress = {
   ownerId: null,
   isStartSecret: false,
   deadline: null,
+  isExpected: false,
 };
 
 /** How far these students are with these activities. */

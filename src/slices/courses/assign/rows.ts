@@ -27,6 +27,7 @@ export interface Membership {
 
 interface Activity {
   readonly courseId: string;
+  readonly groupSetId: string | null;
   /** By assignee. */
   readonly dates: ReadonlyMap<string, Dates>;
   /** The students among the assignees. */
@@ -67,7 +68,13 @@ export const loadActivities = oncePerSnapshot(
         const namedIds = own.flatMap(({ kind, assignee_id }) => (kind === "student" ? assignee_id : []));
         return [
           row.id,
-          { courseId: row.course_id, dates, namedIds, ...(groups.get(row.group_set_id) ?? noGroups) },
+          {
+            courseId: row.course_id,
+            groupSetId: row.group_set_id,
+            dates,
+            namedIds,
+            ...(groups.get(row.group_set_id) ?? noGroups),
+          },
         ];
       }),
     );

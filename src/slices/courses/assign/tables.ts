@@ -19,8 +19,13 @@ export const KeptActivity = z.object({
   sectionIds: z.array(z.string()).readonly().exactOptional(),
   /** When the change gave them the activity. 0 if they had it before. */
   since: z.number(),
-  /** For dates that a group had through a member who was erased: the last millisecond in which it had them. */
+  /** For dates that a group had through a member who was erased or merged: the last millisecond in which it had them. */
   until: z.number().exactOptional(),
+  /**
+   * Only set by a merge of two accounts: since when the student's group has had the activity through them. The dates that groups
+   * had through either account before the merge are kept by those groups.
+   */
+  groupSince: z.number().exactOptional(),
 });
 export type KeptActivity = z.output<typeof KeptActivity>;
 

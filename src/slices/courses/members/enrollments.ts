@@ -9,9 +9,10 @@ import { type Parameter, prepared, preparedForRow } from "#kernel/declare/prepar
 import { type Person, peopleByIds, personById } from "#slices/identity/api.ts";
 import { enrollmentEnded, enrollmentRoleChanged, enrollmentStarted } from "../events.ts";
 import { leaveGroupsOfCourse, membershipIn, placeInGroup, type Writing } from "../groups/group-members.ts";
-import { type Enrollment, type EnrollmentOrigin, enrollmentsMax, staffRoles } from "../schema.ts";
+import { type Enrollment, type EnrollmentOrigin, enrollmentsMax } from "../schema.ts";
 import { sectionIdsByPerson } from "../sections/sections-of-people.ts";
 import type { CoursesTables, EnrollmentsTable } from "../tables.ts";
+import { splitAbsences } from "./absences.ts";
 
 type Db = Kysely<CoursesTables>;
 
@@ -97,9 +98,6 @@ export async function bringBack(
   return row;
 }
 
-/** The end of an absence that hasn't ended. */
-const stillAway = Number.MAX_SAFE_INTEGER;
-
 /** Saves a return or another role. Time in any role but student is an absence, and ending it restores their groups. */
 async function continueAs(
   writing: Writing,
@@ -110,13 +108,8 @@ async function continueAs(
   const { tx, now } = writing;
   const { course_id: courseId, person_id: personId } = known;
   const isStudent = (changes.role ?? known.role) === "student";
-  const open = known.absences.find(({ until }) => until === stillAway);
-  const from = open?.from ?? (known.role === "student" ? (known.ended_at ?? now) : known.since);
-  const taught = open?.taught || staffRoles.includes(known.role);
-  const absences = [
-    ...known.absences.filter((each) => each !== open),
-    { from, until: isStudent ? now : stillAway, ...(taught && { taught }) },
-  ];
+  const { earlier, current } = splitAbsences(known, now);
+  const absences = [...earlier, isStudent ? { ...current, until: now } : current];
   await tx
     .updateTable("enrollments")
     .set({ ...changes, absences })
@@ -130,7 +123,7 @@ async function continueAs(
     .innerJoin("group_sets", "group_sets.id", "former_group_members.group_set_id")
     .select(["former_group_members.group_id as groupId", "group_sets.id as groupSetId"])
     .where("former_group_members.person_id", "=", personId)
-    .where("former_group_members.until", "=", from)
+    .where("former_group_members.until", "=", current.from)
     .where("group_sets.course_id", "=", courseId)
     .where("course_groups.removed_at", "is", null)
     .execute();

@@ -9,6 +9,7 @@ import { uniteOwnDates } from "../assign/merge-dates.ts";
 import { courseNameOf } from "../course/courses.ts";
 import { enrollmentRoleChanged } from "../events.ts";
 import { addFormerMembers, leaveGroupsOfCourse, type Writing } from "../groups/group-members.ts";
+import { uniteAbsences } from "../members/absences.ts";
 import type { CoursesTables, EnrollmentsTable, GroupMembersTable } from "../tables.ts";
 
 type Db = Kysely<CoursesTables>;
@@ -22,7 +23,16 @@ export async function mergeInCourses(step: Writing, merge: AccountMerge): Promis
   const groups = await bothInGroups(step.tx, merge, coursesPerStep);
   for (const pair of groups) await leaveOtherGroup(step, pair, merge);
   await uniteOwnDates(step, merge);
-  await moveKeptDates(step.tx, merge);
+  const enrollments = await step.tx
+    .selectFrom("enrollments")
+    .select("course_id")
+    .where("person_id", "in", [merge.from, merge.into])
+    .execute();
+  await moveKeptDates(
+    step.tx,
+    merge,
+    enrollments.map((row) => row.course_id),
+  );
   return pairs.length === coursesPerStep || groups.length === coursesPerStep;
 }
 
@@ -49,11 +59,12 @@ async function uniteEnrollments(
   const { course_id: courseId, person_id: personId } = into;
   const { role, origin, ended_at, ended_by } = betterEnrollment(into, from);
   const limited = from.limited || into.limited;
-  await unitePast(tx, courseId, merge);
+  const absences = uniteAbsences([from, into], role === "student" && ended_at === null, step.now);
+  await unitePast(step, courseId, { from, into });
   await tx.deleteFrom("enrollments").where("id", "=", from.id).execute();
   await tx
     .updateTable("enrollments")
-    .set({ role, origin, ended_at, ended_by, limited, since: Math.min(from.since, into.since) })
+    .set({ role, origin, ended_at, ended_by, limited, absences, since: Math.min(from.since, into.since) })
     .where("id", "=", into.id)
     .execute();
   if (role !== "student")

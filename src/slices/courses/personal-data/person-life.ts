@@ -1,6 +1,11 @@
 /** Deletes someone's enrollments with their account. What they created for others stays, without their name. */
 import { personLifeFor } from "#kernel/declare/person-life.ts";
-import { eraseAssignee, eraseFormerMember, eraseGroupMember } from "../groups/erase-member.ts";
+import {
+  eraseAssignee,
+  eraseEnrollment,
+  eraseFormerMember,
+  eraseGroupMember,
+} from "../groups/erase-member.ts";
 import { eraseMemberImportRow } from "../imports/erase-line.ts";
 import { exportedSections } from "../sections/section-life.ts";
 import type { CoursesTables } from "../tables.ts";
@@ -12,6 +17,7 @@ export const coursesPerson = personLifeFor<CoursesTables>()({
   mergeConflicts: conflictsInCourses,
   erase: {
     assignees: eraseAssignee,
+    enrollments: eraseEnrollment,
     group_members: eraseGroupMember,
     former_group_members: eraseFormerMember,
     roster_import_rows: eraseMemberImportRow,
