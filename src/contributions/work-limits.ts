@@ -64,7 +64,7 @@ export interface WorkProgress {
 
 /** What the courses slice has to know about activities. Their slices come after it, so it can't import them. */
 export const workProgress = contributionPoint<{
-  /** The progress of each of these students in each of these activities, by `gradeKey`. */
+  /** The progress of each of these students in each of these activities, by `gradeKey`. Includes those in the trash. */
   ofStudents(
     looking: Looking,
     courseId: string,

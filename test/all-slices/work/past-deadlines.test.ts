@@ -23,7 +23,10 @@ async function missedBy(course: Course, who: Student): Promise<string[]> {
 
 async function merge({ term }: Course, from: Student, into: Student): Promise<void> {
   const accounts = { fromId: term.person(from).id, intoId: term.person(into).id };
-  await term.act("noor", "identity.mergePeople", { ...accounts, confirmName: term.person(from).name });
+  const { name } = await term.act<{ name: string }>("noor", "identity.getPerson", {
+    personId: accounts.fromId,
+  });
+  await term.act("noor", "identity.mergePeople", { ...accounts, confirmName: name });
   await term.school().finishWork();
 }
 
@@ -98,6 +101,21 @@ test("a section's date that arrives after it has passed neither gives a zero nor
     assert.deepEqual(await missedBy(course, "ben"), [], about);
     assert.deepEqual(await missedBy(course, "cleo"), ["Essay", "Project"], about);
   }
+});
+
+test("someone who joins an empty team after their section's deadline gets no zero when another member joins", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [[]] });
+  const { sectionId } = await ask(course, "grace", "courses.createSection", { name: "Morning" });
+  const assignTo = { everyoneElse: true, assignees: [{ kind: "section", id: sectionId, dueAt: day(2) }] };
+  await adding(course).assignment("Project", { dueAt: day(5), groupSetId: course.groupSetId, assignTo });
+  for (const who of ["ada", "ben"] as const) await course.enroll(who);
+  await putInSection(course, "ada", sectionId);
+  await term.skipTo(day(3));
+  await course.putInTeam("ada", 0);
+  await term.skipTo(day(6));
+  await course.putInTeam("ben", 0);
+  assert.deepEqual(await missedBy(course, "ada"), []);
 });
 
 test("merging or erasing an account doesn't change what was missed with a section's dates", async (t) => {
@@ -180,17 +198,58 @@ test("a section that comes with a merge doesn't change what anyone had missed be
   assert.deepEqual(await missedBy(course, "cleo"), []);
 });
 
-test("a section that comes with a merge doesn't make a submission late", async (t) => {
+test("earlier dates from a merge or a move make nothing late or overdue, even in the trash", async (t) => {
   const term = await termFor(t);
-  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada", "ben"]] });
+  const course = await addCourse(term, {
+    code: "BIO",
+    title: "Biology",
+    teams: [["ada", "ben", "cleo", "dev", "eli"]],
+  });
   const { sectionId } = await ask(course, "grace", "courses.createSection", { name: "Morning" });
-  const assignTo = { everyoneElse: true, assignees: [{ kind: "section", id: sectionId, dueAt: day(2) }] };
-  await adding(course).assignment("Essay", { dueAt: day(5), assignTo });
-  await putInSection(course, "ben", sectionId);
-  await term.skipTo(day(3));
-  await doing(course).submit("ada", "Essay");
+  const early = {
+    Essay: [{ kind: "section", id: sectionId, dueAt: day(2) }],
+    Open: [{ kind: "section", id: sectionId, dueAt: day(2) }],
+    Trashed: [{ kind: "section", id: sectionId, dueAt: day(4) }],
+    Named: [{ kind: "student", id: term.person("ben").id, dueAt: day(2) }],
+  };
+  for (const [title, assignees] of Object.entries(early))
+    await adding(course).assignment(title, { dueAt: day(9), assignTo: { everyoneElse: true, assignees } });
+  for (const who of ["ben", "dev"] as const) await putInSection(course, who, sectionId);
+  await term.skipTo(day(5));
+  for (const who of ["ada", "cleo", "eli"] as const)
+    for (const title of ["Essay", "Trashed", "Named"]) await doing(course).submit(who, title);
+  const activityId = course.idOf("Trashed");
+  await term.teach("activities.deleteActivity", { activityId });
   await merge(course, "ben", "ada");
-  assert.deepEqual(await agreedStates(course, "ada"), { Essay: "submitted" });
+  await merge(course, "cleo", "dev");
+  await putInSection(course, "eli", sectionId);
+  await term.teach("activities.restoreActivity", { activityId });
+  const states = { Essay: "submitted", Open: "to_do", Trashed: "submitted", Named: "submitted" };
+  for (const who of ["ada", "dev", "eli"] as const)
+    assert.deepEqual(await agreedStates(course, who), states, who);
+});
+
+test("a team keeps the dates that a member had after an earlier merge", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, {
+    code: "BIO",
+    title: "Biology",
+    teams: [
+      ["ada", "ben"],
+      ["cleo", "dev"],
+    ],
+  });
+  const { sectionId } = await ask(course, "grace", "courses.createSection", { name: "Evening" });
+  const assignTo = { everyoneElse: true, assignees: [{ kind: "section", id: sectionId, dueAt: day(6) }] };
+  await adding(course).assignment("Project", { dueAt: day(2), groupSetId: course.groupSetId, assignTo });
+  await putInSection(course, "ada", sectionId);
+  await merge(course, "cleo", "ada");
+  await term.skipTo(day(3));
+  await course.enroll("eli");
+  await course.putInTeam("eli", 0);
+  await term.skipTo(day(7));
+  await merge(course, "dev", "ada");
+  assert.deepEqual(await missedBy(course, "eli"), ["Project"]);
 });
 
 test("a team forgets an erased or merged account that once had dates by name", async (t) => {

@@ -79,7 +79,8 @@ function usableDeadline(
   for (const { since, dates } of changes) {
     if (since > leftAt) break;
     deadline = deadlineIn(dates);
-    hadTimeUntil = isAfter(since, deadline) ? Math.min(hadTimeUntil, since) : deadline;
+    // The time that they had ends just before the change, so a member who brings the deadline with them had none.
+    hadTimeUntil = isAfter(since, deadline) ? Math.min(hadTimeUntil, since - 1) : deadline;
   }
   return deadline === Infinity ? null : Math.min(deadline, hadTimeUntil);
 }

@@ -99,7 +99,7 @@ const hidesWhoStarted = async (school: School, row: ActivityRow) =>
 /** Tells the courses slice what students have begun, so that a change of sections takes nothing from them. */
 export const progressOfWork = workProgress({
   async ofStudents(looking, courseId, { ids, studentIds }) {
-    const activities = (await activitiesIn(looking.database, [courseId])).filter(({ id }) => ids.has(id));
+    const activities = (await allActivitiesIn(looking.database, [courseId])).filter(({ id }) => ids.has(id));
     const standings = await loadStandings(looking, activities, { studentIds, reader: "counter" });
     // Staff match papers with students, so they know who has one.
     const secret = await gather(activities, async (row) =>

@@ -45,6 +45,8 @@ export async function loadAssigned(
         at <= until &&
         (groupId === undefined || activities.get(id)?.teams?.get(groupId)?.has(studentId)),
     );
+  const lastMerge = (id: string, studentId: string) =>
+    keptOf(id, studentId).findLast(({ groupSince }) => groupSince !== undefined);
   const changesOf = (id: string, ownerId: string) =>
     (changes.get(ownerId) ?? []).filter((row) => row.course_id === activities.get(id)?.courseId);
   const sectionsAt = (id: string, studentId: string, at: number) =>
@@ -56,7 +58,13 @@ export async function loadAssigned(
   function assigneeIds(id: string, studentId: string, at = Infinity): string[] {
     const dates = activities.get(id)?.dates;
     if (dates === undefined) return [everyoneElse];
-    if (dates.has(studentId)) return [studentId];
+    if (dates.has(studentId)) {
+      // Dates by name win, unless a merge kept them together with those of the other account.
+      const merged = lastMerge(id, studentId)?.assigneeIds ?? [];
+      return merged.includes(studentId)
+        ? [...new Set(merged)].filter((each) => dates.has(each))
+        : [studentId];
+    }
     const allKept = keptOf(id, studentId, at);
     const isStarted = allKept.some(
       (each) => each.isStarted && each.assigneeIds.some((old) => dates.has(old)),
@@ -93,8 +101,6 @@ export async function loadAssigned(
       : sharedAssigneeIds(id, ownerId).flatMap((each) => dates.get(each) ?? []);
   }
 
-  const lastMerge = (id: string, studentId: string) =>
-    keptOf(id, studentId).findLast(({ groupSince }) => groupSince !== undefined);
   const throughMember = (id: string, memberId: string, at: number) =>
     at <= (lastMerge(id, memberId)?.keptAt ?? -1) ? [] : assigneeIds(id, memberId, at);
 
@@ -121,6 +127,10 @@ export async function loadAssigned(
     return [
       ...rows.flatMap((row) => row.changed_at ?? []),
       ...(kept.get(ownerId)?.get(id) ?? []).flatMap(({ until }) => (until === undefined ? [] : until + 1)),
+      // A group keeps the dates of a merged member up to and including the millisecond of the merge.
+      ...(kept.get(ownerId)?.get(id) ?? []).flatMap((each) =>
+        each.groupSince === undefined ? [] : each.keptAt + 1,
+      ),
       // A member still counts in the millisecond in which they leave.
       ...memberships.flatMap(({ since, until }) => (until === undefined ? since : [since, until + 1])),
     ];

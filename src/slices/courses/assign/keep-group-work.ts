@@ -28,8 +28,8 @@ export async function keepGroupWork(step: AssignStep, groupId: string, leaverId?
   );
   await keepDates(step, group, (id, studentId) => {
     const earlier = deadlines.get(id);
-    // For work in the trash, we can't ask who has submitted it. For anonymous work we must not, or staff could take a member
-    // out to find out.
+    // Work in the trash has no deadlines to compare. For anonymous work we must not ask who has submitted it, or staff could
+    // take a member out to find out.
     if (earlier === undefined || progressOf(id, studentId).isStartSecret) return true;
     const since = joinedAt.get(studentId) ?? Infinity;
     const tookPart = studentIds.some((each) => {

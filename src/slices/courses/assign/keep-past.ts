@@ -1,5 +1,6 @@
 /** Keeps the history of sections and groups true when an account is erased or merged, so that no one's missing work changes. */
 
+import type { WorkProgress } from "#contributions/work-limits.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { sectionIdsByPerson } from "../sections/sections-of-people.ts";
 import type { CoursesTables, EnrollmentsTable } from "../tables.ts";
@@ -50,17 +51,24 @@ export async function unitePast(
   const { current, former } = await membershipsIn(tx, courseId, accountIds);
 
   function united(id: string): KeptActivity {
-    const accounts = [into, from]
-      .filter(({ person_id }) => assigned.isFor(id, person_id))
-      .map(({ person_id, ended_at }) => {
-        const { deadline, isExpected, isStarted, isStartSecret } = progressOf(id, person_id);
-        const isOver = deadline !== null && deadline <= now;
-        const hadNoChance = isOver && (!isExpected || (ended_at !== null && ended_at < deadline));
-        return {
-          since: hadNoChance ? now : Math.min(now, assigned.since(id, person_id)),
-          assigneeIds: isStarted || isStartSecret ? assigned.assigneeIds(id, person_id) : [],
-        };
-      });
+    const having = [into, from].filter(({ person_id }) => assigned.isFor(id, person_id));
+    const progress = having.map(({ person_id }) => progressOf(id, person_id));
+    const isOver = ({ deadline }: WorkProgress) => deadline !== null && deadline <= now;
+    // Submissions are merged before this, so we can't tell which of the accounts has started.
+    const mayHaveStarted = accountIds
+      .map((each) => progressOf(id, each))
+      .some(({ isStarted, isStartSecret }) => isStarted || isStartSecret);
+    // Work that is still open for one account must not become overdue with the other's dates.
+    const keepsDates = mayHaveStarted || (progress.some(isOver) && !progress.every(isOver));
+    const accounts = having.map(({ person_id, ended_at }) => {
+      const own = progressOf(id, person_id);
+      const hadLeft = ended_at !== null && ended_at < (own.deadline ?? Infinity);
+      const hadNoChance = isOver(own) && (!own.isExpected || hadLeft);
+      return {
+        since: hadNoChance ? now : assigned.since(id, person_id),
+        assigneeIds: keepsDates ? assigned.assigneeIds(id, person_id) : [],
+      };
+    });
     const assigneeIds = [...new Set(accounts.flatMap((each) => each.assigneeIds))];
     // If the accounts are in different groups, the person stays in that of the kept account.
     const inSet = current.filter(({ group_set_id }) => group_set_id === assigned.groupSetId(id));
