@@ -124,13 +124,12 @@ export async function loadAssigned(
     if (!activities.has(id)) return [];
     const memberships = activities.get(id)?.memberships?.get(ownerId) ?? [];
     const rows = [ownerId, ...memberships.map((row) => row.person_id)].flatMap((each) => changesOf(id, each));
+    const own = kept.get(ownerId)?.get(id) ?? [];
     return [
       ...rows.flatMap((row) => row.changed_at ?? []),
-      ...(kept.get(ownerId)?.get(id) ?? []).flatMap(({ until }) => (until === undefined ? [] : until + 1)),
+      ...own.flatMap(({ until }) => (until === undefined ? [] : until + 1)),
       // A group keeps the dates of a merged member up to and including the millisecond of the merge.
-      ...(kept.get(ownerId)?.get(id) ?? []).flatMap((each) =>
-        each.groupSince === undefined ? [] : each.keptAt + 1,
-      ),
+      ...own.flatMap(({ groupSince, keptAt }) => (groupSince === undefined ? [] : keptAt + 1)),
       // A member still counts in the millisecond in which they leave.
       ...memberships.flatMap(({ since, until }) => (until === undefined ? since : [since, until + 1])),
     ];
