@@ -50,6 +50,11 @@ test("the make-up of a final replaces the make-up of a midterm", () => {
   assert.deepEqual([total.percent, cells[1]?.fate, cells[1]?.replacedBy], [90, "replaced", "second final"]);
 });
 
+test("a final replaces nothing while the student can't see its make-up", () => {
+  const final = work("final", 90, 100, { ...ifBetter("midterm"), hasHiddenMakeUp: true });
+  assert.equal(percentOf([work("midterm", 60), final]), 60);
+});
+
 test("a final replaces the grade that helps most, and only one that counts", () => {
   const final = work("final", 90, 100, ifBetter("a", "b"));
   assert.equal(percentOf([work("a", 60), work("b", 70), final]), 83.33);

@@ -136,7 +136,8 @@ function entryOf(cell: BareCell, column: Column): Entry {
     placeId: cell.columnId,
     categoryId: column.categoryId,
     counts: column.counts && !cell.hasHiddenMakeUp,
-    replaces: column.replaces,
+    // A hidden make-up has taken its part in replacing lower grades too.
+    replaces: cell.hasHiddenMakeUp ? undefined : column.replaces,
     hundredthsMax: hundredthsOf(column.pointsMax),
     hundredths: cell.points === null ? null : hundredthsOf(cell.points),
     isExcused: cell.isExcused,
