@@ -169,6 +169,8 @@ export interface PersonLifeSpec<Tables> {
    * rows and returns whether there is more to do. Safe to repeat. Runs before the tables are merged.
    */
   merge?(step: MergeStep<Tables>, merge: AccountMerge): Promise<boolean>;
+  /** Like `merge`, but before that of any slice. It's for what depends on which of the accounts did something. */
+  mergeFirst?(step: MergeStep<Tables>, merge: AccountMerge): Promise<boolean>;
   /** The first `conflictsShownMax` conflicts that `merge` would resolve. */
   mergeConflicts?(db: Kysely<Tables>, merge: AccountMerge): Promise<readonly MergeConflict[]>;
 }
@@ -189,6 +191,7 @@ export interface PersonLife {
   readonly disown: Readonly<Record<string, RowErasure | undefined>>;
   readonly sections: readonly PersonSection[];
   readonly merge: (step: never, merge: AccountMerge) => Promise<boolean>;
+  readonly mergeFirst: PersonLife["merge"] | undefined;
   readonly mergeConflicts: (db: never, merge: AccountMerge) => Promise<readonly MergeConflict[]>;
 }
 
@@ -215,6 +218,7 @@ export function personLifeFor<Tables>() {
     disown: spec.disown ?? {},
     sections: spec.sections ?? [],
     merge: spec.merge?.bind(spec) ?? (async () => false),
+    mergeFirst: spec.mergeFirst?.bind(spec),
     mergeConflicts: spec.mergeConflicts?.bind(spec) ?? (async () => []),
   });
 }

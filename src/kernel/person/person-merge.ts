@@ -6,7 +6,7 @@
 import { type Kysely, sql } from "kysely";
 import { batchesOf } from "#base/batches.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
-import { type AccountMerge, hasPrivateRows } from "../declare/person-life.ts";
+import { type AccountMerge, hasPrivateRows, type PersonLife } from "../declare/person-life.ts";
 import type { Slice } from "../declare/slice.ts";
 import type { Steps } from "../declare/step.ts";
 import { isRow, type Key, type Read, rowsNaming } from "./person-rows.ts";
@@ -39,17 +39,24 @@ export async function mergePerson(
   dependencies: MergeDependencies,
   done: (share: MergedShare) => Promise<void>,
 ): Promise<void> {
+  for (const { person } of dependencies.slices) await repeatUntilDone(dependencies, person?.mergeFirst);
   for (const slice of [...dependencies.slices].reverse()) await done(await mergeSlice(dependencies, slice));
 }
 
-async function mergeSlice(dependencies: MergeDependencies, slice: Slice): Promise<MergedShare> {
-  const { steps, merge, signal, slices } = dependencies;
-  const { person } = slice;
+async function repeatUntilDone(
+  { steps, merge, signal, slices }: MergeDependencies,
+  mergeMore: PersonLife["merge"] | undefined,
+): Promise<void> {
   while (
-    person !== undefined &&
-    (await steps.write((step) => person.merge({ ...step, slices } as never, merge)))
+    mergeMore !== undefined &&
+    (await steps.write((step) => mergeMore({ ...step, slices } as never, merge)))
   )
     signal.throwIfAborted();
+}
+
+async function mergeSlice(dependencies: MergeDependencies, slice: Slice): Promise<MergedShare> {
+  const { steps, merge, signal } = dependencies;
+  await repeatUntilDone(dependencies, slice.person?.merge);
   for await (const rows of findPrivateRows(steps.read as Read, [slice], merge.from))
     await steps.write((step) => erasePrivateRows(step, [slice], rows));
   const share = { slice: slice.name, moved: 0, ended: 0 };

@@ -37,6 +37,8 @@ export interface StandingsQuestion {
   readonly reader: Reader;
   /** Leaves out the grades that were kept from an earlier version, to show today's. */
   readonly isCorrected?: boolean;
+  /** Shows the standings as they would be if there were no make-ups. */
+  readonly isWithoutMakeUps?: boolean;
   /** Shows the standings as they will be once a job has done this. */
   readonly forecast?: JobForecast | undefined;
   /** Replaces what is stored, to preview a change: a late attempt, or the corrections after an update. */
@@ -50,7 +52,7 @@ export interface StandingsQuestion {
 export async function loadStandings(
   looking: Looking,
   activities: readonly ActivityRow[],
-  { studentIds, reader, isCorrected, corrected, forecast }: StandingsQuestion,
+  { studentIds, reader, isCorrected, isWithoutMakeUps, corrected, forecast }: StandingsQuestion,
 ): Promise<(activity: Pick<ActivityRow, "id">, studentId: string) => Standing> {
   const { database, slices, now } = looking;
   const kinds = kindsOf(slices);
@@ -58,7 +60,7 @@ export async function loadStandings(
   // Counts don't depend on points.
   const lateDays = await coursesWithLateDays(looking, reader === "counter" ? [] : asked);
   const related = [...lateDays.values()].flatMap((course) => course.activities);
-  const makeUps = await loadMakeUps(looking, asked, { reader, studentIds });
+  const makeUps = await loadMakeUps(looking, isWithoutMakeUps ? [] : asked, { reader, studentIds });
   const byId = await withParents(database, [...makeUps.related, ...related, ...asked]);
   const all = [...byId.values()];
   const courseIds = [...new Set(all.map((row) => row.course_id))].sort();

@@ -100,7 +100,9 @@ const hidesWhoStarted = async (school: School, row: ActivityRow) =>
 export const progressOfWork = workProgress({
   async ofStudents(looking, courseId, { ids, studentIds }) {
     const activities = (await allActivitiesIn(looking.database, [courseId])).filter(({ id }) => ids.has(id));
-    const standings = await loadStandings(looking, activities, { studentIds, reader: "counter" });
+    // A make-up can be deleted later, and the original is then owed again.
+    const question = { studentIds, reader: "counter", isWithoutMakeUps: true } as const;
+    const standings = await loadStandings(looking, activities, question);
     // Staff match papers with students, so they know who has one.
     const secret = await gather(activities, async (row) =>
       !kindOf(looking.slices, row).isInPerson && (await hidesWhoStarted(looking, row)) ? [row] : [],

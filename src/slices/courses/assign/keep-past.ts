@@ -35,8 +35,8 @@ export async function keepDatesOfMembership(
 }
 
 /**
- * Call it before two enrollments in a course are merged. The person gets no zero that neither account had, what they have started
- * doesn't become late, and the past of their groups stays as it was.
+ * Call it before two enrollments in a course are merged. The person gets no zero that neither account had, what they have submitted
+ * stays as late or on time as it was, and the past of their groups doesn't change.
  */
 export async function unitePast(
   step: AssignStep,
@@ -51,37 +51,36 @@ export async function unitePast(
   const { current, former } = await membershipsIn(tx, courseId, accountIds);
 
   function united(id: string): KeptActivity {
-    const having = [into, from].filter(({ person_id }) => assigned.isFor(id, person_id));
-    const progress = having.map(({ person_id }) => progressOf(id, person_id));
-    const isOver = ({ deadline }: WorkProgress) => deadline !== null && deadline <= now;
-    // Submissions are merged before this, so we can't tell which of the accounts has started.
-    const mayHaveStarted = accountIds
-      .map((each) => progressOf(id, each))
-      .some(({ isStarted, isStartSecret }) => isStarted || isStartSecret);
-    // Work that is still open for one account must not become overdue with the other's dates.
-    const keepsDates = mayHaveStarted || (progress.some(isOver) && !progress.every(isOver));
-    const accounts = having.map(({ person_id, ended_at }) => {
-      const own = progressOf(id, person_id);
-      const hadLeft = ended_at !== null && ended_at < (own.deadline ?? Infinity);
-      const hadNoChance = isOver(own) && (!own.isExpected || hadLeft);
-      return {
-        since: hadNoChance ? now : assigned.since(id, person_id),
-        assigneeIds: keepsDates ? assigned.assigneeIds(id, person_id) : [],
-      };
-    });
-    const assigneeIds = [...new Set(accounts.flatMap((each) => each.assigneeIds))];
     // If the accounts are in different groups, the person stays in that of the kept account.
     const inSet = current.filter(({ group_set_id }) => group_set_id === assigned.groupSetId(id));
-    const staying = inSet.find(({ person_id }) => person_id === into.person_id) ?? inSet[0];
-    const groupSince = inSet
-      .filter(({ group_id, person_id }) => group_id === staying?.group_id && assigned.isFor(id, person_id))
-      .map(({ person_id, since }) => Math.max(since, assigned.since(id, person_id)));
+    const groupId = (inSet.find(({ person_id }) => person_id === into.person_id) ?? inSet[0])?.group_id;
+    const accounts = [into, from]
+      .filter(({ person_id }) => assigned.isFor(id, person_id))
+      .map(({ person_id, role, ended_at }): Account => {
+        const progress = progressOf(id, person_id);
+        const isSubmitted = progress.isSubmitted && !progress.isStartSecret;
+        const isOverdue = progress.deadline !== null && progress.deadline <= now;
+        const hadLeft = ended_at !== null && ended_at < (progress.deadline ?? Infinity);
+        const member = inSet.find((each) => each.person_id === person_id && each.group_id === groupId);
+        const own = assigned.assigneeIds(id, person_id);
+        const since = assigned.since(id, person_id);
+        return {
+          ...progress,
+          isSubmitted,
+          isOverdue,
+          isStudent: role === "student" && ended_at === null,
+          isNamed: own.includes(person_id),
+          isOutsideGroup: groupId !== undefined && member === undefined,
+          assigneeIds: own.length === 0 && isSubmitted ? assigned.sharedAssigneeIds(id, person_id) : own,
+          since: isOverdue && (!progress.isExpected || hadLeft) ? now : since,
+          groupSince: member === undefined ? now : Math.max(member.since, since),
+        };
+      });
     return {
       id,
-      assigneeIds,
-      ...(assigneeIds.length > 0 && { isOptional: true }),
+      ...keptInMerge(accounts),
       since: Math.min(now, ...accounts.map(({ since }) => since)),
-      groupSince: Math.min(now, ...groupSince),
+      groupSince: Math.min(now, ...accounts.map(({ groupSince }) => groupSince)),
     };
   }
 
@@ -90,6 +89,43 @@ export async function unitePast(
     await keepDatesOfMembership(step, membership);
   await uniteChanges(tx, courseId, accountIds, kept);
   await keep(step, courseId, into.person_id, kept);
+}
+
+/** How one of two accounts has an activity before they are merged. */
+interface Account extends WorkProgress {
+  readonly isOverdue: boolean;
+  /** Whether it's a student of the course now. */
+  readonly isStudent: boolean;
+  /** Whether the activity is assigned to it by name. */
+  readonly isNamed: boolean;
+  /** Whether it's group work, and only the other account is in the group that the person will be in. */
+  readonly isOutsideGroup: boolean;
+  /** Those of its group, if it has submitted work that it only has through other members. */
+  readonly assigneeIds: readonly string[];
+  /** Since when it has had the activity. The time of the merge if it had no chance to meet the deadline. */
+  readonly since: number;
+  /** Since when the person's group has had the activity through it. */
+  readonly groupSince: number;
+}
+
+/** The dates that the person keeps of one activity, besides or instead of those of both accounts' sections. */
+function keptInMerge(
+  accounts: readonly Account[],
+): Pick<KeptActivity, "assigneeIds" | "isStarted" | "isOptional"> {
+  const differ = new Set(accounts.map(({ assigneeIds }) => assigneeIds.join())).size > 1;
+  const counting = accounts.filter(({ isOutsideGroup }) => differ && !isOutsideGroup);
+  // Submitted work keeps exactly its dates, so the other account makes it neither late nor on time.
+  const isSubmitted = counting.some((each) => each.isSubmitted);
+  // Work that one account can still submit in time must not become overdue with the other's dates.
+  const staysOpen = (each: Account) =>
+    !isSubmitted && each.isStudent && !each.isOverdue && accounts.some(({ isOverdue }) => isOverdue);
+  // Anonymous work is treated as started. Otherwise its dates would tell staff who has started it.
+  const keeping = counting.filter((each) => each.isStarted || each.isStartSecret || staysOpen(each));
+  // Dates by name replace all others, unless they are kept together with them.
+  const named = accounts.filter(({ isNamed }) => isNamed && keeping.length > 0);
+  const assigneeIds = [...new Set([...keeping, ...named].flatMap((each) => each.assigneeIds))];
+  if (assigneeIds.length === 0) return { assigneeIds };
+  return isSubmitted ? { assigneeIds, isStarted: true } : { assigneeIds, isOptional: true };
 }
 
 async function membershipsIn(database: Database, courseId: string, personIds: readonly string[]) {

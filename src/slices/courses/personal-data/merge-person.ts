@@ -16,10 +16,20 @@ type Db = Kysely<CoursesTables>;
 
 const coursesPerStep = 20;
 
-/** Merges the next courses and group sets that both accounts are in. Returns whether there are more. */
-export async function mergeInCourses(step: Writing, merge: AccountMerge): Promise<boolean> {
+/**
+ * Merges the enrollments in the next courses that both accounts are in. Returns whether there are more. It runs before their
+ * submissions and extensions are merged, because the dates that the person keeps depend on which account had those.
+ */
+export async function mergeEnrollments(step: Writing, merge: AccountMerge): Promise<boolean> {
   const pairs = await bothEnrolled(step.tx, merge, coursesPerStep);
   for (const pair of pairs) await uniteEnrollments(step, pair, merge);
+  return pairs.length === coursesPerStep;
+}
+
+/** Merges the next group sets that both accounts are in, and their dates by name. Returns whether there is more. */
+export async function mergeInCourses(step: Writing, merge: AccountMerge): Promise<boolean> {
+  // The old account can have been enrolled somewhere since the merge began.
+  if (await mergeEnrollments(step, merge)) return true;
   const groups = await bothInGroups(step.tx, merge, coursesPerStep);
   for (const pair of groups) await leaveOtherGroup(step, pair, merge);
   await uniteOwnDates(step, merge);
@@ -33,7 +43,7 @@ export async function mergeInCourses(step: Writing, merge: AccountMerge): Promis
     merge,
     enrollments.map((row) => row.course_id),
   );
-  return pairs.length === coursesPerStep || groups.length === coursesPerStep;
+  return groups.length === coursesPerStep;
 }
 
 interface Pair<Row> {

@@ -1,0 +1,22 @@
+/** What the tests of past deadlines share. */
+import type { Course } from "#app/releases/term/course.ts";
+import type { Student } from "#app/releases/term/term.ts";
+import { ask } from "./pages.ts";
+
+export const putInSection = (course: Course, who: Student, sectionId: string) =>
+  ask(course, "grace", "courses.setSectionsOfPeople", {
+    people: [{ personId: course.term.person(who).id, sectionIds: [sectionId] }],
+  });
+
+/** The titles of the work that has this mark on the student's page of grades, in alphabetical order. */
+export async function titlesWith(
+  mark: "isMissing" | "isLate",
+  course: Course,
+  who: Student,
+): Promise<string[]> {
+  const { columns, cells } = await ask(course, who, "grades.getStudentGrades");
+  const marked = cells.flatMap((cell) => (cell[mark] ? cell.columnId : []));
+  return columns.flatMap(({ columnId, title }) => (marked.includes(columnId) ? title : [])).sort();
+}
+
+export const missedBy = (course: Course, who: Student) => titlesWith("isMissing", course, who);
