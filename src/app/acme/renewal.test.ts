@@ -1,5 +1,6 @@
 /** The authority's limits, in simulated time. `npm run prove -- https` has a real authority. */
 import assert from "node:assert/strict";
+import { X509Certificate } from "node:crypto";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -78,4 +79,24 @@ test("renewal begins with a third of the time left, and a failure is reported un
   await writeFile(certificate, (await selfSigned(clock.now(), 89, "other.example")).cert);
   await skip(10 * minuteMs);
   assert.deepEqual(happened, ["error", "used", "used"]);
+});
+
+test("a timer that fires a millisecond early doesn't put off the renewal", async (t) => {
+  const { clock, renewal } = await setUp(t);
+  await obtain(renewal);
+  const { validFrom, validTo } = new X509Certificate(await readFile(renewal.paths.certificate));
+  const dueAt = Date.parse(validTo) - (Date.parse(validTo) - Date.parse(validFrom)) / 3;
+  // Each look at the clock takes a millisecond.
+  let now = dueAt - 1;
+  t.mock.method(clock, "now", () => now++);
+  const { promise: delayMs, resolve } = Promise.withResolvers<number>();
+  t.mock.method(clock, "after", resolve);
+  t.after(
+    keepRenewed(
+      renewal,
+      async () => {},
+      () => {},
+    ),
+  );
+  assert.equal(await delayMs, 1);
 });

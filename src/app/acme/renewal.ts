@@ -69,12 +69,15 @@ export function keepRenewed(renewal: Renewal, use: () => Promise<void>, log: Log
 
   async function look(): Promise<void> {
     if (isStopped) return;
+    let leftMs = 0;
     try {
-      if ((await waitMs()) <= 0) await obtain(renewal).then(use);
+      leftMs = await waitMs();
+      if (leftMs <= 0) await obtain(renewal).then(use);
     } catch (error) {
       log("error", "couldn't renew the TLS certificate", { problem: messageOf(error) });
     }
-    const leftMs = await waitMs().catch(() => 0);
+    // Only after an attempt. Otherwise a renewal that has just become due would wait as if it had failed.
+    if (leftMs <= 0) leftMs = await waitMs().catch(() => 0);
     clock.after(leftMs > 0 ? Math.min(leftMs, lookEveryMs) : lookEveryMs, () => void look());
   }
 
