@@ -267,3 +267,37 @@ test("a merge keeps a zero for work that had an extension, or a make-up at the t
   await term.teach("activities.deleteActivity", { activityId: idOf("Make-up") });
   assert.deepEqual(await missedBy(course, "ada"), ["Exam", "Lab"]);
 });
+
+test("a merge leaves the later dates to a team with both accounts, and to someone who is away with both", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada", "ben", "eli"]] });
+  const { sectionId } = await ask(course, "grace", "courses.createSection", { name: "Morning" });
+  const assignTo = { everyoneElse: true, assignees: [{ kind: "section", id: sectionId, dueAt: day(4) }] };
+  await adding(course).assignment("Project", { dueAt: day(8), groupSetId: course.groupSetId, assignTo });
+  await adding(course).assignment("Essay", { dueAt: day(8), assignTo });
+  for (const who of ["cleo", "dev"] as const) await course.enroll(who);
+  for (const who of ["ada", "ben", "cleo"] as const) await putInSection(course, who, sectionId);
+  await term.skipTo(day(5));
+  await merge(course, "eli", "ada");
+  assert.deepEqual(await missedBy(course, "ben"), ["Essay"]);
+  for (const who of ["cleo", "dev"] as const) await course.remove(who);
+  await merge(course, "cleo", "dev");
+  await course.restore("dev");
+  assert.deepEqual(await missedBy(course, "dev"), []);
+});
+
+test("a second merge doesn't make work late that has an earlier date by name", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada", "dev", "eli"]] });
+  const { sectionId } = await ask(course, "grace", "courses.createSection", { name: "Evening" });
+  const assignees = [
+    { kind: "section", id: sectionId, dueAt: day(6) },
+    { kind: "student", id: term.person("ada").id, dueAt: day(2) },
+  ];
+  await adding(course).assignment("Essay", { dueAt: day(2), assignTo: { everyoneElse: false, assignees } });
+  await putInSection(course, "eli", sectionId);
+  await term.skipTo(day(5));
+  await doing(course).submit("eli", "Essay");
+  for (const from of ["eli", "dev"] as const) await merge(course, from, "ada");
+  assert.deepEqual(await agreedStates(course, "ada"), { Essay: "submitted" });
+});

@@ -60,10 +60,10 @@ export async function loadAssigned(
     if (dates === undefined) return [everyoneElse];
     if (dates.has(studentId)) {
       // Dates by name win, unless a merge kept them together with those of the other account.
-      const merged = lastMerge(id, studentId)?.assigneeIds ?? [];
-      return merged.includes(studentId)
-        ? [...new Set(merged)].filter((each) => dates.has(each))
-        : [studentId];
+      const merged = keptOf(id, studentId)
+        .filter((each) => each.groupSince !== undefined && each.assigneeIds.includes(studentId))
+        .flatMap((each) => each.assigneeIds);
+      return [...new Set([studentId, ...merged])].filter((each) => dates.has(each));
     }
     const allKept = keptOf(id, studentId, at);
     const isStarted = allKept.some(

@@ -70,7 +70,7 @@ export async function unitePast(
           isOverdue,
           isStudent: role === "student" && ended_at === null,
           isNamed: own.includes(person_id),
-          isOutsideGroup: groupId !== undefined && member === undefined,
+          isInGroup: member !== undefined,
           assigneeIds: own.length === 0 && isSubmitted ? assigned.sharedAssigneeIds(id, person_id) : own,
           since: isOverdue && (!progress.isExpected || hadLeft) ? now : since,
           groupSince: member === undefined ? now : Math.max(member.since, since),
@@ -78,7 +78,7 @@ export async function unitePast(
       });
     return {
       id,
-      ...keptInMerge(accounts),
+      ...keptInMerge(accounts, groupId !== undefined),
       since: Math.min(now, ...accounts.map(({ since }) => since)),
       groupSince: Math.min(now, ...accounts.map(({ groupSince }) => groupSince)),
     };
@@ -98,8 +98,8 @@ interface Account extends WorkProgress {
   readonly isStudent: boolean;
   /** Whether the activity is assigned to it by name. */
   readonly isNamed: boolean;
-  /** Whether it's group work, and only the other account is in the group that the person will be in. */
-  readonly isOutsideGroup: boolean;
+  /** For group work: whether it's in the group that the person will be in. */
+  readonly isInGroup: boolean;
   /** Those of its group, if it has submitted work that it only has through other members. */
   readonly assigneeIds: readonly string[];
   /** Since when it has had the activity. The time of the merge if it had no chance to meet the deadline. */
@@ -111,16 +111,24 @@ interface Account extends WorkProgress {
 /** The dates that the person keeps of one activity, besides or instead of those of both accounts' sections. */
 function keptInMerge(
   accounts: readonly Account[],
+  hasGroup: boolean,
 ): Pick<KeptActivity, "assigneeIds" | "isStarted" | "isOptional"> {
   const differ = new Set(accounts.map(({ assigneeIds }) => assigneeIds.join())).size > 1;
-  const counting = accounts.filter(({ isOutsideGroup }) => differ && !isOutsideGroup);
+  const counting = accounts.filter(({ isInGroup }) => differ && (isInGroup || !hasGroup));
   // Submitted work keeps exactly its dates, so the other account makes it neither late nor on time.
   const isSubmitted = counting.some((each) => each.isSubmitted);
-  // Work that one account can still submit in time must not become overdue with the other's dates.
-  const staysOpen = (each: Account) =>
-    !isSubmitted && each.isStudent && !each.isOverdue && accounts.some(({ isOverdue }) => isOverdue);
+  // Work that is open for one account must not become overdue with the other's dates, unless only the other is still a student.
+  const staysOpen = ({ isOverdue, isStudent }: Account) =>
+    !isSubmitted &&
+    !isOverdue &&
+    accounts.some((each) => each.isOverdue) &&
+    (isStudent || !accounts.some((each) => each.isStudent));
+  // A group with both accounts has had the dates of both.
+  const shareGroup = accounts.every(({ isInGroup }) => isInGroup);
   // Anonymous work is treated as started. Otherwise its dates would tell staff who has started it.
-  const keeping = counting.filter((each) => each.isStarted || each.isStartSecret || staysOpen(each));
+  const keeping = counting.filter(
+    (each) => shareGroup || each.isStarted || each.isStartSecret || staysOpen(each),
+  );
   // Dates by name replace all others, unless they are kept together with them.
   const named = accounts.filter(({ isNamed }) => isNamed && keeping.length > 0);
   const assigneeIds = [...new Set([...keeping, ...named].flatMap((each) => each.assigneeIds))];

@@ -72,6 +72,7 @@ export const assignTables = declareTables({
   /** The activities and dates that a student keeps after one change of sections or groups. */
   kept_activities: table({
     columns: {
+      /** While two accounts are being merged, an empty row has the id of the old account's enrollment (`unitePastInCourses`). */
       id: text,
       course_id: text,
       /** Or the id of a group that someone has left, whose submissions keep their dates. */

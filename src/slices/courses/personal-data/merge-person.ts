@@ -17,19 +17,35 @@ type Db = Kysely<CoursesTables>;
 const coursesPerStep = 20;
 
 /**
- * Merges the enrollments in the next courses that both accounts are in. Returns whether there are more. It runs before their
- * submissions and extensions are merged, because the dates that the person keeps depend on which account had those.
+ * Decides which dates the person keeps in the next courses that both accounts are in. Returns whether there are more. It runs before
+ * their submissions and extensions are merged, because those dates depend on which account had them.
  */
-export async function mergeEnrollments(step: Writing, merge: AccountMerge): Promise<boolean> {
-  const pairs = await bothEnrolled(step.tx, merge, coursesPerStep);
-  for (const pair of pairs) await uniteEnrollments(step, pair, merge);
+export async function unitePastInCourses(step: Writing, merge: AccountMerge): Promise<boolean> {
+  const pairs = await bothEnrolled(step.tx, merge, coursesPerStep, { skipsUnited: true });
+  for (const { from, into } of pairs) {
+    await unitePast(step, into.course_id, { from, into });
+    // An interrupted merge starts over, when some work may have moved already. This empty row tells it that the course is done.
+    await step.tx
+      .insertInto("kept_activities")
+      .values({
+        id: from.id,
+        course_id: from.course_id,
+        student_id: from.person_id,
+        activities: [],
+        changed_at: null,
+        section_ids_before: null,
+      })
+      .execute();
+  }
   return pairs.length === coursesPerStep;
 }
 
-/** Merges the next group sets that both accounts are in, and their dates by name. Returns whether there is more. */
+/** Merges the next courses and group sets that both accounts are in. Returns whether there are more. */
 export async function mergeInCourses(step: Writing, merge: AccountMerge): Promise<boolean> {
-  // The old account can have been enrolled somewhere since the merge began.
-  if (await mergeEnrollments(step, merge)) return true;
+  // One of the accounts can have been enrolled somewhere since the merge began.
+  if (await unitePastInCourses(step, merge)) return true;
+  const pairs = await bothEnrolled(step.tx, merge, coursesPerStep);
+  for (const pair of pairs) await uniteEnrollments(step, pair, merge);
   const groups = await bothInGroups(step.tx, merge, coursesPerStep);
   for (const pair of groups) await leaveOtherGroup(step, pair, merge);
   await uniteOwnDates(step, merge);
@@ -43,7 +59,7 @@ export async function mergeInCourses(step: Writing, merge: AccountMerge): Promis
     merge,
     enrollments.map((row) => row.course_id),
   );
-  return groups.length === coursesPerStep;
+  return pairs.length === coursesPerStep || groups.length === coursesPerStep;
 }
 
 interface Pair<Row> {
@@ -70,7 +86,7 @@ async function uniteEnrollments(
   const { role, origin, ended_at, ended_by } = betterEnrollment(into, from);
   const limited = from.limited || into.limited;
   const absences = uniteAbsences([from, into], role === "student" && ended_at === null, step.now);
-  await unitePast(step, courseId, { from, into });
+  await tx.deleteFrom("kept_activities").where("id", "=", from.id).execute();
   await tx.deleteFrom("enrollments").where("id", "=", from.id).execute();
   await tx
     .updateTable("enrollments")
@@ -162,6 +178,7 @@ async function bothEnrolled(
   db: Db,
   { from, into }: AccountMerge,
   limit: number,
+  { skipsUnited = false } = {},
 ): Promise<Pair<EnrollmentsTable>[]> {
   const theirs = await db
     .selectFrom("enrollments")
@@ -169,6 +186,13 @@ async function bothEnrolled(
     .where("person_id", "=", from)
     .where("course_id", "in", (sub) =>
       sub.selectFrom("enrollments as kept").select("kept.course_id").where("kept.person_id", "=", into),
+    )
+    .$if(skipsUnited, (query) =>
+      query.where(
+        "id",
+        "not in",
+        db.selectFrom("kept_activities").select("id").where("student_id", "=", from),
+      ),
     )
     .orderBy("course_id")
     .limit(limit)

@@ -10,10 +10,10 @@ import { eraseMemberImportRow } from "../imports/erase-line.ts";
 import { exportedSections } from "../sections/section-life.ts";
 import type { CoursesTables } from "../tables.ts";
 import { enrollmentsSection, groupsSection } from "./export-person.ts";
-import { conflictsInCourses, mergeEnrollments, mergeInCourses } from "./merge-person.ts";
+import { conflictsInCourses, mergeInCourses, unitePastInCourses } from "./merge-person.ts";
 
 export const coursesPerson = personLifeFor<CoursesTables>()({
-  mergeFirst: mergeEnrollments,
+  mergeFirst: unitePastInCourses,
   merge: mergeInCourses,
   mergeConflicts: conflictsInCourses,
   erase: {
