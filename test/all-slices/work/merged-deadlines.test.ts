@@ -301,3 +301,24 @@ test("a second merge doesn't make work late that has an earlier date by name", a
   for (const from of ["eli", "dev"] as const) await merge(course, from, "ada");
   assert.deepEqual(await agreedStates(course, "ada"), { Essay: "submitted" });
 });
+
+test("a team's late submission stays late when a member's other account was in a team with later dates", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, {
+    code: "BIO",
+    title: "Biology",
+    teams: [
+      ["ada", "ben"],
+      ["cleo", "eli"],
+    ],
+  });
+  const { sectionId } = await ask(course, "grace", "courses.createSection", { name: "Evening" });
+  const assignTo = { everyoneElse: true, assignees: [{ kind: "section", id: sectionId, dueAt: day(6) }] };
+  await adding(course).assignment("Project", { dueAt: day(2), groupSetId: course.groupSetId, assignTo });
+  await putInSection(course, "eli", sectionId);
+  await term.skipTo(day(5));
+  for (const who of ["ada", "eli"] as const) await doing(course).submit(who, "Project");
+  await merge(course, "eli", "ada");
+  assert.deepEqual(await agreedStates(course, "ben"), { Project: "late" });
+  assert.deepEqual(await agreedStates(course, "cleo"), { Project: "submitted" });
+});

@@ -45,8 +45,8 @@ export async function loadAssigned(
         at <= until &&
         (groupId === undefined || activities.get(id)?.teams?.get(groupId)?.has(studentId)),
     );
-  const lastMerge = (id: string, studentId: string) =>
-    keptOf(id, studentId).findLast(({ groupSince }) => groupSince !== undefined);
+  const lastMerge = (id: string, studentId: string, at = Infinity) =>
+    keptOf(id, studentId, at).findLast(({ groupSince }) => groupSince !== undefined);
   const changesOf = (id: string, ownerId: string) =>
     (changes.get(ownerId) ?? []).filter((row) => row.course_id === activities.get(id)?.courseId);
   const sectionsAt = (id: string, studentId: string, at: number) =>
@@ -65,6 +65,10 @@ export async function loadAssigned(
         .flatMap((each) => each.assigneeIds);
       return [...new Set([studentId, ...merged])].filter((each) => dates.has(each));
     }
+    // Work that was submitted before a merge only has the dates it had then, whatever the other account had kept.
+    const merge = lastMerge(id, studentId, at);
+    const submittedWith = merge?.isStarted ? merge.assigneeIds.filter((each) => dates.has(each)) : [];
+    if (submittedWith.length > 0) return submittedWith;
     const allKept = keptOf(id, studentId, at);
     const isStarted = allKept.some(
       (each) => each.isStarted && each.assigneeIds.some((old) => dates.has(old)),

@@ -73,7 +73,8 @@ export async function unitePast(
           isInGroup: member !== undefined,
           assigneeIds: own.length === 0 && isSubmitted ? assigned.sharedAssigneeIds(id, person_id) : own,
           since: isOverdue && (!progress.isExpected || hadLeft) ? now : since,
-          groupSince: member === undefined ? now : Math.max(member.since, since),
+          groupSince:
+            member !== undefined && assigned.isOwn(id, person_id) ? Math.max(member.since, since) : now,
         };
       });
     return {
