@@ -20,3 +20,12 @@ export async function titlesWith(
 }
 
 export const missedBy = (course: Course, who: Student) => titlesWith("isMissing", course, who);
+
+export async function merge({ term }: Course, from: Student, into: Student): Promise<void> {
+  const accounts = { fromId: term.person(from).id, intoId: term.person(into).id };
+  const { name } = await term.act<{ name: string }>("noor", "identity.getPerson", {
+    personId: accounts.fromId,
+  });
+  await term.act("noor", "identity.mergePeople", { ...accounts, confirmName: name });
+  await term.school().finishWork();
+}

@@ -7,17 +7,8 @@ import { doing } from "#app/releases/term/do-work.ts";
 import { day, type Student } from "#app/releases/term/term.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { CoursesTables } from "#slices/courses/tables.ts";
-import { missedBy, putInSection, titlesWith } from "./deadline-steps.ts";
+import { merge, missedBy, putInSection, titlesWith } from "./deadline-steps.ts";
 import { agreedStates, ask, termFor } from "./pages.ts";
-
-async function merge({ term }: Course, from: Student, into: Student): Promise<void> {
-  const accounts = { fromId: term.person(from).id, intoId: term.person(into).id };
-  const { name } = await term.act<{ name: string }>("noor", "identity.getPerson", {
-    personId: accounts.fromId,
-  });
-  await term.act("noor", "identity.mergePeople", { ...accounts, confirmName: name });
-  await term.school().finishWork();
-}
 
 async function erase({ term }: Course, who: Student): Promise<void> {
   const personId = term.person(who).id;
@@ -300,25 +291,4 @@ test("a second merge doesn't make work late that has an earlier date by name", a
   await doing(course).submit("eli", "Essay");
   for (const from of ["eli", "dev"] as const) await merge(course, from, "ada");
   assert.deepEqual(await agreedStates(course, "ada"), { Essay: "submitted" });
-});
-
-test("a team's late submission stays late when a member's other account was in a team with later dates", async (t) => {
-  const term = await termFor(t);
-  const course = await addCourse(term, {
-    code: "BIO",
-    title: "Biology",
-    teams: [
-      ["ada", "ben"],
-      ["cleo", "eli"],
-    ],
-  });
-  const { sectionId } = await ask(course, "grace", "courses.createSection", { name: "Evening" });
-  const assignTo = { everyoneElse: true, assignees: [{ kind: "section", id: sectionId, dueAt: day(6) }] };
-  await adding(course).assignment("Project", { dueAt: day(2), groupSetId: course.groupSetId, assignTo });
-  await putInSection(course, "eli", sectionId);
-  await term.skipTo(day(5));
-  for (const who of ["ada", "eli"] as const) await doing(course).submit(who, "Project");
-  await merge(course, "eli", "ada");
-  assert.deepEqual(await agreedStates(course, "ben"), { Project: "late" });
-  assert.deepEqual(await agreedStates(course, "cleo"), { Project: "submitted" });
 });

@@ -4,6 +4,7 @@ import type { Assigned, Dates } from "#contributions/assigned.ts";
 import type { Database } from "#engines/store/port.ts";
 import { decideDates, noDates } from "./dates.ts";
 import { everyoneElse, loadActivities, loadStudents } from "./rows.ts";
+import type { KeptActivity } from "./tables.ts";
 
 const forEveryone = [noDates];
 
@@ -45,8 +46,8 @@ export async function loadAssigned(
         at <= until &&
         (groupId === undefined || activities.get(id)?.teams?.get(groupId)?.has(studentId)),
     );
-  const lastMerge = (id: string, studentId: string, at = Infinity) =>
-    keptOf(id, studentId, at).findLast(({ groupSince }) => groupSince !== undefined);
+  const lastMerge = (id: string, studentId: string) =>
+    keptOf(id, studentId).findLast(({ groupSince }) => groupSince !== undefined);
   const changesOf = (id: string, ownerId: string) =>
     (changes.get(ownerId) ?? []).filter((row) => row.course_id === activities.get(id)?.courseId);
   const sectionsAt = (id: string, studentId: string, at: number) =>
@@ -65,15 +66,13 @@ export async function loadAssigned(
         .flatMap((each) => each.assigneeIds);
       return [...new Set([studentId, ...merged])].filter((each) => dates.has(each));
     }
-    // Work that was submitted before a merge only has the dates it had then, whatever the other account had kept.
-    const merge = lastMerge(id, studentId, at);
-    const submittedWith = merge?.isStarted ? merge.assigneeIds.filter((each) => dates.has(each)) : [];
-    if (submittedWith.length > 0) return submittedWith;
-    const allKept = keptOf(id, studentId, at);
-    const isStarted = allKept.some(
-      (each) => each.isStarted && each.assigneeIds.some((old) => dates.has(old)),
-    );
-    const current = isStarted ? [] : sectionsAt(id, studentId, at);
+    const everKept = keptOf(id, studentId, at);
+    const wasStarted = (each: KeptActivity) =>
+      each.isStarted && each.assigneeIds.some((old) => dates.has(old));
+    // Work that was submitted before a merge has the dates it had then. They replace whatever either account had kept until then.
+    const merge = everKept.findLastIndex((each) => each.groupSince !== undefined && wasStarted(each));
+    const allKept = everKept.slice(Math.max(merge, 0));
+    const current = allKept.some(wasStarted) ? [] : sectionsAt(id, studentId, at);
     const earlier = allKept.flatMap((each) => (each.isOptional ? [] : each.assigneeIds));
     const optional = allKept.flatMap((each) => (each.isOptional ? each.assigneeIds : []));
     const hasDates = (each: string) =>

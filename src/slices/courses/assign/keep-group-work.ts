@@ -70,10 +70,13 @@ export async function keepGroupWork(step: AssignStep, groupId: string, leaverId?
   }
 }
 
-/** Like `keepGroupWork`, for an account that is erased or merged. Its submissions are already gone, so all of its dates are kept. */
-export async function keepAllGroupWork(step: KeepStep, groupId: string): Promise<void> {
+/**
+ * Like `keepGroupWork`, for an account that is erased or merged. Its submissions are already gone, so the group and the other
+ * members keep all of its dates. The account itself keeps nothing.
+ */
+export async function keepAllGroupWork(step: KeepStep, groupId: string, accountId: string): Promise<void> {
   const group = await loadGroup(step.tx, groupId);
-  if (group !== null) await keepDates(step, group, () => true);
+  if (group !== null) await keepDates(step, group, () => true, accountId);
 }
 
 /**
@@ -147,11 +150,12 @@ async function earlierDeadlines(school: School, { courseId, groupId, assigned }:
   return deadlines.length > 1 ? deadlines.filter((at) => at < Math.max(...deadlines)) : deadlines;
 }
 
-/** The group keeps the dates of the members that `isKept` accepts, and each of those keeps the others' as optional. */
+/** The group keeps the dates of the members that `isKept` accepts, and each of those keeps the others' as optional, except `endingId`. */
 async function keepDates(
   step: KeepStep,
   { courseId, groupId, ids, joinedAt, assigned }: Group,
   isKept: (id: string, studentId: string) => boolean,
+  endingId?: string,
 ): Promise<void> {
   const studentIds = [...joinedAt.keys()];
   const shared = ids.flatMap((id) => {
@@ -159,7 +163,7 @@ async function keepDates(
     return all.length === 0 ? [] : { id, assigneeIds: [...new Set(all)], since: 0 };
   });
   await keep(step, courseId, groupId, shared);
-  for (const studentId of studentIds) {
+  for (const studentId of studentIds.filter((each) => each !== endingId)) {
     const kept = shared.flatMap((each) => {
       // What a student only has as optional work can end when they leave the group, so it doesn't count here.
       const own = assigned.isOwn(each.id, studentId) ? assigned.assigneeIds(each.id, studentId) : [];

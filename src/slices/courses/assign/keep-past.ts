@@ -5,7 +5,7 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { sectionIdsByPerson } from "../sections/sections-of-people.ts";
 import type { CoursesTables, EnrollmentsTable } from "../tables.ts";
 import { loadAssigned } from "./assigned.ts";
-import { loadGroup } from "./keep-group-work.ts";
+import { keepGroupWork, loadGroup } from "./keep-group-work.ts";
 import { type AssignStep, type KeepStep, keep, loadProgress } from "./keep-work.ts";
 import type { Membership } from "./rows.ts";
 import type { KeptActivity } from "./tables.ts";
@@ -45,10 +45,16 @@ export async function unitePast(
 ): Promise<void> {
   const { tx, now } = step;
   const accountIds = [from.person_id, into.person_id];
+  const { current, former } = await membershipsIn(tx, courseId, accountIds);
+  // A person is only in one group of a set, so the old account leaves its group like any other member.
+  for (const inSet of Map.groupBy(current, (each) => each.group_set_id).values()) {
+    const leaving = inSet.find(({ person_id }) => person_id === from.person_id);
+    if (inSet.length > 1 && leaving !== undefined)
+      await keepGroupWork(step, leaving.group_id, from.person_id);
+  }
   const assigned = await loadAssigned(tx, [courseId], accountIds);
   if (assigned.ids.size === 0) return;
   const progressOf = await loadProgress(step, courseId, { ids: assigned.ids, studentIds: accountIds });
-  const { current, former } = await membershipsIn(tx, courseId, accountIds);
 
   function united(id: string): KeptActivity {
     // If the accounts are in different groups, the person stays in that of the kept account.
@@ -124,12 +130,8 @@ function keptInMerge(
     !isOverdue &&
     accounts.some((each) => each.isOverdue) &&
     (isStudent || !accounts.some((each) => each.isStudent));
-  // A group with both accounts has had the dates of both.
-  const shareGroup = accounts.every(({ isInGroup }) => isInGroup);
   // Anonymous work is treated as started. Otherwise its dates would tell staff who has started it.
-  const keeping = counting.filter(
-    (each) => shareGroup || each.isStarted || each.isStartSecret || staysOpen(each),
-  );
+  const keeping = counting.filter((each) => each.isStarted || each.isStartSecret || staysOpen(each));
   // Dates by name replace all others, unless they are kept together with them.
   const named = accounts.filter(({ isNamed }) => isNamed && keeping.length > 0);
   const assigneeIds = [...new Set([...keeping, ...named].flatMap((each) => each.assigneeIds))];

@@ -9,7 +9,7 @@ export const eraseGroupMember = rowErasureFor<CoursesTables>()(async (step, [gro
   const member = groupSetId === undefined ? null : await membershipIn(step.tx, groupSetId, personId);
   if (member === null) return false;
   await keepDatesOfMembership(step, { ...member, until: step.now });
-  await keepAllGroupWork(step, member.group_id);
+  await keepAllGroupWork(step, member.group_id, member.person_id);
   await step.tx
     .deleteFrom("group_members")
     .where("group_set_id", "=", member.group_set_id)

@@ -106,7 +106,7 @@ async function leaveOtherGroup(
   { by }: AccountMerge,
 ): Promise<void> {
   const { tx } = step;
-  if (from.group_id !== into.group_id) await keepAllGroupWork(step, from.group_id);
+  if (from.group_id !== into.group_id) await keepAllGroupWork(step, from.group_id, from.person_id);
   await tx
     .deleteFrom("group_members")
     .where("group_set_id", "=", from.group_set_id)
