@@ -16,6 +16,7 @@ import { dataPathsOf } from "#app/settings/data-paths.ts";
 import { systemClock } from "#base/clock.ts";
 import { dayMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import type { BlobTables } from "#kernel/files/blob-holds.ts";
 import { openTestCluster, type TestCluster } from "../../src/app/testing/test-cluster.ts";
 import { erase, type LeftBehind, leaderOf, liveInSchool } from "./erase/person.ts";
 import { countOf, type Found, searchDecrypted, searchFolder } from "./erase/search.ts";
@@ -68,6 +69,7 @@ async function proveOn(nodes: number, mark: string): Promise<string> {
     await untilTrimmed(cluster);
     await untilCompactionRequested(cluster);
     await restartTogether(cluster, nodes);
+    await untilSwept(cluster);
     const members = [...cluster.members];
     for (const member of members) await cluster.stop(member);
 
@@ -164,6 +166,18 @@ async function untilTrimmed(cluster: TestCluster): Promise<void> {
     });
     return value === 0;
   });
+}
+
+/** A node that was restarting while the others deleted a file finds out by itself, some time after its start. */
+async function untilSwept(cluster: TestCluster): Promise<void> {
+  for (const { name, node } of cluster.members)
+    await until(`${name} has deleted the files that no row refers to`, async () => {
+      const { value: rows } = await node.kernel.store.read((database) =>
+        tablesOf<BlobTables>(database).selectFrom("blobs").select("sha256").execute(),
+      );
+      const files = await Array.fromAsync(node.kernel.services.blobs.list());
+      return files.every((file) => rows.some(({ sha256 }) => sha256 === file.sha256));
+    });
 }
 
 /** Waits until every node knows that it must rewrite its files, also for what was trimmed in the meantime. */
