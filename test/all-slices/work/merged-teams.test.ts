@@ -85,3 +85,27 @@ test("dates that a duplicate had long before don't follow the person into anothe
   await course.putInTeam("ada", 1);
   assert.deepEqual(await agreedStates(course, "cleo"), { Project: "late" });
 });
+
+test("work that a team only has open through the duplicate stays open, even if that account joined late", async (t) => {
+  const { term, course, morning } = await courseWithProject(t, [["ada", "ben"]], 9);
+  for (const who of ["ada", "ben"] as const) await putInSection(course, who, morning);
+  await term.skipTo(day(3));
+  await course.enroll("eli");
+  await course.putInTeam("eli", 0);
+  await merge(course, "ada", "eli");
+  assert.deepEqual(await agreedStates(course, "ben"), { Project: "to_do" });
+});
+
+test("an earlier date that one account has by name doesn't replace the other's for their team", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada", "eli"]] });
+  const assignees = [{ kind: "student", id: term.person("eli").id, dueAt: day(4) }];
+  await adding(course).assignment("Project", {
+    dueAt: day(8),
+    groupSetId: course.groupSetId,
+    assignTo: { everyoneElse: true, assignees },
+  });
+  await merge(course, "eli", "ada");
+  await term.skipTo(day(5));
+  assert.deepEqual(await agreedStates(course, "ada"), { Project: "to_do" });
+});

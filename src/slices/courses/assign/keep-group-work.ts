@@ -15,8 +15,16 @@ import { decideDates } from "./dates.ts";
 import { type AssignStep, isMissed, type KeepStep, keep, loadProgress } from "./keep-work.ts";
 import type { KeptActivity } from "./tables.ts";
 
-/** Call it before a member leaves a group. Omit `leaverId` when the group is deleted. */
-export async function keepGroupWork(step: AssignStep, groupId: string, leaverId?: string): Promise<void> {
+/**
+ * Call it before a member leaves a group. Omit `leaverId` when the group is deleted. `isStaying` is for a merge, when the person
+ * stays in the group with their other account. Then the group loses no dates that it relies on now, however late a member joined.
+ */
+export async function keepGroupWork(
+  step: AssignStep,
+  groupId: string,
+  leaverId?: string,
+  { isStaying = false } = {},
+): Promise<void> {
   const { tx: database, slices, now } = step;
   const group = await loadGroup(database, groupId);
   if (group === null) return;
@@ -37,7 +45,7 @@ export async function keepGroupWork(step: AssignStep, groupId: string, leaverId?
       return isSubmitted && ownerId === groupId && (each === studentId || (submittedAt ?? 0) > since);
     });
     // If another member's deadline passed while this one was in the group, the group has relied on this member's later dates.
-    return tookPart || earlier.some((at) => since <= at && at <= now);
+    return tookPart || earlier.some((at) => (isStaying || since <= at) && at <= now);
   });
   const staying = leaverId === undefined ? [] : studentIds.filter((each) => each !== leaverId);
   for (const studentId of studentIds) {

@@ -50,7 +50,9 @@ export async function unitePast(
   for (const inSet of Map.groupBy(current, (each) => each.group_set_id).values()) {
     const leaving = inSet.find(({ person_id }) => person_id === from.person_id);
     if (inSet.length > 1 && leaving !== undefined)
-      await keepGroupWork(step, leaving.group_id, from.person_id);
+      await keepGroupWork(step, leaving.group_id, from.person_id, {
+        isStaying: inSet.every(({ group_id }) => group_id === leaving.group_id),
+      });
   }
   const assigned = await loadAssigned(tx, [courseId], accountIds);
   if (assigned.ids.size === 0) return;
@@ -130,8 +132,12 @@ function keptInMerge(
     !isOverdue &&
     accounts.some((each) => each.isOverdue) &&
     (isStudent || !accounts.some((each) => each.isStudent));
+  // A group with both accounts has had the dates of both, and one's dates by name must not replace the other's.
+  const sharesNamed = accounts.every(({ isInGroup }) => isInGroup) && accounts.some(({ isNamed }) => isNamed);
   // Anonymous work is treated as started. Otherwise its dates would tell staff who has started it.
-  const keeping = counting.filter((each) => each.isStarted || each.isStartSecret || staysOpen(each));
+  const keeping = counting.filter(
+    (each) => sharesNamed || each.isStarted || each.isStartSecret || staysOpen(each),
+  );
   // Dates by name replace all others, unless they are kept together with them.
   const named = accounts.filter(({ isNamed }) => isNamed && keeping.length > 0);
   const assigneeIds = [...new Set([...keeping, ...named].flatMap((each) => each.assigneeIds))];
