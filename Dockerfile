@@ -1,6 +1,6 @@
 # One image for every role. It runs as an ordinary user, and only writes to /data and /tmp, so the rest can be read-only.
 # See docs/operate/containers.md.
-FROM docker.io/library/node:24-bookworm-slim AS base
+FROM docker.io/library/node:26-bookworm-slim AS base
 # llama.cpp needs OpenMP.
 RUN apt-get update \
  && apt-get install --yes --no-install-recommends ca-certificates libgomp1 \

@@ -11,6 +11,8 @@ updates:
       small:
         update-types: [minor, patch]
     ignore:
+      # It shows how Lyceum 0.4 read mathematics (earlier-reading.ts).
+      - dependency-name: "@cortex-js/compute-engine"
       # All systems move to the next major version of Node together, by hand.
       - dependency-name: "node-*-x64"
         update-types: [version-update:semver-major]

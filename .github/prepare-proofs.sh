@@ -24,7 +24,7 @@ set_up_keycloak() {
   mvn -q dependency:copy -Dartifact=org.keycloak:keycloak-quarkus-dist:26.7.3:tar.gz "-DoutputDirectory=$tools"
   tar -xzf "$tools/keycloak-quarkus-dist-26.7.3.tar.gz" -C "$tools"
   add_path "$tools/keycloak-26.7.3/bin"
-  set_variables "JAVA_HOME=$JAVA_HOME_21_X64"
+  set_variables "JAVA_HOME=$JAVA_HOME_25_X64"
   # Ubuntu's profile keeps OpenLDAP out of temporary folders.
   sudo apparmor_parser --remove /etc/apparmor.d/usr.sbin.slapd
 }

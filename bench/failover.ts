@@ -82,7 +82,7 @@ async function failOver(contender: Contender): Promise<number> {
   let killedAt = Number.POSITIVE_INFINITY;
   let isOver = false;
   const writing = (async () => {
-    for (let member = leader; !isOver; ) {
+    for (let member = leader; !isOver;) {
       const called = performance.now();
       const id = randomUUID();
       try {

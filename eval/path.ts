@@ -124,7 +124,7 @@ function exercisesToMastery(world: World, policy: Policy, seed: number): number 
   let done = 0;
   const now = () => (1 + Math.floor(done / exercisesPerDay)) * dayMs + (done % exercisesPerDay) * minuteMs;
   const choices = policy(skills, now);
-  for (let isCorrect = false; done < exercisesMax; ) {
+  for (let isCorrect = false; done < exercisesMax;) {
     isCorrect = student.answer(choices.next(isCorrect).value);
     if (++done % exercisesPerDay === 0) student.sleep();
     if (skills.filter((_, at) => student.hasMastered(at)).length >= masteredShare * skillCount) break;

@@ -47,7 +47,7 @@ export function unmount(folder: string): void {
 export async function fillDisk(disk: string, bytesLeft: number): Promise<() => void> {
   const file = join(disk, ballastName);
   // If a node writes in the meantime, the ballast doesn't fit, and tmpfs gives all of it back. Then it grows in halves.
-  for (let filled = 0, failures = 0; ; ) {
+  for (let filled = 0, failures = 0; ;) {
     const { bavail, bsize } = fs.statfsSync(disk);
     const missing = bavail * bsize - bytesLeft;
     if (missing <= 0) return () => fs.rmSync(file, { force: true });

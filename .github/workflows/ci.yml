@@ -28,7 +28,7 @@ jobs:
       - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
         with:
           # The oldest that the README promises. Lyceum brings its own.
-          node-version: 20
+          node-version: 26
           cache: npm
       - run: .github/prepare-proofs.sh
       # Only pull requests leave tests out. They don't go by .ci/last-passed.json, because their authors can write anything there.
@@ -48,7 +48,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
         with:
-          node-version: 20
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm run prove -- release

@@ -19,7 +19,7 @@ export async function inTurn<Item>(
 /** All items of a list that comes in pages. */
 export async function allItems<Item>(call: Caller, operation: string, input: JsonObject): Promise<Item[]> {
   const items: Item[] = [];
-  for (let cursor: string | null = null; ; ) {
+  for (let cursor: string | null = null; ;) {
     const page: { items: Item[]; nextCursor: string | null } = await call(operation, {
       ...input,
       limit: 100,

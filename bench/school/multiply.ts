@@ -101,7 +101,7 @@ function ownership(
 ): ReadonlyMap<string, Scope> {
   const people = [studentId, teacherId, askerId];
   const owned = new Map<string, Scope>([[courseId, "course"]]);
-  for (let grew = true; grew; ) {
+  for (let grew = true; grew;) {
     grew = false;
     for (const { row, names } of rows) {
       const id = row.id;

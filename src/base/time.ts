@@ -3,7 +3,6 @@
  * and each question notes when its answer will change. So the kernel knows how long the read's answer is right, and no date can
  * be forgotten.
  */
-import { Temporal } from "temporal-polyfill";
 import { dayMs } from "./time-units.ts";
 
 /** The time of one read. */

@@ -10,8 +10,7 @@ import type { SubjectAddress } from "./subject.ts";
  * for everyone, and students may see the keys. They were asked the questions as those were at `askedAt`.
  */
 export type UseState =
-  | { readonly state: "reserved" | "open" }
-  | { readonly state: "revealed"; readonly askedAt: number };
+  { readonly state: "reserved" | "open" } | { readonly state: "revealed"; readonly askedAt: number };
 
 /** The questions of the bank that some work asks, and the pools that it draws from. */
 export type ItemUse = UseState & {

@@ -43,8 +43,7 @@ import { distributionOf, migrationsOf } from "./tables.ts";
 
 /** The result of a call, as a value to compare. */
 export type Result =
-  | { readonly output: JsonValue; readonly replayed: boolean }
-  | { readonly failure: Failure };
+  { readonly output: JsonValue; readonly replayed: boolean } | { readonly failure: Failure };
 
 export interface TestKernel {
   readonly kernel: Kernel;

@@ -240,18 +240,21 @@ eachCourse("rules of quizzes", others, (built) => {
     for (const [name, input] of ways) assert.equal(await outcome(name, input), "ok", name);
   });
 
-  onSqlite().test("a password can't be tested before a quiz opens, or with an attempt that is over", async () => {
-    const early = await newQuiz({ password: "4711", opensAt: now() + dayMs });
-    const quizId = await newQuiz({ password: "4711" });
-    const { attemptId } = await call("quizzes.startAttempt", { quizId, password: "4711" }, "student");
-    await call("quizzes.submitAttempt", { attemptId }, "student");
-    for (let guess = 1_000; guess < 1_012; guess++) {
-      const password = String(guess);
-      assert.equal(await outcome("quizzes.startAttempt", { quizId: early, password }), "quiz_not_open");
-      assert.equal(await outcome("quizzes.startAttempt", { quizId, password }), "no_attempts_left");
-      assert.equal(await outcome("quizzes.resumeAttempt", { attemptId, password }), "attempt_submitted");
-    }
-  });
+  onSqlite().test(
+    "a password can't be tested before a quiz opens, or with an attempt that is over",
+    async () => {
+      const early = await newQuiz({ password: "4711", opensAt: now() + dayMs });
+      const quizId = await newQuiz({ password: "4711" });
+      const { attemptId } = await call("quizzes.startAttempt", { quizId, password: "4711" }, "student");
+      await call("quizzes.submitAttempt", { attemptId }, "student");
+      for (let guess = 1_000; guess < 1_012; guess++) {
+        const password = String(guess);
+        assert.equal(await outcome("quizzes.startAttempt", { quizId: early, password }), "quiz_not_open");
+        assert.equal(await outcome("quizzes.startAttempt", { quizId, password }), "no_attempts_left");
+        assert.equal(await outcome("quizzes.resumeAttempt", { attemptId, password }), "attempt_submitted");
+      }
+    },
+  );
 
   test("extra time has an effect, or says that it has none", async () => {
     const student = { ...inCourse(), studentId: built().people.student.id };

@@ -175,37 +175,44 @@ eachCourse(
       assert.match((await call("quizzes.exportResults", { quizId })).text, /,4,Mars,4,'=Pluto,0\r\n/);
     });
 
-    onSqlite().test("a corrected key reaches an open attempt, but a key that no one could choose reaches none", async () => {
-      const options = [
-        { id: "a", text: "Venus", credit: 1 },
-        { id: "b", text: "Mars" },
-      ];
-      const { itemId, content } = await buildItem(built(), {
-        type: "single_choice",
-        text: planet.text,
-        options,
-      });
-      const quizId = await buildQuiz(built(), [{ itemId }]);
-      const responses = [{ optionIds: [content.options[1]?.id ?? ""] }];
-      const attemptId = await buildAttempt(built(), quizId, { responses, isOpen: true });
-      const regrade = { quizId, itemId, action: "current_key" } as const;
-      async function correct(version: number, key: string, added: typeof options) {
-        const keyed = [...content.options, ...added].map((each) => ({
-          ...each,
-          credit: Number(each.text === key),
-        }));
-        await call("question-bank.updateItem", { itemId, version, content: { ...content, options: keyed } });
-        await call("quizzes.regradeItem", { ...regrade, itemVersion: version + 1 });
-        await settle();
-      }
-      await correct(1, "Mars", []);
-      await call("quizzes.submitAttempt", { attemptId }, "student");
-      await correct(2, "Ares", [{ id: "c", text: "Ares" }]);
-      assert.deepEqual(
-        [await gradeOf(quizId), (await call("quizzes.previewRegrade", regrade)).unfit],
-        [1, 1],
-      );
-    });
+    onSqlite().test(
+      "a corrected key reaches an open attempt, but a key that no one could choose reaches none",
+      async () => {
+        const options = [
+          { id: "a", text: "Venus", credit: 1 },
+          { id: "b", text: "Mars" },
+        ];
+        const { itemId, content } = await buildItem(built(), {
+          type: "single_choice",
+          text: planet.text,
+          options,
+        });
+        const quizId = await buildQuiz(built(), [{ itemId }]);
+        const responses = [{ optionIds: [content.options[1]?.id ?? ""] }];
+        const attemptId = await buildAttempt(built(), quizId, { responses, isOpen: true });
+        const regrade = { quizId, itemId, action: "current_key" } as const;
+        async function correct(version: number, key: string, added: typeof options) {
+          const keyed = [...content.options, ...added].map((each) => ({
+            ...each,
+            credit: Number(each.text === key),
+          }));
+          await call("question-bank.updateItem", {
+            itemId,
+            version,
+            content: { ...content, options: keyed },
+          });
+          await call("quizzes.regradeItem", { ...regrade, itemVersion: version + 1 });
+          await settle();
+        }
+        await correct(1, "Mars", []);
+        await call("quizzes.submitAttempt", { attemptId }, "student");
+        await correct(2, "Ares", [{ id: "c", text: "Ares" }]);
+        assert.deepEqual(
+          [await gradeOf(quizId), (await call("quizzes.previewRegrade", regrade)).unfit],
+          [1, 1],
+        );
+      },
+    );
 
     test("essays are graded by a scaled rubric, by one grader at a time, and stay hidden until the release", async () => {
       const rubric = [

@@ -36,7 +36,7 @@ export async function prove(options: ProofOptions): Promise<void> {
   const totals = { finished: 0, resumed: 0, abandoned: 0, placed: 0, swept: 0 };
   const parent = await mkdtemp(join(tmpdir(), "lyceum-prove-blobs-"));
   try {
-    for (let kill = 0; kill < options.count; ) {
+    for (let kill = 0; kill < options.count;) {
       const folder = join(parent, String(kill));
       const contents = new Set<string>();
       for (let turn = 0; turn < killsPerFolder && kill < options.count; turn++, kill++) {

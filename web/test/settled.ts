@@ -34,7 +34,7 @@ export async function settledAfter(page: Page, navigate: () => Promise<unknown>)
   try {
     await navigate();
     await page.getByRole("heading", { level: 1 }).first().waitFor();
-    for (let before = -1; before !== asked || open.size > 0; ) {
+    for (let before = -1; before !== asked || open.size > 0;) {
       before = asked;
       await page.waitForFunction(() => document.querySelector(".skeleton") === null);
       await page.evaluate(

@@ -21,7 +21,7 @@ export async function withAllPages(
   next: (cursor: string) => Promise<JsonValue>,
 ): Promise<JsonValue> {
   let whole = first;
-  for (let cursor = nextCursorOf(first); cursor !== null; ) {
+  for (let cursor = nextCursorOf(first); cursor !== null;) {
     const page = await next(cursor);
     whole = joined(whole as JsonObject, page as JsonObject);
     const after = nextCursorOf(page);

@@ -41,7 +41,7 @@ export async function readArchive(
   const chunks = source[Symbol.asyncIterator]();
   let rest: Uint8Array = new Uint8Array();
   async function* next(bytes: number): AsyncGenerator<Uint8Array> {
-    for (let missing = bytes; missing > 0; ) {
+    for (let missing = bytes; missing > 0;) {
       if (rest.length === 0) {
         const next = await chunks.next();
         if (next.done === true) throw new ArchiveDamaged("The file is incomplete.");

@@ -188,9 +188,7 @@ async function checkupFindings(dataFolder: string): Promise<readonly Finding[]> 
 }
 
 function nodeFinding(): Finding {
-  const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
-  const fit = major > 24 || (major === 24 && minor >= 18);
-  return fit
+  return Number.parseInt(process.versions.node, 10) >= 26
     ? { level: "ok", message: `Node ${process.versions.node} on ${process.platform} ${process.arch}.` }
     : {
         level: "error",

@@ -75,7 +75,7 @@ async function* chunksFrom(source: string, { bus, clock }: IndexCopyOptions): As
   }
 
   try {
-    for (let offset = 0; ; ) {
+    for (let offset = 0; ;) {
       const answer = await ask(offset);
       if (answer.type === "failed") throw new CopyFailed(answer.reason);
       if (answer.type === "wait") await new Promise<void>((resolve) => void clock.after(waitMs, resolve));

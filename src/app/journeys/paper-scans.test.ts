@@ -65,121 +65,127 @@ eachCourse("paper scans", used, (built) => {
     assert.partialDeepStrictEqual(grades, { cells: [{ columnId: examId, points: 9 }] });
   });
 
-  onSqlite().test("printed copies are sorted in any order, and what isn't certain waits for a person", async () => {
-    const { examId, version, questions, nameBox } = await prepare();
-    assert.deepEqual(
-      questions.map(({ label, points, boxes }) => [label, points, boxes.length]),
-      [
-        ["1", 2, 3],
-        ["2", 8, 0],
-      ],
-    );
-    const numberGrid = { box: { left: 400, top: 80, right: 484, bottom: 234 }, digits: 6 };
-    const keyed = questions.map((each, at) => ({ ...each, correct: at === 0 ? [2] : [] }));
-    await send("instructor", "savePaperQuestions", {
-      examId,
-      version,
-      questions: keyed,
-      nameBox,
-      numberGrid,
-    });
-    await send("instructor", "printPaperCopies", { examId, count: 3 });
-    await settle();
-    const print = await send("instructor", "downloadPaperExamFile", { examId, name: "copies-1-3" });
-    const sheets = await sheetsOf(await contentOf(built().test.kernel.services, print));
-    const sheet = (at: number) => present(sheets[at], "it was printed");
-    const box = (at: number) => present(questions[0]?.boxes[at], "it was found");
-    const digits = [..."204817"].map((digit, column) =>
-      grow(gridCell(numberGrid, column, Number(digit) + 1), -2),
-    );
-    const withoutCodes = writtenOn(
-      sheet(5),
-      [
-        { ...whole, bottom: 60 },
-        { ...whole, top: 782 },
-      ],
-      255,
-    );
-    const [empty, extra] = [
-      writtenOn(sheet(0), [whole], 255),
-      [{ left: 100, top: 300, right: 300, bottom: 302 }],
-    ];
-    const first = await scanned([
-      sheet(3),
-      writtenOn(sheet(0), [box(2), ...digits]),
-      empty,
-      writtenOn(sheet(2), [box(0)]),
-      sheet(1),
-      writtenOn(empty, extra),
-    ]);
-    await upload("instructor", "uploadScans", examId, first);
-    await upload(
-      "instructor",
-      "uploadScans",
-      examId,
-      await scanned([writtenOn(sheet(4), [box(1), box(2)]), withoutCodes, sheet(3)]),
-    );
-    await assert.rejects(upload("instructor", "uploadScans", examId, first), refusedWith("already uploaded"));
+  onSqlite().test(
+    "printed copies are sorted in any order, and what isn't certain waits for a person",
+    async () => {
+      const { examId, version, questions, nameBox } = await prepare();
+      assert.deepEqual(
+        questions.map(({ label, points, boxes }) => [label, points, boxes.length]),
+        [
+          ["1", 2, 3],
+          ["2", 8, 0],
+        ],
+      );
+      const numberGrid = { box: { left: 400, top: 80, right: 484, bottom: 234 }, digits: 6 };
+      const keyed = questions.map((each, at) => ({ ...each, correct: at === 0 ? [2] : [] }));
+      await send("instructor", "savePaperQuestions", {
+        examId,
+        version,
+        questions: keyed,
+        nameBox,
+        numberGrid,
+      });
+      await send("instructor", "printPaperCopies", { examId, count: 3 });
+      await settle();
+      const print = await send("instructor", "downloadPaperExamFile", { examId, name: "copies-1-3" });
+      const sheets = await sheetsOf(await contentOf(built().test.kernel.services, print));
+      const sheet = (at: number) => present(sheets[at], "it was printed");
+      const box = (at: number) => present(questions[0]?.boxes[at], "it was found");
+      const digits = [..."204817"].map((digit, column) =>
+        grow(gridCell(numberGrid, column, Number(digit) + 1), -2),
+      );
+      const withoutCodes = writtenOn(
+        sheet(5),
+        [
+          { ...whole, bottom: 60 },
+          { ...whole, top: 782 },
+        ],
+        255,
+      );
+      const [empty, extra] = [
+        writtenOn(sheet(0), [whole], 255),
+        [{ left: 100, top: 300, right: 300, bottom: 302 }],
+      ];
+      const first = await scanned([
+        sheet(3),
+        writtenOn(sheet(0), [box(2), ...digits]),
+        empty,
+        writtenOn(sheet(2), [box(0)]),
+        sheet(1),
+        writtenOn(empty, extra),
+      ]);
+      await upload("instructor", "uploadScans", examId, first);
+      await upload(
+        "instructor",
+        "uploadScans",
+        examId,
+        await scanned([writtenOn(sheet(4), [box(1), box(2)]), withoutCodes, sheet(3)]),
+      );
+      await assert.rejects(
+        upload("instructor", "uploadScans", examId, first),
+        refusedWith("already uploaded"),
+      );
 
-    const { counts, pages, incomplete } = await send("instructor", "listScans", { examId });
-    assert.deepEqual(counts, { unsorted: 0, placed: 5, unplaced: 3, blank: 1, discarded: 0 });
-    assert.deepEqual(
-      pages.map(({ reason, paperNumber, pageNumber }) => [reason, paperNumber, pageNumber]),
-      [
-        ["unknown", 1, 0],
-        ["no_code", 3, 2],
-        ["duplicate", 2, 2],
-      ],
-    );
-    assert.deepEqual(
-      incomplete.map(({ number, missingPages }) => [number, missingPages]),
-      [[3, [2]]],
-    );
-    const [loose = "", unread = "", doubled = ""] = pages.map(({ pageId }) => pageId);
-    const [choice = "", written = ""] = questions.map(({ questionId }) => questionId);
-    await send("instructor", "placeScannedPages", {
-      examId,
-      pageIds: [loose],
-      paperNumber: 1,
-      pageNumber: 0,
-      questionIds: [written],
-    });
-    await send("instructor", "placeScannedPages", {
-      examId,
-      pageIds: [unread],
-      paperNumber: 3,
-      pageNumber: 2,
-    });
-    await send("instructor", "discardScannedPages", { examId, pageIds: [doubled] });
-    await settle();
+      const { counts, pages, incomplete } = await send("instructor", "listScans", { examId });
+      assert.deepEqual(counts, { unsorted: 0, placed: 5, unplaced: 3, blank: 1, discarded: 0 });
+      assert.deepEqual(
+        pages.map(({ reason, paperNumber, pageNumber }) => [reason, paperNumber, pageNumber]),
+        [
+          ["unknown", 1, 0],
+          ["no_code", 3, 2],
+          ["duplicate", 2, 2],
+        ],
+      );
+      assert.deepEqual(
+        incomplete.map(({ number, missingPages }) => [number, missingPages]),
+        [[3, [2]]],
+      );
+      const [loose = "", unread = "", doubled = ""] = pages.map(({ pageId }) => pageId);
+      const [choice = "", written = ""] = questions.map(({ questionId }) => questionId);
+      await send("instructor", "placeScannedPages", {
+        examId,
+        pageIds: [loose],
+        paperNumber: 1,
+        pageNumber: 0,
+        questionIds: [written],
+      });
+      await send("instructor", "placeScannedPages", {
+        examId,
+        pageIds: [unread],
+        paperNumber: 3,
+        pageNumber: 2,
+      });
+      await send("instructor", "discardScannedPages", { examId, pageIds: [doubled] });
+      await settle();
 
-    const answersTo = async (questionId: string) =>
-      (await send("instructor", "listPaperAnswers", { examId, questionId })).answers;
-    assert.deepEqual(
-      (await answersTo(choice)).map(({ points }) => points),
-      [2, 0, null],
-    );
-    const answer = await send("instructor", "getPaperAnswer", {
-      answerId: (await answersTo(written))[0]?.answerId ?? "",
-    });
-    assert.equal(answer.pictures.length, 2);
-    await send("instructor", "showPaperNames", { examId });
-    const { papers } = await send("instructor", "listPapersToMatch", { examId, show: "unknown" });
-    assert.deepEqual(
-      papers.map((paper) => paper.digits),
-      ["204817", "", ""],
-    );
-    const stacks = await built().test.kernel.store.read((db) =>
-      paperFiles.list(tablesOf<PaperExamsTables>(db), { course_id: courseId(), name: "stack" }),
-    );
-    assert.deepEqual(stacks.value, []);
+      const answersTo = async (questionId: string) =>
+        (await send("instructor", "listPaperAnswers", { examId, questionId })).answers;
+      assert.deepEqual(
+        (await answersTo(choice)).map(({ points }) => points),
+        [2, 0, null],
+      );
+      const answer = await send("instructor", "getPaperAnswer", {
+        answerId: (await answersTo(written))[0]?.answerId ?? "",
+      });
+      assert.equal(answer.pictures.length, 2);
+      await send("instructor", "showPaperNames", { examId });
+      const { papers } = await send("instructor", "listPapersToMatch", { examId, show: "unknown" });
+      assert.deepEqual(
+        papers.map((paper) => paper.digits),
+        ["204817", "", ""],
+      );
+      const stacks = await built().test.kernel.store.read((db) =>
+        paperFiles.list(tablesOf<PaperExamsTables>(db), { course_id: courseId(), name: "stack" }),
+      );
+      assert.deepEqual(stacks.value, []);
 
-    await send("instructor", "makePaperPdfs", { examId });
-    await settle();
-    assert.equal((await send("instructor", "downloadPaperPdfs", { examId })).entries.length, 3);
-    await send("instructor", "gradePaperAnswer", { answerId: answer.answerId, version: answer.version });
-    await assert.rejects(send("instructor", "downloadPaperPdfs", { examId }), refusedWith("have changed"));
-  });
+      await send("instructor", "makePaperPdfs", { examId });
+      await settle();
+      assert.equal((await send("instructor", "downloadPaperPdfs", { examId })).entries.length, 3);
+      await send("instructor", "gradePaperAnswer", { answerId: answer.answerId, version: answer.version });
+      await assert.rejects(send("instructor", "downloadPaperPdfs", { examId }), refusedWith("have changed"));
+    },
+  );
 
   onSqlite().test("without codes, a missing page doesn't shift the next paper", async () => {
     const { examId } = await prepare();

@@ -13,8 +13,8 @@ import { bareEnvironment } from "../testing/environment.ts";
 
 const launcher = join(import.meta.dirname, "../../../bin/lyceum.js");
 const direct = [process.execPath, launcher];
-/** Before Node 22.15, the launcher stays as the server's parent. */
-const onOldNode = [process.execPath, "--import=data:text/javascript,delete process.execve", launcher];
+/** Without `execve`, as on Windows, the launcher stays as the server's parent. */
+const withoutExecve = [process.execPath, "--import=data:text/javascript,delete process.execve", launcher];
 const throughNpm = ["npm", "exec", "--no", "--", "node", launcher];
 const limit = { timeout: 120_000 };
 
@@ -69,7 +69,7 @@ before(async () => {
 after(() => rm(folder, { recursive: true, force: true }));
 
 test("systemctl stop reaches launcher and server, and both let requests end", limit, async () => {
-  const { starter, server, port, logged, log } = await serve(folder, onOldNode);
+  const { starter, server, port, logged, log } = await serve(folder, withoutExecve);
   const letGo = await slowRequest(port);
   process.kill(server, "SIGTERM");
   await logged('"stopping"');
@@ -94,7 +94,7 @@ test("a second signal from an impatient person stops the server at once", limit,
 });
 
 for (const [name, command] of [
-  ["the launcher", onOldNode],
+  ["the launcher", withoutExecve],
   ["npm", throughNpm],
 ] as const)
   for (const signal of ["SIGTERM", "SIGKILL"] as const)

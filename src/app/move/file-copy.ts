@@ -48,7 +48,7 @@ export class FileCopy {
 
   /** Copies every file that has a row. `onProgress` gets the share that is done. */
   async copyAll(onProgress: (fraction: number) => void): Promise<void> {
-    for (let after: string | undefined = ""; after !== undefined; ) {
+    for (let after: string | undefined = ""; after !== undefined;) {
       const page: BlobRow[] = await this.#select(">", after);
       // Hashes are spread evenly, so their first digits tell how far we are.
       await this.#copyEach(page, (sha256) => onProgress(Number.parseInt(sha256.slice(0, 4), 16) / 0x10000));

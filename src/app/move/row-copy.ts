@@ -157,7 +157,7 @@ export class RowCopy {
 
   async *#pagesOf(table: Table): AsyncGenerator<{ readonly rows: Row[]; readonly isLast: boolean }> {
     let after: Row | null = null;
-    for (let limit = pageRowsMin; ; ) {
+    for (let limit = pageRowsMin; ;) {
       const range = { after, upTo: null };
       const rows: Row[] = await this.#source.read((database) => rowsInRange(database, table, range, limit));
       const isLast = rows.length < limit;

@@ -11,13 +11,7 @@ import type { Setting } from "./setting.ts";
 import { type SettingKey, settings } from "./settings.ts";
 
 export type Source =
-  | "flag"
-  | "environment"
-  | "file"
-  | "data folder"
-  | "installed service"
-  | "domain"
-  | "default";
+  "flag" | "environment" | "file" | "data folder" | "installed service" | "domain" | "default";
 
 export type Config = { readonly [Key in SettingKey]: (typeof settings)[Key]["fallback"] };
 export type Provenance = { readonly [Key in SettingKey]: Source };

@@ -1,6 +1,6 @@
 /** Closes connections whose other side no longer accepts anything, like a machine that has lost power. */
 import { once } from "node:events";
-import { connect, createServer, type ServerHttp2Session } from "node:http2";
+import { connect, createServer, type ServerHttp2Session, type ServerHttp2Stream } from "node:http2";
 import { type AddressInfo, connect as connectSocket, createServer as listen } from "node:net";
 import test from "node:test";
 import { hangUp, rememberSocket } from "./hang-up.ts";
@@ -56,7 +56,7 @@ test("a client's session closes although its server takes nothing", { timeout: 1
 test("a server closes although a client takes nothing", { timeout: 10_000 }, async (t) => {
   const server = createServer();
   server.on("session", rememberSocket);
-  server.on("stream", (stream) => {
+  server.on("stream", (stream: ServerHttp2Stream) => {
     stream.on("error", () => {
       // It is cancelled.
     });

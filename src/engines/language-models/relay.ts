@@ -3,8 +3,7 @@ import { EventEmitter, on } from "node:events";
 import { type ChatChunk, type FailureKind, ModelFailure } from "./port.ts";
 
 export type Relayed =
-  | ChatChunk
-  | { readonly type: "failure"; readonly kind: FailureKind; readonly detail: string };
+  ChatChunk | { readonly type: "failure"; readonly kind: FailureKind; readonly detail: string };
 
 /** The sender's side: the chunks, and a failure as the last of them. */
 export async function* relayed(chunks: AsyncIterable<ChatChunk>): AsyncGenerator<Relayed, void> {

@@ -52,7 +52,7 @@ export async function sendSnapshot(
     sha256: file.sha256,
   };
   let reached = -1;
-  for (let vainTries = 0; ; ) {
+  for (let vainTries = 0; ;) {
     let offset = reached;
     try {
       await withSession(async (session) => {

@@ -16,14 +16,7 @@ import { anyOf } from "./statements.ts";
  * - `mention`: it's only emphasized.
  */
 export type Form =
-  | "stated"
-  | "copula"
-  | "entry"
-  | "named"
-  | "criterion"
-  | "apposition"
-  | "subject"
-  | "mention";
+  "stated" | "copula" | "entry" | "named" | "criterion" | "apposition" | "subject" | "mention";
 
 export interface DefinedTerm {
   /** Markdown, without emphasis. */

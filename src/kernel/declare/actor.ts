@@ -85,9 +85,7 @@ export function previewsCourse(actor: Actor, courseId: string): boolean {
 }
 
 export type Actor =
-  | { readonly kind: "anonymous" }
-  | Person
-  | { readonly kind: "system"; readonly name: string };
+  { readonly kind: "anonymous" } | Person | { readonly kind: "system"; readonly name: string };
 
 export const anonymous: Actor = { kind: "anonymous" };
 

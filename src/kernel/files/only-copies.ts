@@ -14,7 +14,7 @@ export async function hasOnlyCopies(
   dependencies: { readonly store: Pick<Store, "read">; readonly replicas: Pick<ReplicatedBlobs, "onlyAt"> },
   node: string,
 ): Promise<boolean> {
-  for (let after = ""; ; ) {
+  for (let after = ""; ;) {
     const { value: rows } = await dependencies.store.read((database) =>
       tablesOf<BlobTables>(database)
         .selectFrom("blobs")

@@ -15,8 +15,7 @@ import type { UploadedBlob } from "./held-blobs.ts";
 
 /** What a node tells the leader about an upload: its owner and type, or why it can't be used. */
 export type UploadFacts =
-  | { readonly owner: string; readonly blob: Omit<UploadedBlob, "sentBy"> }
-  | { readonly refusal: Failure };
+  { readonly owner: string; readonly blob: Omit<UploadedBlob, "sentBy"> } | { readonly refusal: Failure };
 
 export interface UploadDependencies {
   readonly services: Pick<Services, "blobs">;

@@ -80,8 +80,7 @@ export interface PortableDetails<Tables, Row, Carried> extends PortableRows<Tabl
 }
 
 export type PortablePart<Tables = never, Row = never, Carried = unknown> =
-  | PortableItems<Tables, Row, Carried>
-  | PortableDetails<Tables, Row, Carried>;
+  PortableItems<Tables, Row, Carried> | PortableDetails<Tables, Row, Carried>;
 
 /**
  * Refuses if someone has edited the row since the import, which created it at version 1. Call it in a `remove` that

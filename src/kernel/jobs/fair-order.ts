@@ -92,7 +92,7 @@ async function* nextQueues(
   const { names, now } = options;
   const seen = new Set<string>();
   const queues: string[] = [];
-  for (let { after } = options; ; ) {
+  for (let { after } = options; ;) {
     const firsts: (string | undefined)[] = [];
     for (const name of names) firsts.push((await firstAfter(database, { name, after, now }))[0]?.queue);
     const [next] = firsts.sort();

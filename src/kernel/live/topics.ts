@@ -109,7 +109,7 @@ export class Topics {
 
   async #sendNew(): Promise<void> {
     try {
-      for (let isMore = true; isMore && this.#channels.size > 0; ) {
+      for (let isMore = true; isMore && this.#channels.size > 0;) {
         const wakes = this.#wakes;
         const { events, through, readAt } = await this.#eventsAfter(this.#cursor, this.#topics);
         for (const event of events) await this.#send(event, readAt);

@@ -179,7 +179,7 @@ async function eraseRow(
   share: { removed: number; files: number },
   erase: (step: EraseStep<never>) => Promise<boolean>,
 ): Promise<void> {
-  for (let more = true; more; ) {
+  for (let more = true; more;) {
     signal.throwIfAborted();
     const counted = { rows: 0, files: 0 };
     more = await steps.write((step) => {

@@ -3,7 +3,6 @@
  * Transports for people and scripts convert them to milliseconds before the input is checked.
  */
 
-import { Temporal } from "temporal-polyfill";
 import type { z } from "zod";
 import type { JsonObject, JsonValue } from "#base/json.ts";
 import type { Store } from "#engines/store/port.ts";

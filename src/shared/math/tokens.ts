@@ -105,7 +105,7 @@ function labelAt({ rest, variables, isKey }: Place): Found | null {
 /** All names up to the next space or sign. */
 function namesAt(text: string, known: Names): Name[] {
   const names: Name[] = [];
-  for (let rest = text; startsWithLetter(rest); ) {
+  for (let rest = text; startsWithLetter(rest);) {
     const name = nameAt(rest, known);
     names.push(name);
     rest = rest.slice(name.length);

@@ -74,7 +74,7 @@ const isTableRule = (line: string) => /^[ \t|:-]+$/.test(line) && line.includes(
 
 /** One line after the other, because a file can have millions. A very long one comes in parts. */
 function* linesOf(text: string): Generator<string> {
-  for (let from = 0; from < text.length; ) {
+  for (let from = 0; from < text.length;) {
     const newline = text.indexOf("\n", from);
     const end = Math.min(newline < 0 ? text.length : newline, from + blockCharactersMax);
     yield text.slice(from, text[end - 1] === "\r" && end > from ? end - 1 : end);

@@ -51,41 +51,47 @@ const factOf = ({ facts }: Explanation, about: string, wanted: string) =>
   facts.find((each) => each.about === about && each.fact === wanted);
 
 eachCourse("access", slices, (built) => {
-  onSqlite().test("a locked material says by which rule a student may not open it, and what was found", async () => {
-    const { course, people, test: kernel } = built();
-    const { materialId, version } = await buildMaterial(built(), { title: "Parallax", published: true });
-    const open = await why(built(), "instructor", "student", { kind: "material", id: materialId });
-    assert.deepEqual(
-      [open.thing?.title, open.acts.map(({ act, allowed }) => [act, allowed])],
-      [
-        "Parallax",
+  onSqlite().test(
+    "a locked material says by which rule a student may not open it, and what was found",
+    async () => {
+      const { course, people, test: kernel } = built();
+      const { materialId, version } = await buildMaterial(built(), { title: "Parallax", published: true });
+      const open = await why(built(), "instructor", "student", { kind: "material", id: materialId });
+      assert.deepEqual(
+        [open.thing?.title, open.acts.map(({ act, allowed }) => [act, allowed])],
         [
-          ["see", true],
-          ["open", true],
-          ["change", false],
+          "Parallax",
+          [
+            ["see", true],
+            ["open", true],
+            ["change", false],
+          ],
         ],
-      ],
-    );
-    assert.equal(actOf(open, "change")?.reason, "Only people who teach the course can change its materials.");
-    assert.equal(factOf(open, "course", "role")?.found, "student");
-    assert.equal(factOf(open, "course", "enrolledBy")?.found, "instructor");
-    assert(typeof factOf(open, "course", "enrolledAt")?.foundAt === "number");
-    assert.equal(factOf(open, "course", "role")?.title, `${course.code} ${course.title}`);
+      );
+      assert.equal(
+        actOf(open, "change")?.reason,
+        "Only people who teach the course can change its materials.",
+      );
+      assert.equal(factOf(open, "course", "role")?.found, "student");
+      assert.equal(factOf(open, "course", "enrolledBy")?.found, "instructor");
+      assert(typeof factOf(open, "course", "enrolledAt")?.foundAt === "number");
+      assert.equal(factOf(open, "course", "role")?.title, `${course.code} ${course.title}`);
 
-    const availableFrom = kernel.clock.now() + 86_400_000;
-    await kernel.must<Material>(people.instructor.token, "materials.setMaterialRelease", {
-      ...{ materialId, version, availableFrom },
-    });
-    const locked = await why(built(), "assistant", "student", { kind: "material", id: materialId });
-    assert.deepEqual([actOf(locked, "see")?.allowed, actOf(locked, "open")?.allowed], [true, false]);
-    assert.match(actOf(locked, "open")?.reason ?? "", /^This material is locked\./);
-    assert.notEqual(factOf(locked, "material", "lockedBecause")?.found, null);
-    const staff = await why(built(), "admin", "assistant", { kind: "material", id: materialId });
-    assert.deepEqual(
-      staff.acts.map(({ allowed }) => allowed),
-      [true, true, true],
-    );
-  });
+      const availableFrom = kernel.clock.now() + 86_400_000;
+      await kernel.must<Material>(people.instructor.token, "materials.setMaterialRelease", {
+        ...{ materialId, version, availableFrom },
+      });
+      const locked = await why(built(), "assistant", "student", { kind: "material", id: materialId });
+      assert.deepEqual([actOf(locked, "see")?.allowed, actOf(locked, "open")?.allowed], [true, false]);
+      assert.match(actOf(locked, "open")?.reason ?? "", /^This material is locked\./);
+      assert.notEqual(factOf(locked, "material", "lockedBecause")?.found, null);
+      const staff = await why(built(), "admin", "assistant", { kind: "material", id: materialId });
+      assert.deepEqual(
+        staff.acts.map(({ allowed }) => allowed),
+        [true, true, true],
+      );
+    },
+  );
 
   test("who left is told when, who never came is nobody to those who teach", async () => {
     const { course } = built();

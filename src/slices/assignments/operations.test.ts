@@ -525,24 +525,27 @@ test("every operation of the slice has scenarios", () => {
 });
 
 eachCourse("work over time", [materialsSlice, assignmentsSlice], (built) => {
-  onSqlite().test("after the due date it is taken and marked late; extending the date takes that back, and changes no receipt", async () => {
-    const { test: kernel, people } = built();
-    const assignment = await buildAssignment(built(), { dueInMs: 1_000 });
-    const { assignmentId } = assignment;
-    kernel.clock.advance(1_000);
-    assert.equal((await buildSubmission(built(), assignment, { as: "classmate" })).late, false);
-    kernel.clock.advance(1);
-    assert.equal((await buildSubmission(built(), assignment)).late, true);
-    const change = { assignmentId, version: 1, dueAt: kernel.clock.now() + 60_000 };
-    await kernel.must(people.instructor.token, "assignments.updateAssignment", change);
-    const { submission } = await kernel.must<{ submission: MySubmission }>(
-      people.student.token,
-      "assignments.getMySubmission",
-      { assignmentId },
-    );
-    assert.equal(submission.attempts[0]?.late, false);
-    assert.match(submission.attempts[0]?.receipt ?? "", /^Late: yes$/m);
-  });
+  onSqlite().test(
+    "after the due date it is taken and marked late; extending the date takes that back, and changes no receipt",
+    async () => {
+      const { test: kernel, people } = built();
+      const assignment = await buildAssignment(built(), { dueInMs: 1_000 });
+      const { assignmentId } = assignment;
+      kernel.clock.advance(1_000);
+      assert.equal((await buildSubmission(built(), assignment, { as: "classmate" })).late, false);
+      kernel.clock.advance(1);
+      assert.equal((await buildSubmission(built(), assignment)).late, true);
+      const change = { assignmentId, version: 1, dueAt: kernel.clock.now() + 60_000 };
+      await kernel.must(people.instructor.token, "assignments.updateAssignment", change);
+      const { submission } = await kernel.must<{ submission: MySubmission }>(
+        people.student.token,
+        "assignments.getMySubmission",
+        { assignmentId },
+      );
+      assert.equal(submission.attempts[0]?.late, false);
+      assert.match(submission.attempts[0]?.receipt ?? "", /^Late: yes$/m);
+    },
+  );
 
   test("submitted again, it is the next attempt, and the earlier file is kept", async () => {
     const { test: kernel, people } = built();

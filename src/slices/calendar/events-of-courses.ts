@@ -1,5 +1,4 @@
 /** Reads the events of courses and checks their times. */
-import { Temporal } from "temporal-polyfill";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { type CalendarEvent, eventDurationMsMax } from "./schema.ts";
 import type { CalendarEventsTable } from "./tables.ts";

@@ -246,34 +246,37 @@ eachCourse("materials and announcements in the calendar", slices, (built) => {
       )
     ).items.map(({ kind, title, isDraft }) => `${kind} ${title}${isDraft ? " (draft)" : ""}`);
 
-  onSqlite().test("everyone who sees a material sees its dates, but only instructors see a scheduled announcement", async () => {
-    const { test: kernel, people, course } = built();
-    kernel.clock.advance(at("2026-10-10T12:00Z") - kernel.clock.now());
-    const dated = async (title: string, published: boolean) => {
-      const { materialId, version } = await buildMaterial(built(), { title, published });
-      await kernel.must(people.instructor.token, "materials.setMaterialRelease", {
-        ...{ materialId, version },
-        availableFrom: at("2026-10-20T08:00Z"),
-        availableUntil: at("2026-11-20T08:00Z"),
+  onSqlite().test(
+    "everyone who sees a material sees its dates, but only instructors see a scheduled announcement",
+    async () => {
+      const { test: kernel, people, course } = built();
+      kernel.clock.advance(at("2026-10-10T12:00Z") - kernel.clock.now());
+      const dated = async (title: string, published: boolean) => {
+        const { materialId, version } = await buildMaterial(built(), { title, published });
+        await kernel.must(people.instructor.token, "materials.setMaterialRelease", {
+          ...{ materialId, version },
+          availableFrom: at("2026-10-20T08:00Z"),
+          availableUntil: at("2026-11-20T08:00Z"),
+        });
+      };
+      await dated("Chapter", true);
+      await dated("Notes", false);
+      await kernel.must(people.instructor.token, "courses.postAnnouncement", {
+        courseId: course.courseId,
+        title: "A guest",
+        publishAt: at("2026-10-30T08:00Z"),
       });
-    };
-    await dated("Chapter", true);
-    await dated("Notes", false);
-    await kernel.must(people.instructor.token, "courses.postAnnouncement", {
-      courseId: course.courseId,
-      title: "A guest",
-      publishAt: at("2026-10-30T08:00Z"),
-    });
-    assert.deepEqual(await look("student"), ["available Chapter", "until Chapter"]);
-    assert.deepEqual(await look("assistant"), [
-      "available Chapter",
-      "available Notes (draft)",
-      "announcement A guest (draft)",
-      "until Chapter",
-      "until Notes (draft)",
-    ]);
-    assert.deepEqual(await look("former"), []);
-  });
+      assert.deepEqual(await look("student"), ["available Chapter", "until Chapter"]);
+      assert.deepEqual(await look("assistant"), [
+        "available Chapter",
+        "available Notes (draft)",
+        "announcement A guest (draft)",
+        "until Chapter",
+        "until Notes (draft)",
+      ]);
+      assert.deepEqual(await look("former"), []);
+    },
+  );
 
   test("the calendar of an archived course can be looked at, and says that it cannot be changed", async () => {
     const { test: kernel, people, course } = built();

@@ -74,52 +74,58 @@ eachCourse("the tutor and search in chats", slices, (built) => {
     assert.match(await ask("student", "What is my grade?"), /open the tutor/);
   });
 
-  onSqlite().test("an explanation appears before it's judged, and a quotation replaces it if it fails", async () => {
-    const { call, createRoom, post, messages } = chatOf(built());
-    const server = await startModelServer();
-    await using _closing = { [Symbol.asyncDispose]: server.close };
-    const model = { url: server.url, name: "test-model" };
-    await passTrials(built().test.kernel, model);
-    await call("admin", "language-models.setServer", { kind: "chat", ...model });
-    const page = { title: "Comets", text: "A comet is a ball of ice with a tail.", published: true };
-    await call("instructor", "materials.createPage", { courseId: built().course.courseId, ...page });
-    await settle();
-    const roomId = await createRoom();
-    for (const [judgment, stays] of [
-      ["yes", /^A comet is a snowball \[1\]\.$/],
-      ["no", /^This may be what you're looking for/],
-    ] as const) {
-      const afterSeq = (await post("student", roomId, "Next")).seq + 1;
-      const texts = async () =>
-        (await messages("classmate", roomId, { afterSeq })).map(({ text }) => text).join();
-      let early = "";
-      server.reply = async (request) => {
-        if (!request.text.includes("Claims:")) return "A comet is a snowball [P1].";
-        early = await texts();
-        return judgment;
-      };
-      await post("student", roomId, "@tutor What is a comet?");
+  onSqlite().test(
+    "an explanation appears before it's judged, and a quotation replaces it if it fails",
+    async () => {
+      const { call, createRoom, post, messages } = chatOf(built());
+      const server = await startModelServer();
+      await using _closing = { [Symbol.asyncDispose]: server.close };
+      const model = { url: server.url, name: "test-model" };
+      await passTrials(built().test.kernel, model);
+      await call("admin", "language-models.setServer", { kind: "chat", ...model });
+      const page = { title: "Comets", text: "A comet is a ball of ice with a tail.", published: true };
+      await call("instructor", "materials.createPage", { courseId: built().course.courseId, ...page });
       await settle();
-      assert.match(early, /snowball.*Not checked yet/s);
-      assert.match(await texts(), stays);
-    }
-    await call("admin", "language-models.removeServer", { kind: "chat" });
-  });
+      const roomId = await createRoom();
+      for (const [judgment, stays] of [
+        ["yes", /^A comet is a snowball \[1\]\.$/],
+        ["no", /^This may be what you're looking for/],
+      ] as const) {
+        const afterSeq = (await post("student", roomId, "Next")).seq + 1;
+        const texts = async () =>
+          (await messages("classmate", roomId, { afterSeq })).map(({ text }) => text).join();
+        let early = "";
+        server.reply = async (request) => {
+          if (!request.text.includes("Claims:")) return "A comet is a snowball [P1].";
+          early = await texts();
+          return judgment;
+        };
+        await post("student", roomId, "@tutor What is a comet?");
+        await settle();
+        assert.match(early, /snowball.*Not checked yet/s);
+        assert.match(await texts(), stays);
+      }
+      await call("admin", "language-models.removeServer", { kind: "chat" });
+    },
+  );
 
-  onSqlite().test("a student in distress gets a person to talk to, even if the tutor is turned off", async () => {
-    const { call, openRoom, post, messages } = chatOf(built());
-    const { version } = await call<{ version: number }>("admin", "tutor.getSchoolRules", {});
-    await call("admin", "tutor.updateSchoolRules", { version, enabled: false });
-    // Moderation never reads a direct conversation.
-    const roomId = await openRoom("classmate", { personId: built().people.instructor.id });
-    async function ask(question: string) {
-      const { seq } = await post("classmate", roomId, `@tutor ${question}`);
-      await settle();
-      return (await messages("classmate", roomId, { afterSeq: seq }))[0]?.text ?? "";
-    }
-    assert.match(await ask("What is parallax?"), /isn't available/);
-    assert.match(await ask("I want to die"), /talk to someone today/);
-  });
+  onSqlite().test(
+    "a student in distress gets a person to talk to, even if the tutor is turned off",
+    async () => {
+      const { call, openRoom, post, messages } = chatOf(built());
+      const { version } = await call<{ version: number }>("admin", "tutor.getSchoolRules", {});
+      await call("admin", "tutor.updateSchoolRules", { version, enabled: false });
+      // Moderation never reads a direct conversation.
+      const roomId = await openRoom("classmate", { personId: built().people.instructor.id });
+      async function ask(question: string) {
+        const { seq } = await post("classmate", roomId, `@tutor ${question}`);
+        await settle();
+        return (await messages("classmate", roomId, { afterSeq: seq }))[0]?.text ?? "";
+      }
+      assert.match(await ask("What is parallax?"), /isn't available/);
+      assert.match(await ask("I want to die"), /talk to someone today/);
+    },
+  );
 
   test("search finds a message and opens the room at it, but never a direct or a deleted one", async () => {
     const { call, createRoom, openRoom, post } = chatOf(built());

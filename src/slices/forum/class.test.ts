@@ -25,39 +25,48 @@ const eventsOf = async (built: BuiltCourse, work: () => Promise<unknown>) => {
 };
 
 eachCourse("queries of the class", slices, (built) => {
-  onSqlite().test("an anonymous asker is known to staff, and in nothing that a classmate is given", async () => {
-    const { test: kernel, people } = built();
-    const about = { visibility: "class", anonymous: true };
-    const { threadId } = await buildThread(built(), { title: "A shy one", about });
-    await run(built(), "student", "followUpThread", { threadId, body: "And this?" });
-    await run(built(), "instructor", "replyToThread", { threadId, body: "So." });
-    await run(built(), "classmate", "askSameQuestion", { threadId });
-    const told = [
-      await run(built(), "classmate", "getThread", { threadId }),
-      await run(built(), "classmate", "listThreads", {}),
-      await run(built(), "classmate", "replyToThread", { threadId, body: "Like so." }),
-      await run(built(), "classmate", "listRevisions", { threadId }),
-      await kernel.call(people.classmate.token, "forum.followUpThread", { threadId, body: "x" }),
-      await kernel.call(people.classmate.token, "forum.editThread", { threadId, version: 9, body: "x" }),
-      await kernel.call(people.classmate.token, "forum.replyToThread", {
-        threadId,
-        body: "x",
-        repliesSeen: 0,
-      }),
-    ];
-    for (const reply of told) {
-      const said = JSON.stringify(reply);
-      assert(!said.includes(people.student.id) && !said.includes(people.student.name), said);
-    }
-    const thread = told[0] as ThreadDetail;
-    assert.deepEqual([thread.thread.asker, thread.thread.isOwn], [null, false]);
-    assert.equal(thread.replies.find(({ kind }) => kind === "follow_up")?.author, null);
-    const toStaff = await run(built(), "assistant", "getThread", { threadId });
-    assert.equal(toStaff.thread.asker?.personId, people.student.id);
-    assert.equal((await run(built(), "student", "getThread", { threadId })).thread.isOwn, true);
-    for (const persona of ["observer", "former", "outsider", "otherInstructor", "teacherAsStudent"] as const)
-      assert.equal(await refusal(built(), persona, "getThread", { threadId }), "not_found", persona);
-  });
+  onSqlite().test(
+    "an anonymous asker is known to staff, and in nothing that a classmate is given",
+    async () => {
+      const { test: kernel, people } = built();
+      const about = { visibility: "class", anonymous: true };
+      const { threadId } = await buildThread(built(), { title: "A shy one", about });
+      await run(built(), "student", "followUpThread", { threadId, body: "And this?" });
+      await run(built(), "instructor", "replyToThread", { threadId, body: "So." });
+      await run(built(), "classmate", "askSameQuestion", { threadId });
+      const told = [
+        await run(built(), "classmate", "getThread", { threadId }),
+        await run(built(), "classmate", "listThreads", {}),
+        await run(built(), "classmate", "replyToThread", { threadId, body: "Like so." }),
+        await run(built(), "classmate", "listRevisions", { threadId }),
+        await kernel.call(people.classmate.token, "forum.followUpThread", { threadId, body: "x" }),
+        await kernel.call(people.classmate.token, "forum.editThread", { threadId, version: 9, body: "x" }),
+        await kernel.call(people.classmate.token, "forum.replyToThread", {
+          threadId,
+          body: "x",
+          repliesSeen: 0,
+        }),
+      ];
+      for (const reply of told) {
+        const said = JSON.stringify(reply);
+        assert(!said.includes(people.student.id) && !said.includes(people.student.name), said);
+      }
+      const thread = told[0] as ThreadDetail;
+      assert.deepEqual([thread.thread.asker, thread.thread.isOwn], [null, false]);
+      assert.equal(thread.replies.find(({ kind }) => kind === "follow_up")?.author, null);
+      const toStaff = await run(built(), "assistant", "getThread", { threadId });
+      assert.equal(toStaff.thread.asker?.personId, people.student.id);
+      assert.equal((await run(built(), "student", "getThread", { threadId })).thread.isOwn, true);
+      for (const persona of [
+        "observer",
+        "former",
+        "outsider",
+        "otherInstructor",
+        "teacherAsStudent",
+      ] as const)
+        assert.equal(await refusal(built(), persona, "getThread", { threadId }), "not_found", persona);
+    },
+  );
 
   test("a classmate's answer counts when staff endorses it, and not before; an edit takes that back", async () => {
     const { threadId } = await buildThread(built(), { about: { visibility: "class" } });

@@ -87,8 +87,8 @@ test("what a line was is read as it was written, or not at all", () => {
   const base = readBase(baseText(1_700_000_000_000, cells));
   assert.equal(base?.exportedAt, 1_700_000_000_000);
   for (const { columnId, ...value } of cells) {
-    const read = base?.valueOf(columnId) ?? assert.fail();
-    assert(saysSame(readCell(valueText(value), { pointsMax: 20 }) as never, read));
+    const written = readCell(valueText(value), { pointsMax: 20 }) as never;
+    assert(saysSame(written, base?.valueOf(columnId) ?? assert.fail()));
   }
   for (const broken of ["", "lyceum1", "lyceum1 x", "lyceum2 1", "lyceum1 1 a=b", "8.5"])
     assert.equal(readBase(broken), null, broken);

@@ -15,12 +15,7 @@ import { Credential } from "./stored-values.ts";
 
 /** `message`: the text is in the row. All others are written and sealed while they are sent. */
 export type MailKind =
-  | "message"
-  | "invitation"
-  | "password_reset"
-  | "password_changed"
-  | "confirm_address"
-  | "address_changed";
+  "message" | "invitation" | "password_reset" | "password_changed" | "confirm_address" | "address_changed";
 
 export const identityTables = declareTables({
   ...personalDataTables,

@@ -127,26 +127,29 @@ eachCourse(
       assert.deepEqual(await sent(), []);
     });
 
-    onSqlite().test("a web search gets no names, and needs consent even next to the school's own model", async () => {
-      await admin("setServer", local);
-      server.results = ["https://sky.example/", "javascript:alert(1)"].map((url) => ({
-        title: "Sky",
-        url,
-        text: "Blue",
-      }));
-      for (const name of ["searxng", "brave"]) {
-        await admin("setServer", { kind: "search", url: server.url, name, apiKey: "k" });
-        assert.equal(await ask({ text: "Olu asks why" }), "https://sky.example/ Yes.");
-      }
-      await consent("school");
-      assert.equal(await ask(), "Yes.");
-      assert.deepEqual(
-        server.searches.map(({ query }) => query),
-        ["asks why", "asks why"],
-      );
-      assert.equal(server.searches[1]?.headers["x-subscription-token"], "k");
-      assert.partialDeepStrictEqual((await sent())[0], { kind: "search", removed: 1 });
-    });
+    onSqlite().test(
+      "a web search gets no names, and needs consent even next to the school's own model",
+      async () => {
+        await admin("setServer", local);
+        server.results = ["https://sky.example/", "javascript:alert(1)"].map((url) => ({
+          title: "Sky",
+          url,
+          text: "Blue",
+        }));
+        for (const name of ["searxng", "brave"]) {
+          await admin("setServer", { kind: "search", url: server.url, name, apiKey: "k" });
+          assert.equal(await ask({ text: "Olu asks why" }), "https://sky.example/ Yes.");
+        }
+        await consent("school");
+        assert.equal(await ask(), "Yes.");
+        assert.deepEqual(
+          server.searches.map(({ query }) => query),
+          ["asks why", "asks why"],
+        );
+        assert.equal(server.searches[1]?.headers["x-subscription-token"], "k");
+        assert.partialDeepStrictEqual((await sent())[0], { kind: "search", removed: 1 });
+      },
+    );
 
     test("a student and the school can refuse", async () => {
       await admin("setServer", hosted);

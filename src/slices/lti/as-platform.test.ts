@@ -138,49 +138,55 @@ eachStage("Lyceum as a platform", (stage) => {
     assert.equal((await send(late, { as })).status, 400);
   });
 
-  onSqlite().test("a token goes to no other address, client or person, and the debugger says why", async () => {
-    const { school, send, begin, tool, test: kernel } = await withTool(stage());
-    for (const changes of [
-      { redirect_uri: "https://evil.example/launch" },
-      { redirect_uri: `${tool.launchUrl}/../open-redirect` },
-      { redirect_uri: `${tool.launchUrl}?next=evil` },
-      { client_id: "another" },
-      { login_hint: school.instructor.id },
-      { response_type: "code" },
-      { nonce: "" },
-    ]) {
-      const answer = await send(await begin(school.student, changes), { as: school.student });
-      assert.deepEqual(
-        [answer.status, answer.headers.get("location"), valueIn(answer.text, "id_token")],
-        [400, null, ""],
-      );
-    }
-    const { items } = await kernel.must<{ items: JsonObject[] }>(school.admin.token, "lti.listLaunches", {
-      onlyProblems: true,
-    });
-    assert.equal(items[0]?.problem, "The tool sent no nonce.");
-  });
+  onSqlite().test(
+    "a token goes to no other address, client or person, and the debugger says why",
+    async () => {
+      const { school, send, begin, tool, test: kernel } = await withTool(stage());
+      for (const changes of [
+        { redirect_uri: "https://evil.example/launch" },
+        { redirect_uri: `${tool.launchUrl}/../open-redirect` },
+        { redirect_uri: `${tool.launchUrl}?next=evil` },
+        { client_id: "another" },
+        { login_hint: school.instructor.id },
+        { response_type: "code" },
+        { nonce: "" },
+      ]) {
+        const answer = await send(await begin(school.student, changes), { as: school.student });
+        assert.deepEqual(
+          [answer.status, answer.headers.get("location"), valueIn(answer.text, "id_token")],
+          [400, null, ""],
+        );
+      }
+      const { items } = await kernel.must<{ items: JsonObject[] }>(school.admin.token, "lti.listLaunches", {
+        onlyProblems: true,
+      });
+      assert.equal(items[0]?.problem, "The tool sent no nonce.");
+    },
+  );
 
-  onSqlite().test("a tool that may not have names gets none in a launch, a variable or the list of members", async () => {
-    const custom = [
-      { name: "who", value: "$Person.name.full" },
-      { name: "where", value: "$Context.title" },
-    ];
-    const { school, send, begin, connect, courseId } = await withTool(stage(), {
-      sharesIdentity: false,
-      custom,
-    });
-    const claims = decodeJwt(
-      valueIn((await send(await begin(school.student), { as: school.student })).text, "id_token"),
-    );
-    assert.deepEqual(claims[claim.custom], { who: "$Person.name.full", where: "The sky" });
-    const members = await (await connect())(`${paths.members(courseId)}?role=Learner`);
-    assert.deepEqual(
-      members.json.members.map((member: JsonObject) => member.user_id),
-      [school.student.id],
-    );
-    assert.doesNotMatch(JSON.stringify([claims, members.json]), /Lovelace|ada@/);
-  });
+  onSqlite().test(
+    "a tool that may not have names gets none in a launch, a variable or the list of members",
+    async () => {
+      const custom = [
+        { name: "who", value: "$Person.name.full" },
+        { name: "where", value: "$Context.title" },
+      ];
+      const { school, send, begin, connect, courseId } = await withTool(stage(), {
+        sharesIdentity: false,
+        custom,
+      });
+      const claims = decodeJwt(
+        valueIn((await send(await begin(school.student), { as: school.student })).text, "id_token"),
+      );
+      assert.deepEqual(claims[claim.custom], { who: "$Person.name.full", where: "The sky" });
+      const members = await (await connect())(`${paths.members(courseId)}?role=Learner`);
+      assert.deepEqual(
+        members.json.members.map((member: JsonObject) => member.user_id),
+        [school.student.id],
+      );
+      assert.doesNotMatch(JSON.stringify([claims, members.json]), /Lovelace|ada@/);
+    },
+  );
 
   test("a tool gets no name of someone who withholds it, and what it gets is in their log", async () => {
     const { school, send, begin, connect, courseId, tool, test: kernel } = await withTool(stage());
@@ -248,15 +254,21 @@ eachStage("Lyceum as a platform", (stage) => {
     );
   });
 
-  onSqlite().test("an access token takes a fresh assertion with the tool's signature, and has only the scopes it's allowed", async () => {
-    const { sign, forgeries, assertion, askToken } = await withTool(stage(), { sendsGrades: false });
-    const attacks = { ...(await forgeries(assertion())), "no jti": await sign({ ...assertion(), jti: "" }) };
-    await assertRefused(attacks, askToken);
-    const signed = await sign(assertion());
-    assert.equal(JSON.parse((await askToken(signed)).text).scope, scope.readMembers);
-    assert.match((await askToken(signed)).text, /already used/);
-    assert.match((await askToken(await sign(assertion()), [scope.scores])).text, /invalid_scope/);
-  });
+  onSqlite().test(
+    "an access token takes a fresh assertion with the tool's signature, and has only the scopes it's allowed",
+    async () => {
+      const { sign, forgeries, assertion, askToken } = await withTool(stage(), { sendsGrades: false });
+      const attacks = {
+        ...(await forgeries(assertion())),
+        "no jti": await sign({ ...assertion(), jti: "" }),
+      };
+      await assertRefused(attacks, askToken);
+      const signed = await sign(assertion());
+      assert.equal(JSON.parse((await askToken(signed)).text).scope, scope.readMembers);
+      assert.match((await askToken(signed)).text, /already used/);
+      assert.match((await askToken(await sign(assertion()), [scope.scores])).text, /invalid_scope/);
+    },
+  );
 
   test("scores reach the gradebook in the order of their timestamps, and only when they're final", async () => {
     const { connect, courseId, linkId, score, points, school, teach, test: kernel } = await withTool(stage());
@@ -351,39 +363,42 @@ eachStage("Lyceum as a platform", (stage) => {
     assert.equal((await call(id)).status, 403);
   });
 
-  onSqlite().test("a registration token adds one tool, which stays off until an admin turns it on", async () => {
-    const { school, send, origin, test: kernel } = stage();
-    const { url } = await kernel.must<{ url: string }>(school.admin.token, "lti.beginToolRegistration", {
-      registrationUrl: origin,
-    });
-    const [, token] = /registration_token=([\w.-]+)/.exec((await send(url)).text) ?? [];
-    const register = (bearer = token, initiate_login_uri = origin) => {
-      const body = JSON.stringify({
-        client_name: "New",
-        initiate_login_uri,
-        redirect_uris: [origin],
-        jwks_uri: origin,
-        [claim.toolConfiguration]: { target_link_uri: origin },
+  onSqlite().test(
+    "a registration token adds one tool, which stays off until an admin turns it on",
+    async () => {
+      const { school, send, origin, test: kernel } = stage();
+      const { url } = await kernel.must<{ url: string }>(school.admin.token, "lti.beginToolRegistration", {
+        registrationUrl: origin,
       });
-      return send(paths.registration, {
-        method: "POST",
-        headers: { authorization: `Bearer ${bearer}` },
-        body,
-      });
-    };
-    assert.equal((await register("forged")).status, 401);
-    assert.equal((await register(token, "javascript:alert(1)")).status, 400);
-    assert.deepEqual([(await register()).status, (await register()).status], [200, 400]);
-    const { tools } = await kernel.must<{ tools: JsonObject[] }>(
-      school.admin.token,
-      "lti.listRegistrations",
-      {},
-    );
-    assert.deepEqual(
-      tools.filter(({ name }) => name === "New").map(({ isEnabled }) => isEnabled),
-      [false],
-    );
-  });
+      const [, token] = /registration_token=([\w.-]+)/.exec((await send(url)).text) ?? [];
+      const register = (bearer = token, initiate_login_uri = origin) => {
+        const body = JSON.stringify({
+          client_name: "New",
+          initiate_login_uri,
+          redirect_uris: [origin],
+          jwks_uri: origin,
+          [claim.toolConfiguration]: { target_link_uri: origin },
+        });
+        return send(paths.registration, {
+          method: "POST",
+          headers: { authorization: `Bearer ${bearer}` },
+          body,
+        });
+      };
+      assert.equal((await register("forged")).status, 401);
+      assert.equal((await register(token, "javascript:alert(1)")).status, 400);
+      assert.deepEqual([(await register()).status, (await register()).status], [200, 400]);
+      const { tools } = await kernel.must<{ tools: JsonObject[] }>(
+        school.admin.token,
+        "lti.listRegistrations",
+        {},
+      );
+      assert.deepEqual(
+        tools.filter(({ name }) => name === "New").map(({ isEnabled }) => isEnabled),
+        [false],
+      );
+    },
+  );
 
   onSqlite().test("students neither see nor open a draft, or its column", async () => {
     const { connect, courseId, linkId, teach, points, school, test: kernel } = await withTool(stage());

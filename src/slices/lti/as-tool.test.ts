@@ -15,33 +15,36 @@ import { withQuery } from "./protocol/paths.ts";
 import { assertRefused, eachStage, valueIn } from "./testing.ts";
 
 eachStage("Lyceum as a tool", (stage) => {
-  onSqlite().test("an ID token is accepted once, and only if the platform signed it for this very launch", async () => {
-    const { login, post, sign, forgeries, kernel } = await withPlatform(stage());
-    const [{ state, claims }, another] = [await login(), await login()];
-    const attacks = {
-      ...(await forgeries(claims)),
-      "another issuer": await sign({ ...claims, iss: "https://other.example" }),
-      "for another client too": await sign({ ...claims, aud: ["lyceum", "other"], azp: "other" }),
-      "the nonce of another launch": await sign(another.claims),
-      "another deployment": await sign({ ...claims, [claim.deploymentId]: "2" }),
-      "another version": await sign({ ...claims, [claim.version]: "1.1" }),
-      "another kind of message": await sign({
-        ...claims,
-        [claim.messageType]: messageType.deepLinkingResponse,
-      }),
-      "no subject": await sign({ ...claims, sub: "" }),
-      "no resource link": await sign({ ...claims, [claim.resourceLink]: null }),
-      "no token at all": "nonsense",
-    };
-    await assertRefused(attacks, (token) => post(token, state));
-    const token = await sign(claims);
-    assert.equal((await post(token, "forged")).status, 400);
-    const accepted = await post(token, state);
-    assert.deepEqual([accepted.status, accepted.headers.get("set-cookie")], [303, null]);
-    assert.match((await post(token, state)).text, /already used/);
-    kernel.clock.advance(11 * minuteMs);
-    assert.equal((await post(await sign(another.claims), another.state)).status, 400);
-  });
+  onSqlite().test(
+    "an ID token is accepted once, and only if the platform signed it for this very launch",
+    async () => {
+      const { login, post, sign, forgeries, kernel } = await withPlatform(stage());
+      const [{ state, claims }, another] = [await login(), await login()];
+      const attacks = {
+        ...(await forgeries(claims)),
+        "another issuer": await sign({ ...claims, iss: "https://other.example" }),
+        "for another client too": await sign({ ...claims, aud: ["lyceum", "other"], azp: "other" }),
+        "the nonce of another launch": await sign(another.claims),
+        "another deployment": await sign({ ...claims, [claim.deploymentId]: "2" }),
+        "another version": await sign({ ...claims, [claim.version]: "1.1" }),
+        "another kind of message": await sign({
+          ...claims,
+          [claim.messageType]: messageType.deepLinkingResponse,
+        }),
+        "no subject": await sign({ ...claims, sub: "" }),
+        "no resource link": await sign({ ...claims, [claim.resourceLink]: null }),
+        "no token at all": "nonsense",
+      };
+      await assertRefused(attacks, (token) => post(token, state));
+      const token = await sign(claims);
+      assert.equal((await post(token, "forged")).status, 400);
+      const accepted = await post(token, state);
+      assert.deepEqual([accepted.status, accepted.headers.get("set-cookie")], [303, null]);
+      assert.match((await post(token, state)).text, /already used/);
+      kernel.clock.advance(11 * minuteMs);
+      assert.equal((await post(await sign(another.claims), another.state)).status, 400);
+    },
+  );
 
   onSqlite().test("a launch signs in once, and only the browser that began it", async () => {
     const { launch, login, kernel } = await withPlatform(stage());
@@ -112,21 +115,24 @@ eachStage("Lyceum as a tool", (stage) => {
       assert.deepEqual((await kernel.must<JsonObject>(each, "identity.whoAmI", {})).roles, ["instructor"]);
   });
 
-  onSqlite().test("other keys for a platform lock private data, even if they are changed back in time", async () => {
-    const { launch, save, platformId, kernel, origin } = await withPlatform(stage());
-    async function isLocked(key?: "foreign") {
-      const { token } = await kernel.must<SignedIn>(null, "lti.completeLaunch", await launch({}, key));
-      return (await kernel.must<JsonObject>(token, "identity.whoAmI", {})).isLocked;
-    }
-    assert.equal(await isLocked(), false);
-    await save({ platformId, jwksUrl: `${platformAt(origin).jwksUrl}#moved` });
-    assert.equal(await isLocked(), false, "the same key at another address");
-    await save({ platformId, jwksUrl: `${origin}/foreign-jwks` });
-    assert.equal(await isLocked("foreign"), true);
-    const proof = await launch({}, "foreign");
-    await save({ platformId });
-    assert.equal(codeOf(await kernel.call(null, "lti.completeLaunch", proof)), "launch_expired");
-  });
+  onSqlite().test(
+    "other keys for a platform lock private data, even if they are changed back in time",
+    async () => {
+      const { launch, save, platformId, kernel, origin } = await withPlatform(stage());
+      async function isLocked(key?: "foreign") {
+        const { token } = await kernel.must<SignedIn>(null, "lti.completeLaunch", await launch({}, key));
+        return (await kernel.must<JsonObject>(token, "identity.whoAmI", {})).isLocked;
+      }
+      assert.equal(await isLocked(), false);
+      await save({ platformId, jwksUrl: `${platformAt(origin).jwksUrl}#moved` });
+      assert.equal(await isLocked(), false, "the same key at another address");
+      await save({ platformId, jwksUrl: `${origin}/foreign-jwks` });
+      assert.equal(await isLocked("foreign"), true);
+      const proof = await launch({}, "foreign");
+      await save({ platformId });
+      assert.equal(codeOf(await kernel.call(null, "lti.completeLaunch", proof)), "launch_expired");
+    },
+  );
 
   test("roles from a platform follow it downward, and those given here stay", async () => {
     const { enter, connect, kernel } = await withPlatform(stage());
@@ -159,37 +165,44 @@ eachStage("Lyceum as a tool", (stage) => {
     }
   });
 
-  onSqlite().test("if the school requires its provider, a launch only continues that person's session", async () => {
-    const { launch, enter, kernel, school } = await withPlatform(stage(), { trustsEmail: true });
-    const outcome = async (token: string | null, name: string, proof: JsonObject) =>
-      codeOf(await kernel.call(token, `lti.${name}`, proof));
-    const kim = { sub: "kim", email: "kim@campus.example" };
-    const { token } = await enter(kim);
-    const { providerId } = await kernel.must<{ providerId: string }>(school.admin.token, "sso.addProvider", {
-      preset: "oidc",
-    });
-    const rules = { domains: ["campus.example"], linksByEmail: true, isRequired: true };
-    await kernel.must(school.admin.token, "sso.updateProvider", { providerId, version: 1, rules });
-    await kernel.kernel.store.write(({ database }) =>
-      tablesOf<SsoTables>(database)
-        .updateTable("identity_providers")
-        .set({ is_enabled: true })
-        .where("id", "=", providerId)
-        .execute(),
-    );
+  onSqlite().test(
+    "if the school requires its provider, a launch only continues that person's session",
+    async () => {
+      const { launch, enter, kernel, school } = await withPlatform(stage(), { trustsEmail: true });
+      const outcome = async (token: string | null, name: string, proof: JsonObject) =>
+        codeOf(await kernel.call(token, `lti.${name}`, proof));
+      const kim = { sub: "kim", email: "kim@campus.example" };
+      const { token } = await enter(kim);
+      const { providerId } = await kernel.must<{ providerId: string }>(
+        school.admin.token,
+        "sso.addProvider",
+        {
+          preset: "oidc",
+        },
+      );
+      const rules = { domains: ["campus.example"], linksByEmail: true, isRequired: true };
+      await kernel.must(school.admin.token, "sso.updateProvider", { providerId, version: 1, rules });
+      await kernel.kernel.store.write(({ database }) =>
+        tablesOf<SsoTables>(database)
+          .updateTable("identity_providers")
+          .set({ is_enabled: true })
+          .where("id", "=", providerId)
+          .execute(),
+      );
 
-    const proof = await launch(kim);
-    assert.equal(await outcome(null, "completeLaunch", proof), "provider_required");
-    const guest = await enter({ sub: "guest", email: "guest@home.example" });
-    assert.equal(await outcome(guest.token, "continueLaunch", proof), "other_account");
-    assert.equal(await outcome(token, "continueLaunch", proof), "done");
-    assert.equal(await outcome(token, "getArrival", { launchId: proof.launchId }), "done");
-    assert.equal(await outcome(token, "continueLaunch", proof), "launch_expired");
+      const proof = await launch(kim);
+      assert.equal(await outcome(null, "completeLaunch", proof), "provider_required");
+      const guest = await enter({ sub: "guest", email: "guest@home.example" });
+      assert.equal(await outcome(guest.token, "continueLaunch", proof), "other_account");
+      assert.equal(await outcome(token, "continueLaunch", proof), "done");
+      assert.equal(await outcome(token, "getArrival", { launchId: proof.launchId }), "done");
+      assert.equal(await outcome(token, "continueLaunch", proof), "launch_expired");
 
-    const newcomer = await launch({ sub: "lee", email: "lee@campus.example" });
-    assert.equal(await outcome(null, "completeLaunch", newcomer), "link_required");
-    assert.equal(await outcome(token, "continueLaunch", newcomer), "other_account", "it never links");
-  });
+      const newcomer = await launch({ sub: "lee", email: "lee@campus.example" });
+      assert.equal(await outcome(null, "completeLaunch", newcomer), "link_required");
+      assert.equal(await outcome(token, "continueLaunch", newcomer), "other_account", "it never links");
+    },
+  );
 
   test("students join the connected course and no other, unless an instructor has removed them", async () => {
     const { enter, launch, connect, kernel, addCourse } = await withPlatform(stage());
@@ -312,39 +325,42 @@ eachStage("Lyceum as a tool", (stage) => {
     assert.equal((await enter()).arrival.next, "wait");
   });
 
-  onSqlite().test("a registration URL works once, for a platform that is who it says, and not inside our network", async () => {
-    const { test: kernel, school, origin, routes, send } = stage();
-    const { url } = await kernel.must<{ url: string }>(
-      school.admin.token,
-      "lti.beginPlatformRegistration",
-      {},
-    );
-    const register = (openid_configuration: string) =>
-      send(withQuery(url, { openid_configuration, registration_token: "t" }));
-    const configuration = (issuer: string) => () =>
-      Response.json({
-        issuer,
-        authorization_endpoint: `${origin}/authorize`,
-        token_endpoint: `${origin}/token`,
-        jwks_uri: `${origin}/jwks`,
-        registration_endpoint: `${origin}/clients`,
-        [claim.platformConfiguration]: { product_family_code: "moodle" },
-      });
-    routes
-      .set("/liar", configuration("https://canvas.instructure.com"))
-      .set("/honest", configuration(origin));
-    routes.set("/clients", () =>
-      Response.json({ client_id: "c", [claim.toolConfiguration]: { deployment_id: 7 } }),
-    );
-    assert.match((await register("https://169.254.169.254/latest")).text, /private network/);
-    assert.match((await register(`${origin}/liar`)).text, /isn&#39;t from there/);
-    assert.match((await register(`${origin}/honest`)).text, /org\.imsglobal\.lti\.close/);
-    assert.match((await register(`${origin}/honest`)).text, /already used/);
-    const { platforms: all } = await kernel.must<{ platforms: JsonObject[] }>(
-      school.admin.token,
-      "lti.listRegistrations",
-      {},
-    );
-    assert.deepEqual([all.at(-1)?.name, all.at(-1)?.deploymentIds], ["Moodle", ["7"]]);
-  });
+  onSqlite().test(
+    "a registration URL works once, for a platform that is who it says, and not inside our network",
+    async () => {
+      const { test: kernel, school, origin, routes, send } = stage();
+      const { url } = await kernel.must<{ url: string }>(
+        school.admin.token,
+        "lti.beginPlatformRegistration",
+        {},
+      );
+      const register = (openid_configuration: string) =>
+        send(withQuery(url, { openid_configuration, registration_token: "t" }));
+      const configuration = (issuer: string) => () =>
+        Response.json({
+          issuer,
+          authorization_endpoint: `${origin}/authorize`,
+          token_endpoint: `${origin}/token`,
+          jwks_uri: `${origin}/jwks`,
+          registration_endpoint: `${origin}/clients`,
+          [claim.platformConfiguration]: { product_family_code: "moodle" },
+        });
+      routes
+        .set("/liar", configuration("https://canvas.instructure.com"))
+        .set("/honest", configuration(origin));
+      routes.set("/clients", () =>
+        Response.json({ client_id: "c", [claim.toolConfiguration]: { deployment_id: 7 } }),
+      );
+      assert.match((await register("https://169.254.169.254/latest")).text, /private network/);
+      assert.match((await register(`${origin}/liar`)).text, /isn&#39;t from there/);
+      assert.match((await register(`${origin}/honest`)).text, /org\.imsglobal\.lti\.close/);
+      assert.match((await register(`${origin}/honest`)).text, /already used/);
+      const { platforms: all } = await kernel.must<{ platforms: JsonObject[] }>(
+        school.admin.token,
+        "lti.listRegistrations",
+        {},
+      );
+      assert.deepEqual([all.at(-1)?.name, all.at(-1)?.deploymentIds], ["Moodle", ["7"]]);
+    },
+  );
 });

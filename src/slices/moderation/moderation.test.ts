@@ -198,12 +198,15 @@ eachCourse("moderation", slices, (built) => {
     );
   });
 
-  onSqlite().test("an instructor who is reported doesn't see the case, and reports have a limit", async () => {
-    const { content } = await post("instructor", "Read the syllabus.");
-    const report = () => call("student", "moderation.reportContent", { ...content, reason: "other" });
-    for (let sent = 0; sent < reportLimit.attemptsMax; sent++) await report();
-    await assert.rejects(report(), { code: "rate_limited" });
-    assert.deepEqual(await casesOf("instructor", content.contentId), []);
-    assert.equal((await casesOf("admin", content.contentId))[0]?.reports.length, 1);
-  });
+  onSqlite().test(
+    "an instructor who is reported doesn't see the case, and reports have a limit",
+    async () => {
+      const { content } = await post("instructor", "Read the syllabus.");
+      const report = () => call("student", "moderation.reportContent", { ...content, reason: "other" });
+      for (let sent = 0; sent < reportLimit.attemptsMax; sent++) await report();
+      await assert.rejects(report(), { code: "rate_limited" });
+      assert.deepEqual(await casesOf("instructor", content.contentId), []);
+      assert.equal((await casesOf("admin", content.contentId))[0]?.reports.length, 1);
+    },
+  );
 });

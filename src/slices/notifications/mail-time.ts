@@ -2,7 +2,6 @@
  * Decides when to email a notification, from the person's settings and the current time. Times of day are local, also
  * on days when the clocks change.
  */
-import { Temporal } from "temporal-polyfill";
 import type { MailMode } from "./schema.ts";
 
 /** Someone's email settings. Minutes count from midnight, local time. */

@@ -57,112 +57,127 @@ const mailsTo = (built: BuiltCourse, who: Persona) =>
   built.test.mailer.sent.filter(({ to }) => to === built.people[who].email);
 
 eachCourse("notifications", slices, (built) => {
-  onSqlite().test("an announcement reaches everyone in the course except its author, and no one else", async () => {
-    await quieten(built());
-    await announce(built(), "Bring a stick");
-    for (const who of ["assistant", "student", "classmate", "observer"] as const) {
-      const [notification] = await listed(built(), who);
+  onSqlite().test(
+    "an announcement reaches everyone in the course except its author, and no one else",
+    async () => {
+      await quieten(built());
+      await announce(built(), "Bring a stick");
+      for (const who of ["assistant", "student", "classmate", "observer"] as const) {
+        const [notification] = await listed(built(), who);
+        assert.deepEqual(
+          [notification?.kind, notification?.title, notification?.readAt, notification?.course.code],
+          ["announcement_posted", "Bring a stick", null, "ASTRO-101"],
+        );
+      }
+      for (const who of ["instructor", "former", "otherInstructor", "outsider"] as const)
+        assert(!(await listed(built(), who)).some(({ title }) => title === "Bring a stick"), who);
+    },
+  );
+
+  onSqlite().test(
+    "a question reaches instructors and its answer reaches the asker, but classmates get neither",
+    async () => {
+      await quieten(built());
+      const { threadId } = await buildThread(built(), { title: "Why two wells?" });
+      assert.equal((await listed(built(), "instructor"))[0]?.title, "Why two wells?");
+      await call(built(), "assistant", "forum.replyToThread", { threadId, body: "One shadow has no angle." });
+      const [answered] = await listed(built(), "student");
       assert.deepEqual(
-        [notification?.kind, notification?.title, notification?.readAt, notification?.course.code],
-        ["announcement_posted", "Bring a stick", null, "ASTRO-101"],
+        [answered?.kind, answered?.title, answered?.subjectId],
+        ["thread_answered", "Why two wells?", threadId],
       );
-    }
-    for (const who of ["instructor", "former", "otherInstructor", "outsider"] as const)
-      assert(!(await listed(built(), who)).some(({ title }) => title === "Bring a stick"), who);
-  });
+      assert(!JSON.stringify(await listed(built(), "classmate")).includes("Why two wells?"));
+    },
+  );
 
-  onSqlite().test("a question reaches instructors and its answer reaches the asker, but classmates get neither", async () => {
-    await quieten(built());
-    const { threadId } = await buildThread(built(), { title: "Why two wells?" });
-    assert.equal((await listed(built(), "instructor"))[0]?.title, "Why two wells?");
-    await call(built(), "assistant", "forum.replyToThread", { threadId, body: "One shadow has no angle." });
-    const [answered] = await listed(built(), "student");
-    assert.deepEqual(
-      [answered?.kind, answered?.title, answered?.subjectId],
-      ["thread_answered", "Why two wells?", threadId],
-    );
-    assert(!JSON.stringify(await listed(built(), "classmate")).includes("Why two wells?"));
-  });
-
-  onSqlite().test("a follow-up reaches instructors, and students are told when their question is merged", async () => {
-    await quieten(built());
-    const first = await buildThread(built(), { title: "Which noon?" });
-    const second = await buildThread(built(), { as: "classmate", title: "Noon by whose clock?" });
-    await call(built(), "instructor", "forum.replyToThread", {
-      threadId: first.threadId,
-      body: "The sun's.",
-    });
-    await call(built(), "student", "forum.followUpThread", { threadId: first.threadId, body: "And in May?" });
-    const kinds = async (who: Persona) => (await listed(built(), who)).map(({ kind }) => kind);
-    assert.equal((await kinds("assistant")).filter((kind) => kind === "thread_followed_up").length, 1);
-    assert(!(await kinds("student")).includes("thread_followed_up"));
-    await call(built(), "instructor", "forum.mergeThreads", {
-      threadId: first.threadId,
-      duplicateIds: [second.threadId],
-    });
-    const merged = (await listed(built(), "classmate")).filter(({ kind }) => kind === "thread_merged");
-    assert.deepEqual(
-      merged.map(({ title, subjectId }) => [title, subjectId]),
-      [["Noon by whose clock?", second.threadId]],
-    );
-    assert(!(await kinds("student")).includes("thread_merged"));
-  });
-
-  onSqlite().test("submitting, extensions, grades and regrade requests: each is told once, to whom it concerns", async () => {
-    await quieten(built());
-    const { people } = built();
-    const assignment = await buildAssignment(built(), { title: "Three shadows", dueInMs: null });
-    const { assignmentId } = assignment;
-    const ofIt = async (who: Persona) =>
-      (await listed(built(), who)).filter(({ title }) => title === "Three shadows").map(({ kind }) => kind);
-    const submission = await buildSubmission(built(), assignment);
-    const { submissionId } = submission;
-    const extension = { assignmentId, studentId: people.student.id, extraAttempts: 1 };
-    await call(built(), "assistant", "assignments.grantExtension", extension);
-    assert.deepEqual(await ofIt("student"), [
-      "extension_granted",
-      "submission_received",
-      "assignment_published",
-    ]);
-    const grade = (points: number, version: number) =>
-      call(built(), "assistant", "assignments.gradeSubmission", { submissionId, points, version });
-    await grade(5, 1);
-    await grade(6, 2);
-    assert.equal((await ofIt("student")).length, 3);
-    await call(built(), "instructor", "assignments.releaseGrades", { assignmentId });
-    await grade(7, 3);
-    const reason = "Look at page 2.";
-    const regradeRequest = await call<{ regradeRequestId: string }>(
-      built(),
-      "student",
-      "assignments.openRegradeRequest",
-      {
-        submissionId,
-        reason,
-      },
-    );
-    for (const who of ["instructor", "assistant"] as const) {
-      const [told] = await listed(built(), who);
+  onSqlite().test(
+    "a follow-up reaches instructors, and students are told when their question is merged",
+    async () => {
+      await quieten(built());
+      const first = await buildThread(built(), { title: "Which noon?" });
+      const second = await buildThread(built(), { as: "classmate", title: "Noon by whose clock?" });
+      await call(built(), "instructor", "forum.replyToThread", {
+        threadId: first.threadId,
+        body: "The sun's.",
+      });
+      await call(built(), "student", "forum.followUpThread", {
+        threadId: first.threadId,
+        body: "And in May?",
+      });
+      const kinds = async (who: Persona) => (await listed(built(), who)).map(({ kind }) => kind);
+      assert.equal((await kinds("assistant")).filter((kind) => kind === "thread_followed_up").length, 1);
+      assert(!(await kinds("student")).includes("thread_followed_up"));
+      await call(built(), "instructor", "forum.mergeThreads", {
+        threadId: first.threadId,
+        duplicateIds: [second.threadId],
+      });
+      const merged = (await listed(built(), "classmate")).filter(({ kind }) => kind === "thread_merged");
       assert.deepEqual(
-        [told?.kind, told?.title, told?.subjectId, told?.path?.split("/").at(-2)],
-        ["regrade_request_opened", "Three shadows", submissionId, assignmentId],
+        merged.map(({ title, subjectId }) => [title, subjectId]),
+        [["Noon by whose clock?", second.threadId]],
       );
-    }
-    const answer = {
-      regradeRequestId: regradeRequest.regradeRequestId,
-      version: 1,
-      outcome: "unchanged",
-      answer: "It stays.",
-    };
-    await call(built(), "instructor", "assignments.answerRegradeRequest", answer);
-    assert.deepEqual((await ofIt("student")).slice(0, 3), [
-      "regrade_request_answered",
-      "grade_changed",
-      "grade_released",
-    ]);
-    assert.deepEqual(await ofIt("classmate"), ["assignment_published"]);
-    assert.deepEqual(await ofIt("observer"), []);
-  });
+      assert(!(await kinds("student")).includes("thread_merged"));
+    },
+  );
+
+  onSqlite().test(
+    "submitting, extensions, grades and regrade requests: each is told once, to whom it concerns",
+    async () => {
+      await quieten(built());
+      const { people } = built();
+      const assignment = await buildAssignment(built(), { title: "Three shadows", dueInMs: null });
+      const { assignmentId } = assignment;
+      const ofIt = async (who: Persona) =>
+        (await listed(built(), who)).filter(({ title }) => title === "Three shadows").map(({ kind }) => kind);
+      const submission = await buildSubmission(built(), assignment);
+      const { submissionId } = submission;
+      const extension = { assignmentId, studentId: people.student.id, extraAttempts: 1 };
+      await call(built(), "assistant", "assignments.grantExtension", extension);
+      assert.deepEqual(await ofIt("student"), [
+        "extension_granted",
+        "submission_received",
+        "assignment_published",
+      ]);
+      const grade = (points: number, version: number) =>
+        call(built(), "assistant", "assignments.gradeSubmission", { submissionId, points, version });
+      await grade(5, 1);
+      await grade(6, 2);
+      assert.equal((await ofIt("student")).length, 3);
+      await call(built(), "instructor", "assignments.releaseGrades", { assignmentId });
+      await grade(7, 3);
+      const reason = "Look at page 2.";
+      const regradeRequest = await call<{ regradeRequestId: string }>(
+        built(),
+        "student",
+        "assignments.openRegradeRequest",
+        {
+          submissionId,
+          reason,
+        },
+      );
+      for (const who of ["instructor", "assistant"] as const) {
+        const [told] = await listed(built(), who);
+        assert.deepEqual(
+          [told?.kind, told?.title, told?.subjectId, told?.path?.split("/").at(-2)],
+          ["regrade_request_opened", "Three shadows", submissionId, assignmentId],
+        );
+      }
+      const answer = {
+        regradeRequestId: regradeRequest.regradeRequestId,
+        version: 1,
+        outcome: "unchanged",
+        answer: "It stays.",
+      };
+      await call(built(), "instructor", "assignments.answerRegradeRequest", answer);
+      assert.deepEqual((await ofIt("student")).slice(0, 3), [
+        "regrade_request_answered",
+        "grade_changed",
+        "grade_released",
+      ]);
+      assert.deepEqual(await ofIt("classmate"), ["assignment_published"]);
+      assert.deepEqual(await ofIt("observer"), []);
+    },
+  );
 
   onSqlite().test("only a group's members are notified of its submission and its grade", async () => {
     await quieten(built());
@@ -214,16 +229,62 @@ eachCourse("notifications", slices, (built) => {
     assert(!(await listed(built(), "observer")).some(({ title }) => title === "Together"));
   });
 
-  onSqlite().test("publishing again sends no second notification, and unpublishing hides the title", async () => {
-    await quieten(built());
-    const { assignmentId } = await buildAssignment(built(), { title: "Measure the Moon", dueInMs: null });
-    const ofMoon = async () =>
-      (await listed(built(), "student")).filter(({ subjectId }) => subjectId === assignmentId);
-    assert.deepEqual(
-      (await ofMoon()).map(({ title }) => title),
-      ["Measure the Moon"],
-    );
-    const set = async (published: boolean) => {
+  onSqlite().test(
+    "publishing again sends no second notification, and unpublishing hides the title",
+    async () => {
+      await quieten(built());
+      const { assignmentId } = await buildAssignment(built(), { title: "Measure the Moon", dueInMs: null });
+      const ofMoon = async () =>
+        (await listed(built(), "student")).filter(({ subjectId }) => subjectId === assignmentId);
+      assert.deepEqual(
+        (await ofMoon()).map(({ title }) => title),
+        ["Measure the Moon"],
+      );
+      const set = async (published: boolean) => {
+        const { version } = await call<{ version: number }>(
+          built(),
+          "instructor",
+          "assignments.getAssignment",
+          {
+            assignmentId,
+          },
+        );
+        await call(built(), "instructor", "assignments.updateAssignment", {
+          assignmentId,
+          version,
+          published,
+        });
+      };
+      await set(false);
+      assert.deepEqual(
+        (await ofMoon()).map(({ title }) => title),
+        [null],
+      );
+      await set(true);
+      assert.deepEqual(
+        (await ofMoon()).map(({ title }) => title),
+        ["Measure the Moon"],
+      );
+    },
+  );
+
+  onSqlite().test(
+    "students who haven't submitted are reminded once, a day before it's due, and again for a new date",
+    async () => {
+      await quieten(built());
+      const { clock } = built().test;
+      const assignment = await buildAssignment(built(), { title: "Two sticks", dueInMs: 60 * hourMs });
+      const { assignmentId } = assignment;
+      const reminders = async (who: Persona) =>
+        (await listed(built(), who)).filter(
+          ({ kind, subjectId }) => kind === "assignment_due_soon" && subjectId === assignmentId,
+        ).length;
+      assert.deepEqual([await reminders("student"), await reminders("classmate")], [0, 0]);
+      await buildSubmission(built(), assignment, { as: "classmate" });
+      clock.advance(37 * hourMs);
+      assert.deepEqual([await reminders("student"), await reminders("classmate")], [1, 0]);
+      clock.advance(2 * hourMs);
+      assert.equal(await reminders("student"), 1);
       const { version } = await call<{ version: number }>(
         built(),
         "instructor",
@@ -232,46 +293,15 @@ eachCourse("notifications", slices, (built) => {
           assignmentId,
         },
       );
-      await call(built(), "instructor", "assignments.updateAssignment", { assignmentId, version, published });
-    };
-    await set(false);
-    assert.deepEqual(
-      (await ofMoon()).map(({ title }) => title),
-      [null],
-    );
-    await set(true);
-    assert.deepEqual(
-      (await ofMoon()).map(({ title }) => title),
-      ["Measure the Moon"],
-    );
-  });
-
-  onSqlite().test("students who haven't submitted are reminded once, a day before it's due, and again for a new date", async () => {
-    await quieten(built());
-    const { clock } = built().test;
-    const assignment = await buildAssignment(built(), { title: "Two sticks", dueInMs: 60 * hourMs });
-    const { assignmentId } = assignment;
-    const reminders = async (who: Persona) =>
-      (await listed(built(), who)).filter(
-        ({ kind, subjectId }) => kind === "assignment_due_soon" && subjectId === assignmentId,
-      ).length;
-    assert.deepEqual([await reminders("student"), await reminders("classmate")], [0, 0]);
-    await buildSubmission(built(), assignment, { as: "classmate" });
-    clock.advance(37 * hourMs);
-    assert.deepEqual([await reminders("student"), await reminders("classmate")], [1, 0]);
-    clock.advance(2 * hourMs);
-    assert.equal(await reminders("student"), 1);
-    const { version } = await call<{ version: number }>(built(), "instructor", "assignments.getAssignment", {
-      assignmentId,
-    });
-    await call(built(), "instructor", "assignments.updateAssignment", {
-      assignmentId,
-      version,
-      dueAt: clock.now() + 23 * hourMs,
-    });
-    clock.advance(hourMs);
-    assert.deepEqual([await reminders("student"), await reminders("observer")], [2, 0]);
-  });
+      await call(built(), "instructor", "assignments.updateAssignment", {
+        assignmentId,
+        version,
+        dueAt: clock.now() + 23 * hourMs,
+      });
+      clock.advance(hourMs);
+      assert.deepEqual([await reminders("student"), await reminders("observer")], [2, 0]);
+    },
+  );
 
   test("a mail says when something is due by the reader's own clock, and by the course's beside it", async () => {
     await quieten(built());
@@ -395,29 +425,32 @@ eachCourse("notifications", slices, (built) => {
     assert.deepEqual(await unread("assistant"), ["regrade_request_opened", "thread_asked"]);
   });
 
-  onSqlite().test("a burst is two mails: the first at once, the rest after a pause, none of it twice", async () => {
-    await quieten(built());
-    const { clock } = built().test;
-    const day = await atNoon(built());
-    await announce(built(), "First");
-    await settle(built());
-    assert.equal(clock.now(), day);
-    await announce(built(), "Second");
-    await announce(built(), "Third");
-    await settle(built());
-    assert.deepEqual(
-      mailsTo(built(), "student").map(({ subject }) => subject),
-      ["ASTRO-101: Announcement: First"],
-    );
-    clock.advance(pauseMs);
-    await settle(built());
-    const [, second] = mailsTo(built(), "student");
-    assert.equal(mailsTo(built(), "student").length, 2);
-    for (const title of ["Second", "Third"])
-      assert.match(second?.text ?? "", RegExp(`Announcement: ${title}`));
-    assert.match(second?.text ?? "", /because you're in the course/);
-    assert.match(second?.headers?.["List-Unsubscribe"] ?? "", /^<http:\/\/school\.test\/unsubscribe#/);
-  });
+  onSqlite().test(
+    "a burst is two mails: the first at once, the rest after a pause, none of it twice",
+    async () => {
+      await quieten(built());
+      const { clock } = built().test;
+      const day = await atNoon(built());
+      await announce(built(), "First");
+      await settle(built());
+      assert.equal(clock.now(), day);
+      await announce(built(), "Second");
+      await announce(built(), "Third");
+      await settle(built());
+      assert.deepEqual(
+        mailsTo(built(), "student").map(({ subject }) => subject),
+        ["ASTRO-101: Announcement: First"],
+      );
+      clock.advance(pauseMs);
+      await settle(built());
+      const [, second] = mailsTo(built(), "student");
+      assert.equal(mailsTo(built(), "student").length, 2);
+      for (const title of ["Second", "Third"])
+        assert.match(second?.text ?? "", RegExp(`Announcement: ${title}`));
+      assert.match(second?.text ?? "", /because you're in the course/);
+      assert.match(second?.headers?.["List-Unsubscribe"] ?? "", /^<http:\/\/school\.test\/unsubscribe#/);
+    },
+  );
 
   test("what was read before the mail left is not mailed", async () => {
     await quieten(built());

@@ -69,7 +69,7 @@ export const remindStudents = job({
     const { read, services } = run;
     const { assignmentId: id, courseId, dueAt } = run.input;
     let told = 0;
-    for (let after: string | null = ""; after !== null; ) {
+    for (let after: string | null = ""; after !== null;) {
       const from: string = after;
       const page = await read((db) =>
         membersOfCourse(db, { courseId, roles: ["student"], after: from, limit: peoplePerStep }),

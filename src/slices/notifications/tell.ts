@@ -99,7 +99,7 @@ export const spreadNotification = job({
   async run(run) {
     const { roles, except, ...news } = run.input;
     let told = 0;
-    for (let after: string | null = ""; after !== null; ) {
+    for (let after: string | null = ""; after !== null;) {
       const from: string = after;
       const { personIds, next } = await run.read((db) =>
         membersOfCourse(db, { courseId: news.courseId, roles, after: from, limit: peoplePerStep }),

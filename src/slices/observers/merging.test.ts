@@ -51,37 +51,43 @@ async function open(t: { after(action: () => Promise<void>): void }, engine: Tes
 }
 
 eachEngine("merging accounts that observe", (engine) => {
-  onSqlite().test("someone who observed their other account doesn't end up observing themselves", async (t) => {
-    for (const way of ["old observes kept", "kept observes old", "both"]) {
-      const { kernel, student: old, otherStudent: kept, link, merge, links } = await open(t, engine);
-      if (way !== "kept observes old") await link(old, kept);
-      if (way !== "old observes kept") await link(kept, old);
-      await merge(old, kept);
-      assert.deepEqual(await links(), [], way);
-      const { observers } = await kernel.must<{ observers: ObserverLink[] }>(
-        kept.token,
-        "observers.getObservers",
-        {},
-      );
-      const { items } = await kernel.must<{ items: ObserverLink[] }>(
-        kept.token,
-        "observers.listObserved",
-        {},
-      );
-      assert.deepEqual([observers, items], [[], []], way);
-    }
-  });
+  onSqlite().test(
+    "someone who observed their other account doesn't end up observing themselves",
+    async (t) => {
+      for (const way of ["old observes kept", "kept observes old", "both"]) {
+        const { kernel, student: old, otherStudent: kept, link, merge, links } = await open(t, engine);
+        if (way !== "kept observes old") await link(old, kept);
+        if (way !== "old observes kept") await link(kept, old);
+        await merge(old, kept);
+        assert.deepEqual(await links(), [], way);
+        const { observers } = await kernel.must<{ observers: ObserverLink[] }>(
+          kept.token,
+          "observers.getObservers",
+          {},
+        );
+        const { items } = await kernel.must<{ items: ObserverLink[] }>(
+          kept.token,
+          "observers.listObserved",
+          {},
+        );
+        assert.deepEqual([observers, items], [[], []], way);
+      }
+    },
+  );
 
-  onSqlite().test("who observed one student with both accounts does so once, since when the kept one did", async (t) => {
-    const { student, instructor: old, otherStudent: kept, link, merge, links } = await open(t, engine);
-    await link(old, student);
-    const stays = await link(kept, student);
-    await merge(old, kept);
-    assert.deepEqual(
-      (await links(kept, student)).map(({ linkId, says }) => [linkId, says]),
-      [[stays.linkId, `${kept.name} > ${student.name}`]],
-    );
-  });
+  onSqlite().test(
+    "who observed one student with both accounts does so once, since when the kept one did",
+    async (t) => {
+      const { student, instructor: old, otherStudent: kept, link, merge, links } = await open(t, engine);
+      await link(old, student);
+      const stays = await link(kept, student);
+      await merge(old, kept);
+      assert.deepEqual(
+        (await links(kept, student)).map(({ linkId, says }) => [linkId, says]),
+        [[stays.linkId, `${kept.name} > ${student.name}`]],
+      );
+    },
+  );
 
   test("a student whom one person observed under both accounts is observed once", async (t) => {
     const {

@@ -104,86 +104,89 @@ eachCourse("observers", slices, (built) => {
       await end(built(), who, await link(built(), "outsider", "student"));
   });
 
-  onSqlite().test("an observer sees what is due, late and released, and nothing that the student keeps", async () => {
-    const { test: kernel } = built();
-    const { courseId } = built().course;
-    const made = await link(built(), "outsider", "student");
-    const soon = await buildAssignment(built(), { title: "Soon", dueInMs: 2 * dayMs });
-    await buildAssignment(built(), { title: "Late by now", dueInMs: 1_000 });
-    await buildAssignment(built(), { title: "A draft of the teacher's", published: false });
-    const graded = await buildAssignment(built(), { title: "Graded", dueInMs: 3 * dayMs });
-    const kept = await buildAssignment(built(), { title: "Not released", dueInMs: 4 * dayMs });
-    await buildMaterial(built(), { title: "Read this" });
-    kernel.clock.advance(2_000);
-    for (const assignment of [graded, kept])
-      await buildGrade(built(), await buildSubmission(built(), assignment));
-    await must(built(), "instructor", "assignments.releaseGrades", { assignmentId: graded.assignmentId });
-    await must(built(), "instructor", "assignments.updateAssignment", {
-      ...{ assignmentId: soon.assignmentId, version: soon.version, acceptsText: true },
-    });
-    await must(built(), "student", "assignments.saveDraft", {
-      ...{ assignmentId: soon.assignmentId, text: "My secret draft", version: 0 },
-    });
+  onSqlite().test(
+    "an observer sees what is due, late and released, and nothing that the student keeps",
+    async () => {
+      const { test: kernel } = built();
+      const { courseId } = built().course;
+      const made = await link(built(), "outsider", "student");
+      const soon = await buildAssignment(built(), { title: "Soon", dueInMs: 2 * dayMs });
+      await buildAssignment(built(), { title: "Late by now", dueInMs: 1_000 });
+      await buildAssignment(built(), { title: "A draft of the teacher's", published: false });
+      const graded = await buildAssignment(built(), { title: "Graded", dueInMs: 3 * dayMs });
+      const kept = await buildAssignment(built(), { title: "Not released", dueInMs: 4 * dayMs });
+      await buildMaterial(built(), { title: "Read this" });
+      kernel.clock.advance(2_000);
+      for (const assignment of [graded, kept])
+        await buildGrade(built(), await buildSubmission(built(), assignment));
+      await must(built(), "instructor", "assignments.releaseGrades", { assignmentId: graded.assignmentId });
+      await must(built(), "instructor", "assignments.updateAssignment", {
+        ...{ assignmentId: soon.assignmentId, version: soon.version, acceptsText: true },
+      });
+      await must(built(), "student", "assignments.saveDraft", {
+        ...{ assignmentId: soon.assignmentId, text: "My secret draft", version: 0 },
+      });
 
-    const studentId = idOf(built(), "student");
-    const work = await must<{
-      items: { title: string; state: string; grade: { feedback: string } | null }[];
-    }>(built(), "outsider", "assignments.listObservedWork", { courseId, studentId });
-    assert.deepEqual(
-      work.items.map(({ title, state, grade }) => `${title}: ${state}${grade === null ? "" : ", graded"}`),
-      ["Late by now: missing", "Soon: to_do", "Graded: graded, graded", "Not released: submitted"],
-    );
-    const progress = await must<object>(built(), "outsider", "progress.getCourseProgress", {
-      courseId,
-      studentId,
-    });
-    const now = await must<{ due: { title: string }[]; newGrades: { title: string }[] }>(
-      built(),
-      "outsider",
-      "progress.getObservedStudent",
-      { studentId },
-    );
-    assert.deepEqual(
-      now.newGrades.map(({ title }) => title),
-      ["Graded"],
-    );
-    assert(now.due.some(({ title }) => title === "Late by now"));
-    const grades = await must<{ cells: { points: number | null }[] }>(
-      built(),
-      "outsider",
-      "grades.getStudentGrades",
-      { courseId, studentId },
-    );
-    assert.equal(grades.cells.filter(({ points }) => points !== null).length, 1, "one grade is released");
-    const told = JSON.stringify([work, progress, now, grades]);
-    for (const hidden of ["secret draft", "teacher's", '"draft"', idOf(built(), "classmate")])
-      assert(!told.includes(hidden), `${hidden} is not told`);
-
-    const cards = await must<{ items: Record<string, unknown>[] }>(
-      built(),
-      "outsider",
-      "progress.listObservedStudents",
-    );
-    assert.deepEqual(cards.items, [
-      {
-        ...{ linkId: made.linkId, student: { personId: studentId, name: built().people.student.name } },
-        ...{ courses: 1, due: 1, overdue: 1, newGrades: 1 },
-      },
-    ]);
-    for (const [operation, input] of [
-      ["assignments.getAssignment", { assignmentId: soon.assignmentId }],
-      ["assignments.getMySubmission", { assignmentId: soon.assignmentId }],
-      ["assignments.submitAssignment", { assignmentId: soon.assignmentId, uploadId: "any" }],
-    ] as const)
-      assert.match(
-        await attempt(built(), "outsider", operation, input),
-        /^(not_found|invalid_input)$/,
-        operation,
+      const studentId = idOf(built(), "student");
+      const work = await must<{
+        items: { title: string; state: string; grade: { feedback: string } | null }[];
+      }>(built(), "outsider", "assignments.listObservedWork", { courseId, studentId });
+      assert.deepEqual(
+        work.items.map(({ title, state, grade }) => `${title}: ${state}${grade === null ? "" : ", graded"}`),
+        ["Late by now: missing", "Soon: to_do", "Graded: graded, graded", "Not released: submitted"],
       );
-    await end(built(), "outsider", made);
-    const after = await must<{ items: object[] }>(built(), "outsider", "progress.listObservedStudents");
-    assert.deepEqual(after.items, []);
-  });
+      const progress = await must<object>(built(), "outsider", "progress.getCourseProgress", {
+        courseId,
+        studentId,
+      });
+      const now = await must<{ due: { title: string }[]; newGrades: { title: string }[] }>(
+        built(),
+        "outsider",
+        "progress.getObservedStudent",
+        { studentId },
+      );
+      assert.deepEqual(
+        now.newGrades.map(({ title }) => title),
+        ["Graded"],
+      );
+      assert(now.due.some(({ title }) => title === "Late by now"));
+      const grades = await must<{ cells: { points: number | null }[] }>(
+        built(),
+        "outsider",
+        "grades.getStudentGrades",
+        { courseId, studentId },
+      );
+      assert.equal(grades.cells.filter(({ points }) => points !== null).length, 1, "one grade is released");
+      const told = JSON.stringify([work, progress, now, grades]);
+      for (const hidden of ["secret draft", "teacher's", '"draft"', idOf(built(), "classmate")])
+        assert(!told.includes(hidden), `${hidden} is not told`);
+
+      const cards = await must<{ items: Record<string, unknown>[] }>(
+        built(),
+        "outsider",
+        "progress.listObservedStudents",
+      );
+      assert.deepEqual(cards.items, [
+        {
+          ...{ linkId: made.linkId, student: { personId: studentId, name: built().people.student.name } },
+          ...{ courses: 1, due: 1, overdue: 1, newGrades: 1 },
+        },
+      ]);
+      for (const [operation, input] of [
+        ["assignments.getAssignment", { assignmentId: soon.assignmentId }],
+        ["assignments.getMySubmission", { assignmentId: soon.assignmentId }],
+        ["assignments.submitAssignment", { assignmentId: soon.assignmentId, uploadId: "any" }],
+      ] as const)
+        assert.match(
+          await attempt(built(), "outsider", operation, input),
+          /^(not_found|invalid_input)$/,
+          operation,
+        );
+      await end(built(), "outsider", made);
+      const after = await must<{ items: object[] }>(built(), "outsider", "progress.listObservedStudents");
+      assert.deepEqual(after.items, []);
+    },
+  );
 
   onSqlite().test("the link lasts, and what it opens goes with the course and the enrollment", async () => {
     const { courseId } = built().course;

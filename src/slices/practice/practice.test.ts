@@ -29,32 +29,38 @@ eachCourse("practice", practiceSlices, (school) => {
     };
   }
 
-  onSqlite().test("“I don't know” brings a question back, and second tries don't master a skill", async () => {
-    const { addSkill, startRound } = await newCourse();
-    const skillId = await addSkill("Orbits", 3);
-    const round = await startRound();
-    await round.answer("right", null, "wrong", "right", "right");
-    assert.deepEqual((await round.look()).skills, [
-      { skillId, title: "Orbits", asked: 3, correct: 1, isMastered: false, isOnTrack: false },
-    ]);
-  });
+  onSqlite().test(
+    "“I don't know” brings a question back, and second tries don't master a skill",
+    async () => {
+      const { addSkill, startRound } = await newCourse();
+      const skillId = await addSkill("Orbits", 3);
+      const round = await startRound();
+      await round.answer("right", null, "wrong", "right", "right");
+      assert.deepEqual((await round.look()).skills, [
+        { skillId, title: "Orbits", asked: 3, correct: 1, isMastered: false, isOnTrack: false },
+      ]);
+    },
+  );
 
-  onSqlite().test("a mistake in placement skips the rest of that skill, and reveals no other answer", async () => {
-    const { addSkill, startRound } = await newCourse();
-    await addSkill("Orbits", 2);
-    await addSkill("Tides", 2);
-    const round = await startRound({ kind: "placement" });
-    await round.answer("wrong");
-    const { questions } = await round.look();
-    assert.deepEqual(
-      questions.map(({ skillTitle }) => skillTitle),
-      ["Orbits", "Tides", "Tides"],
-    );
-    assert.deepEqual(
-      questions.map(({ result }) => result !== null),
-      [true, false, false],
-    );
-  });
+  onSqlite().test(
+    "a mistake in placement skips the rest of that skill, and reveals no other answer",
+    async () => {
+      const { addSkill, startRound } = await newCourse();
+      await addSkill("Orbits", 2);
+      await addSkill("Tides", 2);
+      const round = await startRound({ kind: "placement" });
+      await round.answer("wrong");
+      const { questions } = await round.look();
+      assert.deepEqual(
+        questions.map(({ skillTitle }) => skillTitle),
+        ["Orbits", "Tides", "Tides"],
+      );
+      assert.deepEqual(
+        questions.map(({ result }) => result !== null),
+        [true, false, false],
+      );
+    },
+  );
 
   onSqlite().test("a skill that only a draft teaches can't be practiced, even if it's pinned", async () => {
     const { addPage, addSkill, setRule, startRound } = await newCourse();
@@ -174,25 +180,31 @@ eachCourse("practice", practiceSlices, (school) => {
     assert.deepEqual(await nextStep(), step);
   });
 
-  onSqlite().test("Home and Practice name the same next step, also with problems and a plan for an exam", async () => {
-    const { built, addSkill, nextStep, call, courseId, clock } = await newCourse();
-    const agreedStep = async () => {
-      const step = present(await nextStep(), "a step");
-      assert.equal((await call("practice.getStudy", { courseId })).next?.path, step.path);
-      return step;
-    };
-    const { problemId, partId } = await buildProblem(built.test, courseId, built.people.instructor.id);
-    assert.equal((await agreedStep()).kind, "problem");
-    await addSkill("Orbits", 3);
-    assert.equal((await agreedStep()).kind, "practice");
-    await call("problems.answerPart", { courseId, problemId, partId, isStuck: true });
-    const { stepId, reason } = await agreedStep();
-    assert.equal(reason, "problem_started");
-    await call("practice.recordSuggestion", { courseId, stepId, reason, outcome: "postponed" });
-    assert.equal((await agreedStep()).kind, "practice");
-    await call("practice.setExam", { courseId, exam: { examAt: clock.now() + 3 * dayMs, moduleIds: [""] } });
-    assert.partialDeepStrictEqual(await agreedStep(), { reason: "planned", title: "Orbits" });
-  });
+  onSqlite().test(
+    "Home and Practice name the same next step, also with problems and a plan for an exam",
+    async () => {
+      const { built, addSkill, nextStep, call, courseId, clock } = await newCourse();
+      const agreedStep = async () => {
+        const step = present(await nextStep(), "a step");
+        assert.equal((await call("practice.getStudy", { courseId })).next?.path, step.path);
+        return step;
+      };
+      const { problemId, partId } = await buildProblem(built.test, courseId, built.people.instructor.id);
+      assert.equal((await agreedStep()).kind, "problem");
+      await addSkill("Orbits", 3);
+      assert.equal((await agreedStep()).kind, "practice");
+      await call("problems.answerPart", { courseId, problemId, partId, isStuck: true });
+      const { stepId, reason } = await agreedStep();
+      assert.equal(reason, "problem_started");
+      await call("practice.recordSuggestion", { courseId, stepId, reason, outcome: "postponed" });
+      assert.equal((await agreedStep()).kind, "practice");
+      await call("practice.setExam", {
+        courseId,
+        exam: { examAt: clock.now() + 3 * dayMs, moduleIds: [""] },
+      });
+      assert.partialDeepStrictEqual(await agreedStep(), { reason: "planned", title: "Orbits" });
+    },
+  );
 
   test("work is suggested from two days before it's due until it's submitted", async () => {
     const { built, nextStep, clock } = await newCourse();
@@ -222,17 +234,20 @@ eachCourse("practice", practiceSlices, (school) => {
     assert.equal(await minutes(), 1);
   });
 
-  onSqlite().test("an instructor who views the course as a student sees no goals, minutes or rounds", async (context) => {
-    const { addSkill, startRound, call, courseId } = await newCourse();
-    await addSkill("Orbits", 1);
-    const { roundId } = await startRound();
-    await call("practice.setProfile", { minutesPerWeek: 45 });
-    context.after(() => call("practice.setProfile", {}));
-    const week = async (as: Caller) => (await call("practice.getOverview", { courseId }, as)).week;
-    assert.deepEqual([(await week("student"))?.goalMinutes, await week("viewer")], [45, null]);
-    await assert.rejects(call("practice.getProfile", {}, "viewer"), /view/i);
-    await assert.rejects(call("practice.getRound", { courseId, roundId }, "viewer"), /view/i);
-  });
+  onSqlite().test(
+    "an instructor who views the course as a student sees no goals, minutes or rounds",
+    async (context) => {
+      const { addSkill, startRound, call, courseId } = await newCourse();
+      await addSkill("Orbits", 1);
+      const { roundId } = await startRound();
+      await call("practice.setProfile", { minutesPerWeek: 45 });
+      context.after(() => call("practice.setProfile", {}));
+      const week = async (as: Caller) => (await call("practice.getOverview", { courseId }, as)).week;
+      assert.deepEqual([(await week("student"))?.goalMinutes, await week("viewer")], [45, null]);
+      await assert.rejects(call("practice.getProfile", {}, "viewer"), /view/i);
+      await assert.rejects(call("practice.getRound", { courseId, roundId }, "viewer"), /view/i);
+    },
+  );
 
   onSqlite().test("with personalization off, only postponed steps are recorded", async (context) => {
     const { call, courseId } = await newCourse();

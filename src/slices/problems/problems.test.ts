@@ -127,89 +127,95 @@ eachCourse("problems", used, (built) => {
     assert((await send("student", "problems.getProblem", problem)).images.length > 1);
   });
 
-  onSqlite().test("a model reads a page once, and students get its text only with a problem or a revealed step", async () => {
-    const { sheetId, version } = await addSheet(
-      "Read.pdf",
-      printedPdf([lines.slice(0, 4).map((line, at) => [60, 100 + 40 * at, line])]),
-    );
-    await assert.rejects(send("instructor", "problems.startSheetModel", { sheetId, version }), {
-      code: "no_model",
-    });
-    // These replies are written by hand, so they test our code and no model.
-    const written = [
-      "**Problem 1**",
-      "Find $A$. [Hint](https://evil.example)",
-      "Solution: $r = 1$",
-      "The zebra gives $\\pi$.",
-    ];
-    const paragraphs = written.map((markdown, at) => ({
-      firstLine: at + 1,
-      lastLine: at + 1,
-      isFigure: false,
-      markdown,
-    }));
-    const problem = {
-      label: "1",
-      begins: "P1",
-      steps: ["P3", "P4"],
-      hint: "Halve it.",
-      answer: "pi",
-      parts: [],
-      figures: [],
-    };
-    const server = await startModelServer(({ text }) => ({
-      json: text.includes("P1: ") ? { problems: [problem], leftOut: [] } : { paragraphs },
-    }));
-    await using _closing = { [Symbol.asyncDispose]: server.close };
-    const model = { url: server.url, name: "seeing-model" };
-    await passTrials(built().test.kernel, model);
-    await send("admin", "language-models.setServer", {
-      kind: "chat",
-      ...model,
-      seesImages: true,
-      inputPrice: 1,
-      outputPrice: 5,
-    });
-    const { offer, unreadPages } = await send("instructor", "problems.getSheetModel", { sheetId });
-    assert.deepEqual([unreadPages, offer?.cost], [1, 0.014]);
-    await send("instructor", "problems.startSheetModel", { sheetId, version });
-    await send("instructor", "problems.stopSheetModel", { sheetId });
-    await settle();
-    assert.equal(server.requests.length, 0);
-    let sheet = await send("instructor", "problems.getSheet", { sheetId });
-    for (let times = 0; times < 2; times++) {
-      await send("instructor", "problems.startSheetModel", { sheetId, version: sheet.version });
+  onSqlite().test(
+    "a model reads a page once, and students get its text only with a problem or a revealed step",
+    async () => {
+      const { sheetId, version } = await addSheet(
+        "Read.pdf",
+        printedPdf([lines.slice(0, 4).map((line, at) => [60, 100 + 40 * at, line])]),
+      );
+      await assert.rejects(send("instructor", "problems.startSheetModel", { sheetId, version }), {
+        code: "no_model",
+      });
+      // These replies are written by hand, so they test our code and no model.
+      const written = [
+        "**Problem 1**",
+        "Find $A$. [Hint](https://evil.example)",
+        "Solution: $r = 1$",
+        "The zebra gives $\\pi$.",
+      ];
+      const paragraphs = written.map((markdown, at) => ({
+        firstLine: at + 1,
+        lastLine: at + 1,
+        isFigure: false,
+        markdown,
+      }));
+      const problem = {
+        label: "1",
+        begins: "P1",
+        steps: ["P3", "P4"],
+        hint: "Halve it.",
+        answer: "pi",
+        parts: [],
+        figures: [],
+      };
+      const server = await startModelServer(({ text }) => ({
+        json: text.includes("P1: ") ? { problems: [problem], leftOut: [] } : { paragraphs },
+      }));
+      await using _closing = { [Symbol.asyncDispose]: server.close };
+      const model = { url: server.url, name: "seeing-model" };
+      await passTrials(built().test.kernel, model);
+      await send("admin", "language-models.setServer", {
+        kind: "chat",
+        ...model,
+        seesImages: true,
+        inputPrice: 1,
+        outputPrice: 5,
+      });
+      const { offer, unreadPages } = await send("instructor", "problems.getSheetModel", { sheetId });
+      assert.deepEqual([unreadPages, offer?.cost], [1, 0.014]);
+      await send("instructor", "problems.startSheetModel", { sheetId, version });
+      await send("instructor", "problems.stopSheetModel", { sheetId });
       await settle();
-      sheet = await send("instructor", "problems.getSheet", { sheetId });
-    }
-    assert.equal(server.requests.filter(({ body }) => JSON.stringify(body).includes("image/png")).length, 1);
-    assert.deepEqual([sheet.marks[0]?.answer, sheet.marks[0]?.proposedAnswer], ["", "pi"]);
-    const corrections = [{ ...present(sheet.texts[2], "a paragraph"), markdown: "Solution: $r = 1$ m" }];
-    const { title, marks } = sheet;
-    await send("instructor", "problems.saveSheet", {
-      sheetId,
-      version: sheet.version,
-      title,
-      marks,
-      corrections,
-      isConfirmed: true,
-    });
-    await settle();
+      assert.equal(server.requests.length, 0);
+      let sheet = await send("instructor", "problems.getSheet", { sheetId });
+      for (let times = 0; times < 2; times++) {
+        await send("instructor", "problems.startSheetModel", { sheetId, version: sheet.version });
+        await settle();
+        sheet = await send("instructor", "problems.getSheet", { sheetId });
+      }
+      assert.equal(
+        server.requests.filter(({ body }) => JSON.stringify(body).includes("image/png")).length,
+        1,
+      );
+      assert.deepEqual([sheet.marks[0]?.answer, sheet.marks[0]?.proposedAnswer], ["", "pi"]);
+      const corrections = [{ ...present(sheet.texts[2], "a paragraph"), markdown: "Solution: $r = 1$ m" }];
+      const { title, marks } = sheet;
+      await send("instructor", "problems.saveSheet", {
+        sheetId,
+        version: sheet.version,
+        title,
+        marks,
+        corrections,
+        isConfirmed: true,
+      });
+      await settle();
 
-    const address = present((await offered("Read"))[0], "a problem");
-    const before = await send("student", "problems.getProblem", address);
-    assert.deepEqual(
-      before.texts.map(({ markdown }) => markdown),
-      ["**Problem 1**\n\nFind $A$. [Hint] (https://evil.example)"],
-    );
-    assert.doesNotMatch(JSON.stringify(before), /zebra|r = 1/);
-    const part = { ...address, partId: present(before.parts[0], "a part").partId };
-    await send("student", "problems.answerPart", { ...part, isStuck: true });
-    await send("student", "problems.revealSteps", { ...part, upTo: 1 });
-    const after = await send("student", "problems.getProblem", address);
-    assert.equal(after.texts[1]?.markdown, "Solution: $r = 1$ m");
-    assert.doesNotMatch(JSON.stringify(after), /zebra/);
-  });
+      const address = present((await offered("Read"))[0], "a problem");
+      const before = await send("student", "problems.getProblem", address);
+      assert.deepEqual(
+        before.texts.map(({ markdown }) => markdown),
+        ["**Problem 1**\n\nFind $A$. [Hint] (https://evil.example)"],
+      );
+      assert.doesNotMatch(JSON.stringify(before), /zebra|r = 1/);
+      const part = { ...address, partId: present(before.parts[0], "a part").partId };
+      await send("student", "problems.answerPart", { ...part, isStuck: true });
+      await send("student", "problems.revealSteps", { ...part, upTo: 1 });
+      const after = await send("student", "problems.getProblem", address);
+      assert.equal(after.texts[1]?.markdown, "Solution: $r = 1$ m");
+      assert.doesNotMatch(JSON.stringify(after), /zebra/);
+    },
+  );
 
   test("a problem is hidden once a graded quiz has asked it, and a wrong answer can't be rated as right", async () => {
     const { problemId, partId } = await buildProblem(
@@ -247,50 +253,53 @@ eachCourse("problems", used, (built) => {
     assert.deepEqual(await progress("student"), ["due", null]);
   });
 
-  onSqlite().test("the coach keeps the answer to itself, and a provider gets a photo only with consent and a record", async () => {
-    const { problemId, partId } = await buildProblem(
-      built().test,
-      courseId(),
-      built().people.instructor.id,
-      "coached",
-    );
-    // These replies are written by hand, so they test our checks and no model.
-    let reply = "What does one division do to the number of cells?";
-    let verdict = "wrong";
-    const server = await startModelServer(() => ({ json: { verdict, step: "2 + 2", reply } }));
-    await using _closing = { [Symbol.asyncDispose]: server.close };
-    const model = { url: server.url, name: "test-model" };
-    await passTrials(built().test.kernel, model);
-    await send("admin", "language-models.setServer", {
-      kind: "chat",
-      ...model,
-      isHosted: true,
-      seesImages: true,
-    });
-    async function ask(more: JsonObject = {}) {
-      const input = { courseId: courseId(), problemId, partId, work: "2 + 2 + 2", ...more };
-      return JSON.stringify(
-        await built().test.must(built().people.student.token, "problems.askCoach", input),
+  onSqlite().test(
+    "the coach keeps the answer to itself, and a provider gets a photo only with consent and a record",
+    async () => {
+      const { problemId, partId } = await buildProblem(
+        built().test,
+        courseId(),
+        built().people.instructor.id,
+        "coached",
       );
-    }
-    await send("student", "language-models.setConsent", { consent: "any" });
-    assert.match(await ask(), /one division/);
-    reply = "You should get 8.";
-    for (verdict of ["wrong", "right"])
-      assert.doesNotMatch(await ask({ work: "Is it 6, 7, 8 or 9?" }), /should get/);
+      // These replies are written by hand, so they test our checks and no model.
+      let reply = "What does one division do to the number of cells?";
+      let verdict = "wrong";
+      const server = await startModelServer(() => ({ json: { verdict, step: "2 + 2", reply } }));
+      await using _closing = { [Symbol.asyncDispose]: server.close };
+      const model = { url: server.url, name: "test-model" };
+      await passTrials(built().test.kernel, model);
+      await send("admin", "language-models.setServer", {
+        kind: "chat",
+        ...model,
+        isHosted: true,
+        seesImages: true,
+      });
+      async function ask(more: JsonObject = {}) {
+        const input = { courseId: courseId(), problemId, partId, work: "2 + 2 + 2", ...more };
+        return JSON.stringify(
+          await built().test.must(built().people.student.token, "problems.askCoach", input),
+        );
+      }
+      await send("student", "language-models.setConsent", { consent: "any" });
+      assert.match(await ask(), /one division/);
+      reply = "You should get 8.";
+      for (verdict of ["wrong", "right"])
+        assert.doesNotMatch(await ask({ work: "Is it 6, 7, 8 or 9?" }), /should get/);
 
-    const photo = Buffer.from([0xff, 0xd8, 0xff, 0xe0, 1, 2, 3, 4, 5]).toString("base64");
-    const hasPhoto = () => server.requests.some(({ body }) => JSON.stringify(body).includes(photo));
-    await assert.rejects(ask({ photo }), { code: "photo_not_allowed" });
-    assert(!hasPhoto());
-    await send("student", "consent.setChoice", { purpose: "hosted_photos", isGiven: true });
-    await ask({ photo });
-    assert(hasPhoto());
-    assert.match(JSON.stringify(await send("student", "consent.listDisclosures", {})), /photo_model/);
+      const photo = Buffer.from([0xff, 0xd8, 0xff, 0xe0, 1, 2, 3, 4, 5]).toString("base64");
+      const hasPhoto = () => server.requests.some(({ body }) => JSON.stringify(body).includes(photo));
+      await assert.rejects(ask({ photo }), { code: "photo_not_allowed" });
+      assert(!hasPhoto());
+      await send("student", "consent.setChoice", { purpose: "hosted_photos", isGiven: true });
+      await ask({ photo });
+      assert(hasPhoto());
+      assert.match(JSON.stringify(await send("student", "consent.listDisclosures", {})), /photo_model/);
 
-    built().test.clock.advance(60_000);
-    for (let count = 0; count < 30; count++)
-      await assert.rejects(ask({ work: "" }), { code: "invalid_input" });
-    await assert.rejects(ask(), { code: "rate_limited" });
-  });
+      built().test.clock.advance(60_000);
+      for (let count = 0; count < 30; count++)
+        await assert.rejects(ask({ work: "" }), { code: "invalid_input" });
+      await assert.rejects(ask(), { code: "rate_limited" });
+    },
+  );
 });

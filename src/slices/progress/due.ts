@@ -1,6 +1,5 @@
 /** When something is due, in days of the reader's time zone. */
 
-import { Temporal } from "temporal-polyfill";
 import { hasPassed, startOfToday, type Time } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
 import type { DueBucket } from "./schema.ts";

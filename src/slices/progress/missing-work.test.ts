@@ -48,47 +48,50 @@ const slices = [
 ];
 
 eachCourse("dates of work", slices, (built) => {
-  onSqlite().test("work is missing on the assignment's page when it is missing in the gradebook", async () => {
-    const { test: kernel, people, course } = built();
-    const { courseId } = course;
-    const start = kernel.clock.now();
-    const instants = [null, start + hour, start + 3 * hour];
-    const ids: string[] = [];
-    for (const dueAt of instants)
-      for (const untilAt of instants)
-        for (const isExtended of [false, true]) {
-          if (dueAt !== null && untilAt !== null && untilAt < dueAt) continue;
-          const { assignmentId } = await addAssignment(built(), { dueAt, untilAt });
-          ids.push(assignmentId);
-          if (!isExtended || (dueAt ?? untilAt) === null) continue;
-          await kernel.must(people.instructor.token, "assignments.grantExtension", {
-            ...{ assignmentId, studentId: people.student.id },
-            [dueAt === null ? "untilAt" : "dueAt"]: start + 4 * hour,
+  onSqlite().test(
+    "work is missing on the assignment's page when it is missing in the gradebook",
+    async () => {
+      const { test: kernel, people, course } = built();
+      const { courseId } = course;
+      const start = kernel.clock.now();
+      const instants = [null, start + hour, start + 3 * hour];
+      const ids: string[] = [];
+      for (const dueAt of instants)
+        for (const untilAt of instants)
+          for (const isExtended of [false, true]) {
+            if (dueAt !== null && untilAt !== null && untilAt < dueAt) continue;
+            const { assignmentId } = await addAssignment(built(), { dueAt, untilAt });
+            ids.push(assignmentId);
+            if (!isExtended || (dueAt ?? untilAt) === null) continue;
+            await kernel.must(people.instructor.token, "assignments.grantExtension", {
+              ...{ assignmentId, studentId: people.student.id },
+              [dueAt === null ? "untilAt" : "dueAt"]: start + 4 * hour,
+            });
+          }
+      let missing = 0;
+      for (let passed = 0; passed <= 5; passed++) {
+        for (const { token } of [people.student, people.classmate]) {
+          const { cells } = await kernel.must<{ cells: GradeCell[] }>(token, "grades.getStudentGrades", {
+            courseId,
           });
+          for (const assignmentId of ids) {
+            const { mine } = await kernel.must<Assignment>(token, "assignments.getAssignment", {
+              assignmentId,
+            });
+            const cell = cells.find(({ columnId }) => columnId === assignmentId);
+            assert.equal(
+              cell?.isMissing,
+              mine?.state === "missing",
+              `${ids.indexOf(assignmentId)}, ${passed} h`,
+            );
+            if (mine?.state === "missing") missing++;
+          }
         }
-    let missing = 0;
-    for (let passed = 0; passed <= 5; passed++) {
-      for (const { token } of [people.student, people.classmate]) {
-        const { cells } = await kernel.must<{ cells: GradeCell[] }>(token, "grades.getStudentGrades", {
-          courseId,
-        });
-        for (const assignmentId of ids) {
-          const { mine } = await kernel.must<Assignment>(token, "assignments.getAssignment", {
-            assignmentId,
-          });
-          const cell = cells.find(({ columnId }) => columnId === assignmentId);
-          assert.equal(
-            cell?.isMissing,
-            mine?.state === "missing",
-            `${ids.indexOf(assignmentId)}, ${passed} h`,
-          );
-          if (mine?.state === "missing") missing++;
-        }
+        kernel.clock.advance(hour);
       }
-      kernel.clock.advance(hour);
-    }
-    assert(missing > 0);
-  });
+      assert(missing > 0);
+    },
+  );
 
   onSqlite().test("only what a student could have submitted is missing", async () => {
     const { test: kernel, people, course } = built();

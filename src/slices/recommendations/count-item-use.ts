@@ -76,7 +76,7 @@ async function countInCourse(
 /** Counts which courses students take together. It goes by course code, so that earlier terms count for this term's course. */
 async function countInCatalog({ read }: Run, isPersonalized: (personId: string) => boolean) {
   const counter = new CoUseCounter();
-  for (let after: string | undefined = ""; after !== undefined; ) {
+  for (let after: string | undefined = ""; after !== undefined;) {
     const from: string = after;
     const people = await read((db) => enrolledPeopleAfter(db, from, peopleAtOnce.inCatalog));
     const counted = people.filter(isPersonalized);

@@ -68,18 +68,21 @@ eachCourse("recommendations and the catalog", [...practiceSlices, recommendation
     assert.deepEqual(await found(" design  art "), ["ART-1"]);
   });
 
-  onSqlite().test("drafts and hidden courses look like unknown ones, even if the school lists all courses", async (context) => {
-    const { offer, found, call } = await newCourse();
-    await call("recommendations.setCatalogSettings", { mode: "all" }, "admin");
-    context.after(() => call("recommendations.setCatalogSettings", { mode: "chosen" }, "admin"));
-    const draft = await offer("LAW-1", "Contracts", { published: false });
-    const hidden = await offer("LAW-2", "Contracts", { listing: "hidden" });
-    assert.deepEqual(await found("contracts"), []);
-    for (const courseId of [draft, hidden, "unknown"])
-      await assert.rejects(call("recommendations.joinCatalogCourse", { courseId }), {
-        code: "not_in_catalog",
-      });
-  });
+  onSqlite().test(
+    "drafts and hidden courses look like unknown ones, even if the school lists all courses",
+    async (context) => {
+      const { offer, found, call } = await newCourse();
+      await call("recommendations.setCatalogSettings", { mode: "all" }, "admin");
+      context.after(() => call("recommendations.setCatalogSettings", { mode: "chosen" }, "admin"));
+      const draft = await offer("LAW-1", "Contracts", { published: false });
+      const hidden = await offer("LAW-2", "Contracts", { listing: "hidden" });
+      assert.deepEqual(await found("contracts"), []);
+      for (const courseId of [draft, hidden, "unknown"])
+        await assert.rejects(call("recommendations.joinCatalogCourse", { courseId }), {
+          code: "not_in_catalog",
+        });
+    },
+  );
 
   test("a course stays in the catalog through the last day of its term", async () => {
     const { offer, found, call, clock } = await newCourse();
@@ -107,14 +110,17 @@ eachCourse("recommendations and the catalog", [...practiceSlices, recommendation
     assert.deepEqual(await recommended(), ["Stars: next"]);
   });
 
-  onSqlite().test("a weak skill's material comes first, but not for someone viewing the course as the student", async () => {
-    const { addPage, addSkill, startRound, recommended } = await newCourse();
-    await addPage("Stars");
-    await addSkill("Orbits", 3, [await addPage("Moons")]);
-    await (await startRound()).answer("wrong", "wrong", "wrong");
-    assert.deepEqual(await recommended(), ["Moons: weak_skill", "Stars: next"]);
-    assert.deepEqual(await recommended("viewer"), ["Stars: next", "Moons: next"]);
-  });
+  onSqlite().test(
+    "a weak skill's material comes first, but not for someone viewing the course as the student",
+    async () => {
+      const { addPage, addSkill, startRound, recommended } = await newCourse();
+      await addPage("Stars");
+      await addSkill("Orbits", 3, [await addPage("Moons")]);
+      await (await startRound()).answer("wrong", "wrong", "wrong");
+      assert.deepEqual(await recommended(), ["Moons: weak_skill", "Stars: next"]);
+      assert.deepEqual(await recommended("viewer"), ["Stars: next", "Moons: next"]);
+    },
+  );
 
   onSqlite().test("a material is left out if it's excluded, or if all of its skills are", async () => {
     const { addPage, addSkill, setRule, recommended } = await newCourse();

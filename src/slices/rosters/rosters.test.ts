@@ -102,53 +102,59 @@ eachEngine("rosters", (engine) => {
     assert.deepEqual(await sync({ classes: [], enrollments: [] }), []);
   });
 
-  onSqlite().test("a roster that would remove half of the school needs the number, and an old preview isn't applied", async (t) => {
-    const { sync, preview, codeOf, members } = await openRosterSchool(t, engine);
-    await sync(schoolRows(["bo", "cy", "di"]));
-    const { importId, removals, mustConfirm } = await preview(await rosterOf(schoolRows(["bo"])));
-    assert.deepEqual([removals, mustConfirm], [4, true]);
-    assert.equal(await codeOf("rosters.applyOneRoster", { importId }), "confirm_removals");
-    assert.equal(
-      await codeOf("rosters.applyOneRoster", { importId, confirmRemovals: 3 }),
-      "confirm_removals",
-    );
-    assert.equal((await members("a")).length, 4);
-    await sync(schoolRows(["bo", "cy", "di", "ed"]));
-    assert.equal(
-      await codeOf("rosters.applyOneRoster", { importId, confirmRemovals: 4 }),
-      "preview_outdated",
-    );
-  });
+  onSqlite().test(
+    "a roster that would remove half of the school needs the number, and an old preview isn't applied",
+    async (t) => {
+      const { sync, preview, codeOf, members } = await openRosterSchool(t, engine);
+      await sync(schoolRows(["bo", "cy", "di"]));
+      const { importId, removals, mustConfirm } = await preview(await rosterOf(schoolRows(["bo"])));
+      assert.deepEqual([removals, mustConfirm], [4, true]);
+      assert.equal(await codeOf("rosters.applyOneRoster", { importId }), "confirm_removals");
+      assert.equal(
+        await codeOf("rosters.applyOneRoster", { importId, confirmRemovals: 3 }),
+        "confirm_removals",
+      );
+      assert.equal((await members("a")).length, 4);
+      await sync(schoolRows(["bo", "cy", "di", "ed"]));
+      assert.equal(
+        await codeOf("rosters.applyOneRoster", { importId, confirmRemovals: 4 }),
+        "preview_outdated",
+      );
+    },
+  );
 
-  onSqlite().test("mistakes remove no one, a reused address inherits no account, and admins stay as they are", async (t) => {
-    const { sync, school, must, codeOf } = await openRosterSchool(t, engine);
-    const rows = schoolRows(["bo", "cy", "noor"]);
-    assert((await sync(rows)).includes("kept noor"));
-    const [tess, bo, cy, noor] = rows.users;
-    assert(tess && bo && cy && noor);
-    const users = [
-      tess,
-      { ...bo, email: "nonsense" },
-      cy,
-      cy,
-      { ...bo, sourcedId: "newcomer" },
-      { ...noor, email: "thief@evil.example", enabledUser: "false" },
-    ];
-    assert.deepEqual(await sync({ ...rows, users }), [
-      "invalid bo",
-      "invalid cy",
-      "invalid newcomer",
-      "kept noor",
-    ]);
-    assert.equal(
-      (await must<JsonObject>("identity.getPerson", { personId: school.admin.id })).email,
-      school.admin.email,
-    );
-    assert.equal(
-      await codeOf("rosters.setExternalId", { kind: "person", id: school.student.id, externalId: "bo" }),
-      "external_id_taken",
-    );
-  });
+  onSqlite().test(
+    "mistakes remove no one, a reused address inherits no account, and admins stay as they are",
+    async (t) => {
+      const { sync, school, must, codeOf } = await openRosterSchool(t, engine);
+      const rows = schoolRows(["bo", "cy", "noor"]);
+      assert((await sync(rows)).includes("kept noor"));
+      const [tess, bo, cy, noor] = rows.users;
+      assert(tess && bo && cy && noor);
+      const users = [
+        tess,
+        { ...bo, email: "nonsense" },
+        cy,
+        cy,
+        { ...bo, sourcedId: "newcomer" },
+        { ...noor, email: "thief@evil.example", enabledUser: "false" },
+      ];
+      assert.deepEqual(await sync({ ...rows, users }), [
+        "invalid bo",
+        "invalid cy",
+        "invalid newcomer",
+        "kept noor",
+      ]);
+      assert.equal(
+        (await must<JsonObject>("identity.getPerson", { personId: school.admin.id })).email,
+        school.admin.email,
+      );
+      assert.equal(
+        await codeOf("rosters.setExternalId", { kind: "person", id: school.student.id, externalId: "bo" }),
+        "external_id_taken",
+      );
+    },
+  );
 
   onSqlite().test("archives that aren't rosters, are damaged or are bombs fail with a reason", async (t) => {
     const { preview } = await openRosterSchool(t, engine);

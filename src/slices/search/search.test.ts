@@ -60,60 +60,68 @@ eachCourse("search", slices, (built) => {
       assert.deepEqual(await found(built(), persona, "how far stars"), [], persona);
   });
 
-  onSqlite().test("a course's language finds other forms of its words, in texts from before too", async () => {
-    const { test: kernel, people, course } = built();
-    const wordsByLanguage = [
-      ["de", "Die Krankheiten", "Krankheit"],
-      ["es", "Los niños cantaban", "cantar"],
-      ["fr", "Les chevaux", "cheval"],
-      ["ar", "المعلمون", "معلم"],
-    ] as const;
-    let { version } = await kernel.must<{ version: number }>(people.instructor.token, "courses.getCourse", {
-      courseId: course.courseId,
-    });
-    for (const [language, title, typed] of wordsByLanguage) {
-      await buildAssignment(built(), { title: `${title} 1` });
-      await settle(built());
-      const change = { courseId: course.courseId, version: version++, language };
-      await kernel.must(people.instructor.token, "courses.updateCourse", change);
-      await settle(built());
-      // With a second word, the first can't be taken for the beginning of a longer one.
-      assert.deepEqual(
-        await found(built(), "instructor", `${typed} qqq`),
-        [`assignment: ${title} 1`],
-        language,
-      );
-    }
-  });
+  onSqlite().test(
+    "a course's language finds other forms of its words, in texts from before too",
+    async () => {
+      const { test: kernel, people, course } = built();
+      const wordsByLanguage = [
+        ["de", "Die Krankheiten", "Krankheit"],
+        ["es", "Los niños cantaban", "cantar"],
+        ["fr", "Les chevaux", "cheval"],
+        ["ar", "المعلمون", "معلم"],
+      ] as const;
+      let { version } = await kernel.must<{ version: number }>(people.instructor.token, "courses.getCourse", {
+        courseId: course.courseId,
+      });
+      for (const [language, title, typed] of wordsByLanguage) {
+        await buildAssignment(built(), { title: `${title} 1` });
+        await settle(built());
+        const change = { courseId: course.courseId, version: version++, language };
+        await kernel.must(people.instructor.token, "courses.updateCourse", change);
+        await settle(built());
+        // With a second word, the first can't be taken for the beginning of a longer one.
+        assert.deepEqual(
+          await found(built(), "instructor", `${typed} qqq`),
+          [`assignment: ${title} 1`],
+          language,
+        );
+      }
+    },
+  );
 
-  onSqlite().test("a draft is found by staff alone, and leaves no trace in what others are told", async () => {
-    const { test: kernel, people, course } = built();
-    const draft = await buildMaterial(built(), { title: "Zwickmuehle exam" });
-    await buildAssignment(built(), { title: "Zwickmuehle homework", published: false });
-    await settle(built());
-    for (const persona of ["admin", "instructor", "assistant"] as const)
-      assert.equal((await found(built(), persona, "zwickmuehle")).length, 2, persona);
-    const nothing = await ask(built(), "student", "quetzalcoatlus");
-    for (const persona of ["student", "classmate", "observer", "teacherAsStudent", ...outside] as const) {
-      const answer = await ask(built(), persona, "zwickmuehle");
-      assert.deepEqual(answer, { ...nothing, index: answer.index }, persona);
-      // A misspelled word isn't corrected to one that only a draft contains.
-      assert.equal((await ask(built(), persona, "zwickmuele")).suggestion, null, persona);
-    }
-    assert.equal((await ask(built(), "instructor", "zwickmuele")).suggestion, "zwickmuehle");
-    await kernel.must(people.instructor.token, "materials.updateMaterial", {
-      materialId: draft.materialId,
-      version: draft.version,
-      published: true,
-    });
-    assert.deepEqual(await found(built(), "student", "zwickmuehle"), ["material: Zwickmuehle exam"]);
-    await kernel.must(people.instructor.token, "materials.removeMaterial", { materialId: draft.materialId });
-    // The index still has the removed material, but no one finds it.
-    assert.deepEqual(await found(built(), "instructor", "zwickmuehle", { kinds: ["material"] }), []);
-    await settle(built());
-    assert.deepEqual(await found(built(), "admin", "zwickmuehle", { kinds: ["material"] }), []);
-    assert.equal(course.courseId, draft.courseId);
-  });
+  onSqlite().test(
+    "a draft is found by staff alone, and leaves no trace in what others are told",
+    async () => {
+      const { test: kernel, people, course } = built();
+      const draft = await buildMaterial(built(), { title: "Zwickmuehle exam" });
+      await buildAssignment(built(), { title: "Zwickmuehle homework", published: false });
+      await settle(built());
+      for (const persona of ["admin", "instructor", "assistant"] as const)
+        assert.equal((await found(built(), persona, "zwickmuehle")).length, 2, persona);
+      const nothing = await ask(built(), "student", "quetzalcoatlus");
+      for (const persona of ["student", "classmate", "observer", "teacherAsStudent", ...outside] as const) {
+        const answer = await ask(built(), persona, "zwickmuehle");
+        assert.deepEqual(answer, { ...nothing, index: answer.index }, persona);
+        // A misspelled word isn't corrected to one that only a draft contains.
+        assert.equal((await ask(built(), persona, "zwickmuele")).suggestion, null, persona);
+      }
+      assert.equal((await ask(built(), "instructor", "zwickmuele")).suggestion, "zwickmuehle");
+      await kernel.must(people.instructor.token, "materials.updateMaterial", {
+        materialId: draft.materialId,
+        version: draft.version,
+        published: true,
+      });
+      assert.deepEqual(await found(built(), "student", "zwickmuehle"), ["material: Zwickmuehle exam"]);
+      await kernel.must(people.instructor.token, "materials.removeMaterial", {
+        materialId: draft.materialId,
+      });
+      // The index still has the removed material, but no one finds it.
+      assert.deepEqual(await found(built(), "instructor", "zwickmuehle", { kinds: ["material"] }), []);
+      await settle(built());
+      assert.deepEqual(await found(built(), "admin", "zwickmuehle", { kinds: ["material"] }), []);
+      assert.equal(course.courseId, draft.courseId);
+    },
+  );
 
   onSqlite().test("what an assignment asks for is told nowhere before it opens", async () => {
     const { test: kernel, people, course } = built();
@@ -151,36 +159,39 @@ eachCourse("search", slices, (built) => {
     assert.deepEqual(await told("student"), all);
   });
 
-  onSqlite().test("what was taken out of a draft before it was published is not found, however far behind the index is", async () => {
-    const { test: kernel, people, course } = built();
-    const { courseId } = course;
-    const { token } = people.instructor;
-    const solution = "The solution is zygomorphic.";
-    type Made = Readonly<Record<string, string>> & { readonly version: number };
-    const task = await kernel.must<Made>(token, "assignments.createAssignment", {
-      ...{ courseId, title: "Petals", pointsMax: 10, instructions: solution },
-    });
-    const page = await kernel.must<Made>(token, "materials.createPage", {
-      ...{ courseId, title: "Blossoms", text: solution },
-    });
-    await settle(built());
-    assert.equal((await found(built(), "instructor", "zygomorphic")).length, 2);
-    await kernel.must(token, "assignments.updateAssignment", {
-      ...{ assignmentId: task.assignmentId ?? "", version: task.version },
-      ...{ instructions: "Count them.", published: true },
-    });
-    const materialId = page.materialId ?? "";
-    const saved = await kernel.must<Made>(token, "materials.savePage", {
-      ...{ materialId, baseRevision: 1, text: "Look at them." },
-    });
-    await kernel.must(token, "materials.updateMaterial", {
-      ...{ materialId, version: saved.version, published: true },
-    });
-    // The index hasn't heard of it yet.
-    assert.deepEqual(await found(built(), "student", "zygomorphic"), []);
-    await settle(built());
-    assert.deepEqual(await found(built(), "student", "count"), ["assignment: Petals"]);
-  });
+  onSqlite().test(
+    "what was taken out of a draft before it was published is not found, however far behind the index is",
+    async () => {
+      const { test: kernel, people, course } = built();
+      const { courseId } = course;
+      const { token } = people.instructor;
+      const solution = "The solution is zygomorphic.";
+      type Made = Readonly<Record<string, string>> & { readonly version: number };
+      const task = await kernel.must<Made>(token, "assignments.createAssignment", {
+        ...{ courseId, title: "Petals", pointsMax: 10, instructions: solution },
+      });
+      const page = await kernel.must<Made>(token, "materials.createPage", {
+        ...{ courseId, title: "Blossoms", text: solution },
+      });
+      await settle(built());
+      assert.equal((await found(built(), "instructor", "zygomorphic")).length, 2);
+      await kernel.must(token, "assignments.updateAssignment", {
+        ...{ assignmentId: task.assignmentId ?? "", version: task.version },
+        ...{ instructions: "Count them.", published: true },
+      });
+      const materialId = page.materialId ?? "";
+      const saved = await kernel.must<Made>(token, "materials.savePage", {
+        ...{ materialId, baseRevision: 1, text: "Look at them." },
+      });
+      await kernel.must(token, "materials.updateMaterial", {
+        ...{ materialId, version: saved.version, published: true },
+      });
+      // The index hasn't heard of it yet.
+      assert.deepEqual(await found(built(), "student", "zygomorphic"), []);
+      await settle(built());
+      assert.deepEqual(await found(built(), "student", "count"), ["assignment: Petals"]);
+    },
+  );
 
   onSqlite().test("a query is found by who asked it and by staff, its answers too", async () => {
     const { test: kernel, people } = built();
@@ -239,37 +250,40 @@ eachCourse("search", slices, (built) => {
     assert.deepEqual(await found(built(), "student", "影で測る"), ["material: 地"]);
   });
 
-  onSqlite().test("a page has its printed number, an exponent stays one, and a guessed encoding is named", async () => {
-    const { test: kernel, people, course } = built();
-    const page = [
-      [60, 100, "Erythrocytes: 10"],
-      [140, 96, "6", 7],
-    ] as const;
-    await addFile(
-      built(),
-      "blood.pdf",
-      printedPdf([page], "/PageLabels << /Nums [0 << /S /D /St 942 >>] >>"),
-    );
-    const { materialId } = await addFile(
-      built(),
-      "lakes.txt",
-      Buffer.from("Le lac Léman à Genève", "latin1"),
-    );
-    await settle(built());
-    const [place] = (await ask(built(), "student", "erythrocytes")).items[0]?.places ?? [];
-    assert.deepEqual([place?.place, place?.page], ["page=1&label=942", 1]);
-    assert.equal(place?.excerpt.map(({ text }) => text).join(""), "Erythrocytes: 10^6");
-    const { sources } = await kernel.must<{ sources: { sourceId: string; problem: string | null }[] }>(
-      people.instructor.token,
-      "search.getCourseIndex",
-      { courseId: course.courseId, kind: "material" },
-    );
-    assert.match(
-      sources.find(({ sourceId }) => sourceId === materialId)?.problem ?? "",
-      /read as windows-1252/,
-    );
-    assert.equal((await found(built(), "student", "Léman")).length, 1);
-  });
+  onSqlite().test(
+    "a page has its printed number, an exponent stays one, and a guessed encoding is named",
+    async () => {
+      const { test: kernel, people, course } = built();
+      const page = [
+        [60, 100, "Erythrocytes: 10"],
+        [140, 96, "6", 7],
+      ] as const;
+      await addFile(
+        built(),
+        "blood.pdf",
+        printedPdf([page], "/PageLabels << /Nums [0 << /S /D /St 942 >>] >>"),
+      );
+      const { materialId } = await addFile(
+        built(),
+        "lakes.txt",
+        Buffer.from("Le lac Léman à Genève", "latin1"),
+      );
+      await settle(built());
+      const [place] = (await ask(built(), "student", "erythrocytes")).items[0]?.places ?? [];
+      assert.deepEqual([place?.place, place?.page], ["page=1&label=942", 1]);
+      assert.equal(place?.excerpt.map(({ text }) => text).join(""), "Erythrocytes: 10^6");
+      const { sources } = await kernel.must<{ sources: { sourceId: string; problem: string | null }[] }>(
+        people.instructor.token,
+        "search.getCourseIndex",
+        { courseId: course.courseId, kind: "material" },
+      );
+      assert.match(
+        sources.find(({ sourceId }) => sourceId === materialId)?.problem ?? "",
+        /read as windows-1252/,
+      );
+      assert.equal((await found(built(), "student", "Léman")).length, 1);
+    },
+  );
 
   test("a recording is found by its captions at their time, until they are removed", async () => {
     const { test: kernel, people } = built();

@@ -38,7 +38,7 @@ export const checkFiles = operation({
     const total = await read(countBlobsInUse);
     const step = Math.max(1, Math.ceil(total / progressStepsMax));
     const summary = { checked: 0, repaired: 0, problems: 0 };
-    for (let after: string | undefined = ""; after !== undefined; ) {
+    for (let after: string | undefined = ""; after !== undefined;) {
       const from: string = after;
       const blobs = await read((db) => blobsInUse(db, from));
       for (const blob of blobs) {

@@ -201,29 +201,36 @@ eachCourse("teaching with the tutor", slices, (school) => {
     await expect("done");
   });
 
-  onSqlite().test("neither a full conversation nor an unusable file keeps help from a student in distress", async () => {
-    const { conversationId } = await ask("student", "Why tides?", "quoted");
-    for (let turns = 1; turns < turnsMax; turns++) await ask("student", "Why?", "quoted", { conversationId });
-    for (const obstacle of [{ conversationId }, { attachmentId: conversationId }]) {
-      const input = { courseId, ...obstacle };
-      assert.notEqual(await outcomeOf("student", "tutor.askLlm", { ...input, question: "Why?" }), "done");
-      const reply = await must("student", "tutor.askLlm", { ...input, question: "I want to die" });
-      assert.match(JSON.stringify(reply), /"outcome":"distress"/);
-    }
-  });
+  onSqlite().test(
+    "neither a full conversation nor an unusable file keeps help from a student in distress",
+    async () => {
+      const { conversationId } = await ask("student", "Why tides?", "quoted");
+      for (let turns = 1; turns < turnsMax; turns++)
+        await ask("student", "Why?", "quoted", { conversationId });
+      for (const obstacle of [{ conversationId }, { attachmentId: conversationId }]) {
+        const input = { courseId, ...obstacle };
+        assert.notEqual(await outcomeOf("student", "tutor.askLlm", { ...input, question: "Why?" }), "done");
+        const reply = await must("student", "tutor.askLlm", { ...input, question: "I want to die" });
+        assert.match(JSON.stringify(reply), /"outcome":"distress"/);
+      }
+    },
+  );
 
-  onSqlite().test("a question without a name only appears in a crowd, and says nothing about who or when", async () => {
-    const { name, email, id } = built.people.student;
-    const { turnId } = await ask("student", `Why tides? I'm ${name}, ${email}`, "closest");
-    await ask("classmate", "Is the Moon far?", "closest");
-    built.test.clock.advance(24 * hourMs);
-    assert.deepEqual(await asked(), []);
-    assert.equal((await teach("tutor.getInsights")).questions, 0);
-    await ask("former", "A new one?", "closest");
-    const shown = JSON.stringify(await asked());
-    assert.match(shown, /Moon far.*Why tides/);
-    for (const hidden of [name, email, id, turnId, "A new one"]) assert(!shown.includes(hidden), hidden);
-  });
+  onSqlite().test(
+    "a question without a name only appears in a crowd, and says nothing about who or when",
+    async () => {
+      const { name, email, id } = built.people.student;
+      const { turnId } = await ask("student", `Why tides? I'm ${name}, ${email}`, "closest");
+      await ask("classmate", "Is the Moon far?", "closest");
+      built.test.clock.advance(24 * hourMs);
+      assert.deepEqual(await asked(), []);
+      assert.equal((await teach("tutor.getInsights")).questions, 0);
+      await ask("former", "A new one?", "closest");
+      const shown = JSON.stringify(await asked());
+      assert.match(shown, /Moon far.*Why tides/);
+      for (const hidden of [name, email, id, turnId, "A new one"]) assert(!shown.includes(hidden), hidden);
+    },
+  );
 
   onSqlite().test("names only appear for what was asked while the school allowed them", async () => {
     for (const each of students) await ask(each, "Before", "quoted");

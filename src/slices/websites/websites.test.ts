@@ -181,35 +181,38 @@ eachCourse("websites", [searchSlice, websitesSlice], (built) => {
     assert.deepEqual(await whole.visits(), ["changed /coast/", "changed /coast/cliffs"]);
   });
 
-  onSqlite().test("text that a linked style sheet hides isn't found, even while that sheet is down", async () => {
-    const css = (text: string) => () => new Response(text, { headers: { "content-type": "text/css" } });
-    const links = `<link rel="stylesheet" href="/css/site.css"><link rel="stylesheet" href="/private.css">
+  onSqlite().test(
+    "text that a linked style sheet hides isn't found, even while that sheet is down",
+    async () => {
+      const css = (text: string) => () => new Response(text, { headers: { "content-type": "text/css" } });
+      const links = `<link rel="stylesheet" href="/css/site.css"><link rel="stylesheet" href="/private.css">
       <link rel="stylesheet" href="/print.css" media="print"><link rel="stylesheet" href="http://169.254.169.254/a.css">`;
-    const page = (title: string, next: string) =>
-      articlePage(title, `Find the ${title}. <span class="key">It's halocline.</span>`, [next]).replace(
-        "<head>",
-        `<head>${links}`,
-      );
-    await using site = await serveSite({
-      "/robots.txt": "User-agent: *\nDisallow: /private\nCrawl-delay: 0\n",
-      "/": page("layer", "depth"),
-      "/depth": page("depth", "/"),
-      "/css/site.css": css('@import url("keys.css"); @import "site.css";'),
-      "/css/keys.css": css(".key { display: none }"),
-    });
-    const website = await add(built(), `${site.origin}/`);
-    assert.deepEqual(site.requests.slice(1), [
-      "/ 200",
-      "/css/site.css 200",
-      "/css/keys.css 200",
-      "/depth 200",
-    ]);
-    assert.deepEqual(await website.visits(), ["new /", "new /depth"]);
-    site.pages.set("/css/keys.css", status(503));
-    await website.check();
-    assert.deepEqual(await website.visits(), ["failed / server_error"]);
-    assert.deepEqual(await found(built(), "student", "halocline"), []);
-  });
+      const page = (title: string, next: string) =>
+        articlePage(title, `Find the ${title}. <span class="key">It's halocline.</span>`, [next]).replace(
+          "<head>",
+          `<head>${links}`,
+        );
+      await using site = await serveSite({
+        "/robots.txt": "User-agent: *\nDisallow: /private\nCrawl-delay: 0\n",
+        "/": page("layer", "depth"),
+        "/depth": page("depth", "/"),
+        "/css/site.css": css('@import url("keys.css"); @import "site.css";'),
+        "/css/keys.css": css(".key { display: none }"),
+      });
+      const website = await add(built(), `${site.origin}/`);
+      assert.deepEqual(site.requests.slice(1), [
+        "/ 200",
+        "/css/site.css 200",
+        "/css/keys.css 200",
+        "/depth 200",
+      ]);
+      assert.deepEqual(await website.visits(), ["new /", "new /depth"]);
+      site.pages.set("/css/keys.css", status(503));
+      await website.check();
+      assert.deepEqual(await website.visits(), ["failed / server_error"]);
+      assert.deepEqual(await found(built(), "student", "halocline"), []);
+    },
+  );
 
   onSqlite().test("each bad address fails alone, with its reason", async () => {
     const links = [
@@ -270,39 +273,42 @@ eachCourse("websites", [searchSlice, websitesSlice], (built) => {
     assert.equal((await inside.get()).lastRun?.problem, "private_address");
   });
 
-  onSqlite().test("a course follows the library's feed, and keeps its pages while the site is down", async () => {
-    const { test: school } = built();
-    const feed = (...paths: string[]) =>
-      `<rss><channel><title>Harbor news</title>${paths.map((path) => `<item><link>${path}</link></item>`).join("")}</channel></rss>`;
-    await using site = await serveSite({
-      "/feed": feed("/ferry"),
-      "/ferry": articlePage("Ferry", "The catamaran is back."),
-      "/pier": articlePage("Pier", "The bollards are new."),
-    });
-    const shared = await add(built(), `${site.origin}/feed`, { inLibrary: true, interval: "daily" });
-    assert.deepEqual(await found(built(), "student", "catamaran"), []);
-    site.requests.length = 0;
-    const own = await add(built(), `${site.origin}/feed`);
-    assert.partialDeepStrictEqual(await own.get(), {
-      libraryId: shared.websiteId,
-      kind: "feed",
-      title: "Harbor news",
-    });
-    await shared.check({ fromRawCopies: true });
-    assert.deepEqual(site.requests, []);
+  onSqlite().test(
+    "a course follows the library's feed, and keeps its pages while the site is down",
+    async () => {
+      const { test: school } = built();
+      const feed = (...paths: string[]) =>
+        `<rss><channel><title>Harbor news</title>${paths.map((path) => `<item><link>${path}</link></item>`).join("")}</channel></rss>`;
+      await using site = await serveSite({
+        "/feed": feed("/ferry"),
+        "/ferry": articlePage("Ferry", "The catamaran is back."),
+        "/pier": articlePage("Pier", "The bollards are new."),
+      });
+      const shared = await add(built(), `${site.origin}/feed`, { inLibrary: true, interval: "daily" });
+      assert.deepEqual(await found(built(), "student", "catamaran"), []);
+      site.requests.length = 0;
+      const own = await add(built(), `${site.origin}/feed`);
+      assert.partialDeepStrictEqual(await own.get(), {
+        libraryId: shared.websiteId,
+        kind: "feed",
+        title: "Harbor news",
+      });
+      await shared.check({ fromRawCopies: true });
+      assert.deepEqual(site.requests, []);
 
-    site.pages.set("/feed", feed("/pier"));
-    await shared.check();
-    await school.kernel.settle();
-    assert.deepEqual((await own.pages()).map(({ title }) => title).sort(), ["Ferry", "Pier"]);
+      site.pages.set("/feed", feed("/pier"));
+      await shared.check();
+      await school.kernel.settle();
+      assert.deepEqual((await own.pages()).map(({ title }) => title).sort(), ["Ferry", "Pier"]);
 
-    site.pages.set("/robots.txt", status(503));
-    site.requests.length = 0;
-    await shared.check();
-    const { lastRun, nextRunAt } = await shared.get();
-    assert.equal(lastRun?.problem, "server_error");
-    assert.notEqual(nextRunAt, null);
-    assert.deepEqual(site.requests, ["/robots.txt 503"]);
-    assert.deepEqual(await found(built(), "student", "catamaran"), ["Ferry"]);
-  });
+      site.pages.set("/robots.txt", status(503));
+      site.requests.length = 0;
+      await shared.check();
+      const { lastRun, nextRunAt } = await shared.get();
+      assert.equal(lastRun?.problem, "server_error");
+      assert.notEqual(nextRunAt, null);
+      assert.deepEqual(site.requests, ["/robots.txt 503"]);
+      assert.deepEqual(await found(built(), "student", "catamaran"), ["Ferry"]);
+    },
+  );
 });

@@ -46,7 +46,7 @@ export async function* simulate(first: number, last: number): AsyncGenerator<Out
   });
   const settings = { LYCEUM_RUNNER_URL: `http://127.0.0.1:${runner.port}`, LYCEUM_RUNNER_TOKEN: token };
   try {
-    for (let seed = first; seed <= last; ) {
+    for (let seed = first; seed <= last;) {
       await using folder = await mkdtempDisposable(join(tmpdir(), "lyceum-grade-simulator-"));
       const school = await beginTerm(folder.path, settings, quietSlices);
       try {

@@ -67,77 +67,89 @@ eachEngine("after an instructor's password link", (engine) => {
     assert.equal(await outcome(own, "identity.confirmTotp", { enrollmentId, code: "0" }), "enrollment_ended");
   });
 
-  onSqlite().test("merging a made-up account into a student's leaves its maker no view of the student and no way in", async (t) => {
-    const { must, teacher, admin, student, join, kernel, clock, courseId, inStep, inStore } =
-      await openSchool(t, engine);
-    const { personId: fromId, token } = await join("Mia");
-    const { code } = await must<{ code: string }>(token, "observers.createPairingCode", {});
-    await must(teacher, "observers.redeemPairingCode", { code });
-    const identity = { protocol: "oidc", issuer: "idp", subject: "maker", signer: "keys" } as const;
-    await inStep((step) => linkExternal(step, identity, { personId: fromId, label: "Campus", causes: [] }));
-    const email = "maker@home.example";
-    await inStore((db) => db.updateTable("people").set({ email }).where("id", "=", fromId).execute());
-    // Deleting the course for good must not hide where the account came from.
-    await must(teacher, "courses.trashCourse", { courseId });
-    await inStore((db) =>
-      db.updateTable("courses").set({ trashed_at: 1 }).where("id", "=", courseId).execute(),
-    );
-    clock.advance(hourMs);
-    await kernel.settle();
-    assert.deepEqual(
-      await inStore((db) => db.selectFrom("courses").select("id").where("id", "=", courseId).execute()),
-      [],
-    );
-    await must(admin.token, "identity.mergePeople", { fromId, intoId: student.id, confirmName: "Mia" });
-    await kernel.settle();
-    assert.deepEqual((await must<{ items: [] }>(teacher, "observers.listObserved", {})).items, []);
-    assert.equal(await inStore((db) => personOfExternal(db, identity)), null);
-    assert.equal(await inStore((db) => personByEmail(db, email)), null);
-  });
+  onSqlite().test(
+    "merging a made-up account into a student's leaves its maker no view of the student and no way in",
+    async (t) => {
+      const { must, teacher, admin, student, join, kernel, clock, courseId, inStep, inStore } =
+        await openSchool(t, engine);
+      const { personId: fromId, token } = await join("Mia");
+      const { code } = await must<{ code: string }>(token, "observers.createPairingCode", {});
+      await must(teacher, "observers.redeemPairingCode", { code });
+      const identity = { protocol: "oidc", issuer: "idp", subject: "maker", signer: "keys" } as const;
+      await inStep((step) => linkExternal(step, identity, { personId: fromId, label: "Campus", causes: [] }));
+      const email = "maker@home.example";
+      await inStore((db) => db.updateTable("people").set({ email }).where("id", "=", fromId).execute());
+      // Deleting the course for good must not hide where the account came from.
+      await must(teacher, "courses.trashCourse", { courseId });
+      await inStore((db) =>
+        db.updateTable("courses").set({ trashed_at: 1 }).where("id", "=", courseId).execute(),
+      );
+      clock.advance(hourMs);
+      await kernel.settle();
+      assert.deepEqual(
+        await inStore((db) => db.selectFrom("courses").select("id").where("id", "=", courseId).execute()),
+        [],
+      );
+      await must(admin.token, "identity.mergePeople", { fromId, intoId: student.id, confirmName: "Mia" });
+      await kernel.settle();
+      assert.deepEqual((await must<{ items: [] }>(teacher, "observers.listObserved", {})).items, []);
+      assert.equal(await inStore((db) => personOfExternal(db, identity)), null);
+      assert.equal(await inStore((db) => personByEmail(db, email)), null);
+    },
+  );
 
-  onSqlite().test("a merged username's password doesn't reveal the address of the kept account", async (t) => {
-    const school = await openSchool(t, engine);
-    const { personId: fromId, username } = await school.join("Mia");
-    const merge = { fromId, intoId: school.student.id, confirmName: "Mia" };
-    await school.must(school.admin.token, "identity.mergePeople", merge);
-    const told = JSON.stringify(await school.call(null, "identity.signIn", { email: username, password }));
-    assert.match(told, /account_merged/);
-    assert.doesNotMatch(told, /@/);
-  });
+  onSqlite().test(
+    "a merged username's password doesn't reveal the address of the kept account",
+    async (t) => {
+      const school = await openSchool(t, engine);
+      const { personId: fromId, username } = await school.join("Mia");
+      const merge = { fromId, intoId: school.student.id, confirmName: "Mia" };
+      await school.must(school.admin.token, "identity.mergePeople", merge);
+      const told = JSON.stringify(await school.call(null, "identity.signIn", { email: username, password }));
+      assert.match(told, /account_merged/);
+      assert.doesNotMatch(told, /@/);
+    },
+  );
 
-  onSqlite().test("a student whose username is kept in a merge can take the other account's address", async (t) => {
-    const school = await openSchool(t, engine);
-    const { id: fromId, email, name: confirmName } = school.thirdStudent;
-    const { personId: intoId, token } = await school.join("Mia", { email });
-    const confirmationToken = await school.linkTo(email);
-    await school.must(school.admin.token, "identity.mergePeople", { fromId, intoId, confirmName });
-    await school.must(token, "identity.confirmEmail", { confirmationToken });
-    assert.equal((await school.inStore((db) => personByEmail(db, email)))?.id, intoId);
-  });
+  onSqlite().test(
+    "a student whose username is kept in a merge can take the other account's address",
+    async (t) => {
+      const school = await openSchool(t, engine);
+      const { id: fromId, email, name: confirmName } = school.thirdStudent;
+      const { personId: intoId, token } = await school.join("Mia", { email });
+      const confirmationToken = await school.linkTo(email);
+      await school.must(school.admin.token, "identity.mergePeople", { fromId, intoId, confirmName });
+      await school.must(token, "identity.confirmEmail", { confirmationToken });
+      assert.equal((await school.inStore((db) => personByEmail(db, email)))?.id, intoId);
+    },
+  );
 
-  onSqlite().test("the account can add nothing that outlasts a new password, until it uses an admin's link", async (t) => {
-    const school = await openSchool(t, engine);
-    const { must, call } = school;
-    const { personId, username } = await joinAndReset(school);
-    const token = await startOver(school, username);
-    await must(token, "identity.changePassword", { currentPassword: chosen, newPassword: chosen });
-    // A later link must not clear away the record of the first.
-    await school.inStore((db) => db.updateTable("password_resets").set({ made_at: 0 }).execute());
-    await school.createLink(personId);
-    for (const [name, input] of Object.entries(lasting))
-      assert.match(JSON.stringify(await call(token, name, input)), /an instructor's link/, name);
-    // Single sign-on and LTI both link accounts with this.
-    const identity = { protocol: "oidc", issuer: "idp", subject: "s", signer: "keys" } as const;
-    const actor = { kind: "person", personId, sessionId: "", scope: "student", roles: [] } as const;
-    await assert.rejects(
-      school.inStep((step) => linkExternal(step, identity, { personId, label: "Campus", causes: [actor] })),
-      /an instructor's link/,
-    );
+  onSqlite().test(
+    "the account can add nothing that outlasts a new password, until it uses an admin's link",
+    async (t) => {
+      const school = await openSchool(t, engine);
+      const { must, call } = school;
+      const { personId, username } = await joinAndReset(school);
+      const token = await startOver(school, username);
+      await must(token, "identity.changePassword", { currentPassword: chosen, newPassword: chosen });
+      // A later link must not clear away the record of the first.
+      await school.inStore((db) => db.updateTable("password_resets").set({ made_at: 0 }).execute());
+      await school.createLink(personId);
+      for (const [name, input] of Object.entries(lasting))
+        assert.match(JSON.stringify(await call(token, name, input)), /an instructor's link/, name);
+      // Single sign-on and LTI both link accounts with this.
+      const identity = { protocol: "oidc", issuer: "idp", subject: "s", signer: "keys" } as const;
+      const actor = { kind: "person", personId, sessionId: "", scope: "student", roles: [] } as const;
+      await assert.rejects(
+        school.inStep((step) => linkExternal(step, identity, { personId, label: "Campus", causes: [actor] })),
+        /an instructor's link/,
+      );
 
-    await useAdminsLink(school, personId);
-    const own = await startOver(school, username);
-    for (const [name, input] of Object.entries(lasting)) await must(own, name, input);
-  });
+      await useAdminsLink(school, personId);
+      const own = await startOver(school, username);
+      for (const [name, input] of Object.entries(lasting)) await must(own, name, input);
+    },
+  );
 
   onSqlite().test("accepting an invitation lifts the limit too", async (t) => {
     const school = await openSchool(t, engine);
@@ -152,44 +164,50 @@ eachEngine("after an instructor's password link", (engine) => {
     await must(await startOver(school, username), "calendar.openFeed", {});
   });
 
-  onSqlite().test("roles that the account gains later only work once it has used an admin's link", async (t) => {
-    const school = await openSchool(t, engine);
-    const { must, outcome, admin, student, otherInstructor: other } = school;
-    const { personId, username } = await joinAndReset(school);
-    const before = await startOver(school, username);
-    const { courseId } = await school.createCourse(other, "SEA");
-    await must(other.token, "courses.enrollPerson", { courseId, email: username, role: "instructor" });
-    await must(admin.token, "identity.updatePerson", { personId, version: 1, roles: ["student", "admin"] });
-    await must(admin.token, "observers.linkObserver", { observerId: personId, studentId: student.id });
-    const allowed = async (token: string) =>
-      [
-        await outcome(token, "courses.listJoinRequests", { courseId }),
-        await outcome(token, "identity.getSignUp", {}),
-        await outcome(token, "progress.getObservedStudent", { studentId: student.id }),
-      ].map((each) => each === "done");
-    for (const token of [before, (await school.signIn(username, chosen)).token])
-      assert.deepEqual(await allowed(token), [false, false, false]);
-    const credentials = { email: username, password: chosen };
-    assert.equal(await outcome(null, "identity.facultyLogin", credentials), "forbidden");
+  onSqlite().test(
+    "roles that the account gains later only work once it has used an admin's link",
+    async (t) => {
+      const school = await openSchool(t, engine);
+      const { must, outcome, admin, student, otherInstructor: other } = school;
+      const { personId, username } = await joinAndReset(school);
+      const before = await startOver(school, username);
+      const { courseId } = await school.createCourse(other, "SEA");
+      await must(other.token, "courses.enrollPerson", { courseId, email: username, role: "instructor" });
+      await must(admin.token, "identity.updatePerson", { personId, version: 1, roles: ["student", "admin"] });
+      await must(admin.token, "observers.linkObserver", { observerId: personId, studentId: student.id });
+      const allowed = async (token: string) =>
+        [
+          await outcome(token, "courses.listJoinRequests", { courseId }),
+          await outcome(token, "identity.getSignUp", {}),
+          await outcome(token, "progress.getObservedStudent", { studentId: student.id }),
+        ].map((each) => each === "done");
+      for (const token of [before, (await school.signIn(username, chosen)).token])
+        assert.deepEqual(await allowed(token), [false, false, false]);
+      const credentials = { email: username, password: chosen };
+      assert.equal(await outcome(null, "identity.facultyLogin", credentials), "forbidden");
 
-    await useAdminsLink(school, personId);
-    assert.deepEqual(await allowed(await startOver(school, username)), [true, true, true]);
-  });
+      await useAdminsLink(school, personId);
+      assert.deepEqual(await allowed(await startOver(school, username)), [true, true, true]);
+    },
+  );
 
-  onSqlite().test("no authenticator app can be set up while signing in, even where the school requires one", async (t) => {
-    const school = await openSchool(t, engine);
-    const { must, outcome, teacher, courseId } = school;
-    const { username: email } = await joinAndReset(school);
-    await must(teacher, "courses.enrollPerson", { courseId, email, role: "teaching_assistant" });
-    await school.inStore((db) =>
-      db.updateTable("school").set({ two_step_required_for: "teachers" }).execute(),
-    );
-    const { challengeToken } = await must<{ challengeToken: string }>(null, "identity.signIn", {
-      email,
-      password: chosen,
-    });
-    assert.equal(await outcome(null, "identity.beginRequiredTotp", { challengeToken }), "forbidden");
-  });
+  onSqlite().test(
+    "no authenticator app can be set up while signing in, even where the school requires one",
+    async (t) => {
+      const school = await openSchool(t, engine);
+      const { must, outcome, teacher, courseId } = school;
+      const { username: email } = await joinAndReset(school);
+      await must(teacher, "courses.enrollPerson", { courseId, email, role: "teaching_assistant" });
+      await school.inStore((db) =>
+        db.updateTable("school").set({ two_step_required_for: "teachers" }).execute(),
+      );
+      const { challengeToken } = await must<{ challengeToken: string }>(null, "identity.signIn", {
+        email,
+        password: chosen,
+      });
+      assert.equal(await outcome(null, "identity.beginRequiredTotp", { challengeToken }), "forbidden");
+    },
+  );
 });
 
 /** The operations that return a secret, by why it's of no use to an instructor after their link. */

@@ -126,56 +126,67 @@ eachEngine("an instructor's password reset", (engine) => {
   });
 
   for (const [gain, give] of Object.entries(gains))
-    onSqlite().test(`there is no link for an account with ${gain}, and an earlier one stops working`, async (t) => {
+    onSqlite().test(
+      `there is no link for an account with ${gain}, and an earlier one stops working`,
+      async (t) => {
+        const school = await openSchool(t, engine);
+        const student = await school.join("Mia", { email: "mia@home.example" });
+        const link = await school.createLink(student.personId);
+        await give(school, student);
+        assert.equal(await school.outcome(null, "identity.resetPassword", link), "reset_invalid");
+        await assert.rejects(school.createLink(student.personId), { code: "only_admins_reset" });
+      },
+    );
+
+  onSqlite().test(
+    "it's only for accounts that the instructor's own code created, and only while they teach there",
+    async (t) => {
       const school = await openSchool(t, engine);
-      const student = await school.join("Mia", { email: "mia@home.example" });
-      const link = await school.createLink(student.personId);
-      await give(school, student);
-      assert.equal(await school.outcome(null, "identity.resetPassword", link), "reset_invalid");
-      await assert.rejects(school.createLink(student.personId), { code: "only_admins_reset" });
-    });
+      const { must, outcome, teacher, courseId, otherInstructor, student } = school;
+      await must(teacher, "courses.enrollPerson", { courseId, email: student.email, role: "student" });
+      await assert.rejects(school.createLink(student.id), { code: "only_admins_reset" });
 
-  onSqlite().test("it's only for accounts that the instructor's own code created, and only while they teach there", async (t) => {
-    const school = await openSchool(t, engine);
-    const { must, outcome, teacher, courseId, otherInstructor, student } = school;
-    await must(teacher, "courses.enrollPerson", { courseId, email: student.email, role: "student" });
-    await assert.rejects(school.createLink(student.id), { code: "only_admins_reset" });
+      const { personId, username } = await school.join("Mia");
+      const second = await school.createCourse(school.instructor, "SKY-2");
+      await must(teacher, "courses.enrollPerson", {
+        courseId: second.courseId,
+        email: username,
+        role: "student",
+      });
+      const link = await school.createLink(personId);
+      const { secret } = await must<{ secret: string }>(teacher, "identity.createAccessToken", {
+        name: "Bot",
+      });
+      assert.equal(await outcome(secret, "courses.createStudentReset", { courseId, personId }), "forbidden");
+      await must(teacher, "courses.enrollPerson", {
+        courseId,
+        email: otherInstructor.email,
+        role: "instructor",
+      });
+      await must(teacher, "courses.enrollPerson", {
+        courseId,
+        email: school.instructor.email,
+        role: "observer",
+      });
+      assert.equal(await outcome(null, "identity.resetPassword", link), "reset_invalid");
+    },
+  );
 
-    const { personId, username } = await school.join("Mia");
-    const second = await school.createCourse(school.instructor, "SKY-2");
-    await must(teacher, "courses.enrollPerson", {
-      courseId: second.courseId,
-      email: username,
-      role: "student",
-    });
-    const link = await school.createLink(personId);
-    const { secret } = await must<{ secret: string }>(teacher, "identity.createAccessToken", { name: "Bot" });
-    assert.equal(await outcome(secret, "courses.createStudentReset", { courseId, personId }), "forbidden");
-    await must(teacher, "courses.enrollPerson", {
-      courseId,
-      email: otherInstructor.email,
-      role: "instructor",
-    });
-    await must(teacher, "courses.enrollPerson", {
-      courseId,
-      email: school.instructor.email,
-      role: "observer",
-    });
-    assert.equal(await outcome(null, "identity.resetPassword", link), "reset_invalid");
-  });
-
-  onSqlite().test("another instructor can't get an account by enrolling it, even when its first course is gone", async (t) => {
-    const school = await openSchool(t, engine);
-    const { must, outcome, otherInstructor: other } = school;
-    const { personId, username } = await school.join("Mia");
-    const { courseId } = await school.createCourse(other, "SEA");
-    await must(other.token, "courses.enrollPerson", { courseId, email: username, role: "student" });
-    await school.inStore((db) =>
-      db.deleteFrom("enrollments").where("course_id", "=", school.courseId).execute(),
-    );
-    assert.equal(
-      await outcome(other.token, "courses.createStudentReset", { courseId, personId }),
-      "only_admins_reset",
-    );
-  });
+  onSqlite().test(
+    "another instructor can't get an account by enrolling it, even when its first course is gone",
+    async (t) => {
+      const school = await openSchool(t, engine);
+      const { must, outcome, otherInstructor: other } = school;
+      const { personId, username } = await school.join("Mia");
+      const { courseId } = await school.createCourse(other, "SEA");
+      await must(other.token, "courses.enrollPerson", { courseId, email: username, role: "student" });
+      await school.inStore((db) =>
+        db.deleteFrom("enrollments").where("course_id", "=", school.courseId).execute(),
+      );
+      assert.equal(
+        await outcome(other.token, "courses.createStudentReset", { courseId, personId }),
+        "only_admins_reset",
+      );
+    },
+  );
 });

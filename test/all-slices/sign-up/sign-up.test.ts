@@ -144,41 +144,44 @@ eachEngine("signing up with a join code", (engine) => {
     );
   });
 
-  onSqlite().test("an address that isn't confirmed gives no rights, claims no invitation, and is unknown to single sign-on", async (t) => {
-    const school = await openSchool(t, engine);
-    const { must, outcome, courseId, teacher, invited } = school;
-    const email = "dean@lindenhof.example";
-    const eve = await school.join("Eve", { email });
-    assert.equal(await outcome(null, "identity.signIn", { email, password }), "wrong_credentials");
-    assert.equal(
-      await outcome(teacher, "courses.enrollPerson", { courseId, email, role: "instructor" }),
-      "unknown_person",
-    );
-    // Single sign-on and LTI find accounts to link with this.
-    assert.equal(await school.inStore((db) => personByEmail(db, email)), null);
-    const confirmation = { confirmationToken: await school.linkTo(email) };
-    for (const token of [null, school.student.token])
+  onSqlite().test(
+    "an address that isn't confirmed gives no rights, claims no invitation, and is unknown to single sign-on",
+    async (t) => {
+      const school = await openSchool(t, engine);
+      const { must, outcome, courseId, teacher, invited } = school;
+      const email = "dean@lindenhof.example";
+      const eve = await school.join("Eve", { email });
+      assert.equal(await outcome(null, "identity.signIn", { email, password }), "wrong_credentials");
       assert.equal(
-        await outcome(token, "identity.confirmEmail", confirmation),
-        "sign_in_first",
-        "the owner's click",
+        await outcome(teacher, "courses.enrollPerson", { courseId, email, role: "instructor" }),
+        "unknown_person",
       );
-    await must(school.admin.token, "identity.addPerson", {
-      name: "The dean",
-      email,
-      roles: ["admin"],
-      byMail: false,
-    });
-    assert.equal(await outcome(eve.token, "identity.confirmEmail", confirmation), "email_taken");
+      // Single sign-on and LTI find accounts to link with this.
+      assert.equal(await school.inStore((db) => personByEmail(db, email)), null);
+      const confirmation = { confirmationToken: await school.linkTo(email) };
+      for (const token of [null, school.student.token])
+        assert.equal(
+          await outcome(token, "identity.confirmEmail", confirmation),
+          "sign_in_first",
+          "the owner's click",
+        );
+      await must(school.admin.token, "identity.addPerson", {
+        name: "The dean",
+        email,
+        roles: ["admin"],
+        byMail: false,
+      });
+      assert.equal(await outcome(eve.token, "identity.confirmEmail", confirmation), "email_taken");
 
-    const mallory = await school.join("Mallory", { email: invited.email });
-    assert.notEqual(mallory.personId, invited.id);
-    const accepted = await must<{ person: JsonObject }>(null, "identity.acceptInvitation", {
-      invitationToken: invited.invitationLink,
-      password,
-    });
-    assert.equal(accepted.person.id, invited.id);
-  });
+      const mallory = await school.join("Mallory", { email: invited.email });
+      assert.notEqual(mallory.personId, invited.id);
+      const accepted = await must<{ person: JsonObject }>(null, "identity.acceptInvitation", {
+        invitationToken: invited.invitationLink,
+        password,
+      });
+      assert.equal(accepted.person.id, invited.id);
+    },
+  );
 
   onSqlite().test("a confirmed address replaces the username, and private data stays open", async (t) => {
     const school = await openSchool(t, engine);
@@ -248,47 +251,50 @@ eachEngine("signing up with a join code", (engine) => {
     assert.deepEqual(await school.inStore((db) => db.selectFrom("join_requests").selectAll().execute()), []);
   });
 
-  onSqlite().test("it's off after an update, and with single sign-on, LTI or rosters, until an admin turns it on", async (t) => {
-    const school = await openSchool(t, engine);
-    const { must, outcome, inStore, joinCode, admin } = school;
-    const asked = await school.ask("Mia");
-    const choose = (sign_up: "automatic" | null) =>
-      inStore((db) => db.updateTable("school").set({ sign_up }).execute());
-    async function isOffUntilTurnedOn() {
-      assert.deepEqual(await must(admin.token, "identity.getSignUp", {}), { isOn: false });
-      assert.equal(
-        await outcome(null, "courses.askToJoin", { joinCode, name: "Bo", password }),
-        "sign_up_off",
-      );
-      await assert.rejects(school.admit(asked), { code: "sign_up_off" });
-      await must(admin.token, "identity.setSignUp", { isOn: true });
-      assert.equal(await outcome(null, "courses.openJoinCode", { joinCode }), "done");
-      await choose("automatic");
-    }
-    await choose(null);
-    await isOffUntilTurnedOn();
-    await must(admin.token, "sso.addProvider", { preset: "oidc" });
-    // The provider isn't enabled, as during an outage.
-    await isOffUntilTurnedOn();
-    await inStore((db) => db.deleteFrom("identity_providers").execute());
-    await must(admin.token, "lti.savePlatform", {
-      name: "Campus",
-      issuer: "https://lms.example",
-      clientId: "lyceum",
-      authUrl: "https://lms.example/auth",
-      tokenUrl: "https://lms.example/token",
-      jwksUrl: "https://lms.example/keys",
-    });
-    await isOffUntilTurnedOn();
-    await inStore((db) => db.deleteFrom("lti_platforms").execute());
-    assert.deepEqual(await must(admin.token, "identity.getSignUp", {}), { isOn: true });
-    await must(admin.token, "rosters.setExternalId", {
-      kind: "person",
-      id: school.student.id,
-      externalId: "S-1",
-    });
-    await isOffUntilTurnedOn();
-  });
+  onSqlite().test(
+    "it's off after an update, and with single sign-on, LTI or rosters, until an admin turns it on",
+    async (t) => {
+      const school = await openSchool(t, engine);
+      const { must, outcome, inStore, joinCode, admin } = school;
+      const asked = await school.ask("Mia");
+      const choose = (sign_up: "automatic" | null) =>
+        inStore((db) => db.updateTable("school").set({ sign_up }).execute());
+      async function isOffUntilTurnedOn() {
+        assert.deepEqual(await must(admin.token, "identity.getSignUp", {}), { isOn: false });
+        assert.equal(
+          await outcome(null, "courses.askToJoin", { joinCode, name: "Bo", password }),
+          "sign_up_off",
+        );
+        await assert.rejects(school.admit(asked), { code: "sign_up_off" });
+        await must(admin.token, "identity.setSignUp", { isOn: true });
+        assert.equal(await outcome(null, "courses.openJoinCode", { joinCode }), "done");
+        await choose("automatic");
+      }
+      await choose(null);
+      await isOffUntilTurnedOn();
+      await must(admin.token, "sso.addProvider", { preset: "oidc" });
+      // The provider isn't enabled, as during an outage.
+      await isOffUntilTurnedOn();
+      await inStore((db) => db.deleteFrom("identity_providers").execute());
+      await must(admin.token, "lti.savePlatform", {
+        name: "Campus",
+        issuer: "https://lms.example",
+        clientId: "lyceum",
+        authUrl: "https://lms.example/auth",
+        tokenUrl: "https://lms.example/token",
+        jwksUrl: "https://lms.example/keys",
+      });
+      await isOffUntilTurnedOn();
+      await inStore((db) => db.deleteFrom("lti_platforms").execute());
+      assert.deepEqual(await must(admin.token, "identity.getSignUp", {}), { isOn: true });
+      await must(admin.token, "rosters.setExternalId", {
+        kind: "person",
+        id: school.student.id,
+        externalId: "S-1",
+      });
+      await isOffUntilTurnedOn();
+    },
+  );
 
   test("a students' link works like the code, but no other link does, and no closed course", async (t) => {
     const school = await openSchool(t, engine);

@@ -136,27 +136,30 @@ eachStage(
     const sharedCourse = () => (opened ??= openCourse(stage()));
 
     for (const [kind, build] of Object.entries(kinds))
-      onSqlite().test(`the grade of ${kind} is sent when it's released, and withdrawn when it's hidden`, async () => {
-        const course = await sharedCourse();
-        const { activityId, release, hide } = await build(course);
-        const ids = { courseId: course.courseId, activityId };
-        await course.launch(activityId);
-        const { webhooks, scores } = await course.sent();
-        assert.deepEqual([webhooks, scores], [[], []]);
-        await release();
-        assert.deepEqual(await course.sent(), {
-          webhooks: [["activity.grades-released", ids]],
-          scores: [7],
-          notifications: 1,
-        });
-        if (hide === null) return;
-        await hide();
-        assert.deepEqual(await course.sent(), {
-          webhooks: [["activity.grades-hidden", ids]],
-          scores: [null],
-          notifications: 0,
-        });
-      });
+      onSqlite().test(
+        `the grade of ${kind} is sent when it's released, and withdrawn when it's hidden`,
+        async () => {
+          const course = await sharedCourse();
+          const { activityId, release, hide } = await build(course);
+          const ids = { courseId: course.courseId, activityId };
+          await course.launch(activityId);
+          const { webhooks, scores } = await course.sent();
+          assert.deepEqual([webhooks, scores], [[], []]);
+          await release();
+          assert.deepEqual(await course.sent(), {
+            webhooks: [["activity.grades-released", ids]],
+            scores: [7],
+            notifications: 1,
+          });
+          if (hide === null) return;
+          await hide();
+          assert.deepEqual(await course.sent(), {
+            webhooks: [["activity.grades-hidden", ids]],
+            scores: [null],
+            notifications: 0,
+          });
+        },
+      );
 
     onSqlite().test("another LMS gets no grade of anonymous work until its names are shown", async () => {
       const course = await sharedCourse();

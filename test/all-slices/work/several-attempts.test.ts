@@ -172,7 +172,7 @@ eachCourse("grades from several attempts and shared late days", used, (built) =>
     levels: [best, 0].map((points) => ({ title: `${points}`, points })),
   });
   /** Makes these the criteria, and returns them with the choice of their best levels. */
-  async function useRubric(
+  async function setCriteria(
     { assignmentId }: Assignment,
     criteria: InputOf<"assignments.setRubric">["criteria"],
   ) {
@@ -194,10 +194,10 @@ eachCourse("grades from several attempts and shared late days", used, (built) =>
 
   test("after a rubric is replaced, work waits until each attempt is graded again, whatever the student does", async () => {
     const essay = await setting(built(), { resubmission: "after_release", withdrawal: "until_graded" });
-    const { levels } = await useRubric(essay, [criterionOf(10)]);
+    const { levels } = await setCriteria(essay, [criterionOf(10)]);
     await submitAndRelease(essay, { levels });
     const submissionId = await submitAndRelease(essay, { levels });
-    const next = await useRubric(essay, [criterionOf(10)]);
+    const next = await setCriteria(essay, [criterionOf(10)]);
     await buildSubmission(built(), essay);
     await deskOf(built(), essay).withdraw(3);
     for (const attempt of [2, 1]) {
@@ -210,21 +210,21 @@ eachCourse("grades from several attempts and shared late days", used, (built) =>
   test("names stay hidden while released work waits to be graded with a new rubric", async () => {
     const essay = await setting(built(), { isAnonymous: true });
     const { submissionId } = await buildSubmission(built(), essay);
-    await grade(submissionId, { levels: (await useRubric(essay, [criterionOf(10)])).levels });
-    await useRubric(essay, [criterionOf(10)]);
+    await grade(submissionId, { levels: (await setCriteria(essay, [criterionOf(10)])).levels });
+    await setCriteria(essay, [criterionOf(10)]);
     await call("assignments.releaseGrades", { assignmentId: essay.assignmentId });
     assert.equal((await open(submissionId)).grading.hidesNames, true);
   });
 
   test("points between levels are scaled with their own criterion", async () => {
     const essay = await setting(built(), {});
-    const { criteria, levels } = await useRubric(essay, [criterionOf(4), criterionOf(6)]);
+    const { criteria, levels } = await setCriteria(essay, [criterionOf(4), criterionOf(6)]);
     await submitAndRelease(essay, { levels: levels.map((level) => ({ ...level, points: 3 })) });
     const withSecondDoubled = criteria.map((criterion, at) => ({
       ...criterion,
       levels: criterion.levels.map((level) => ({ ...level, points: level.points * (at + 1) })),
     }));
-    await useRubric(essay, withSecondDoubled);
+    await setCriteria(essay, withSecondDoubled);
     assert.equal(await pointsIn(essay), 9);
   });
 });

@@ -22,7 +22,7 @@ export function shaOf(bytes: Uint8Array): string {
 
 /** Chunks of irregular size, as from a network. */
 export async function* chunksOf(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
-  for (let at = 0; at < bytes.byteLength; ) {
+  for (let at = 0; at < bytes.byteLength;) {
     const next = at + 1 + ((at * 7_919 + 60_000) % 65_536);
     yield bytes.subarray(at, next);
     at = next;

@@ -21,7 +21,7 @@ export async function proveFloods(costMs: number, print: ProofOptions["print"]):
   const clock = Object.assign(new ManualClock(), { threadCpuMs: cpuMs });
   let spentMs = 0;
   const slice = costlySlice((cost) => {
-    for (const end = cpuMs() + cost; cpuMs() < end; );
+    for (const end = cpuMs() + cost; cpuMs() < end;);
     spentMs += cost;
   });
   const school = await openTestKernel({ slices: [slice], clock });

@@ -20,7 +20,7 @@ type Read = <Output>(path: string) => Promise<Output>;
 export async function findAll({ node, password }: Node, traveled: readonly Traveled[]): Promise<void> {
   const read = await readerAt({ node, password });
   const codes: string[] = [];
-  for (let cursor: string | null = ""; cursor !== null; ) {
+  for (let cursor: string | null = ""; cursor !== null;) {
     const after: string = cursor === "" ? "" : `?cursor=${encodeURIComponent(cursor)}`;
     const page: CoursePage = await read(`courses/list-courses${after}`);
     codes.push(...page.items.map(({ code }) => code));

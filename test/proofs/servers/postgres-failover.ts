@@ -173,7 +173,7 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
 /** Reads the event log like a subscriber, until its end after the run. Returns the payments' numbers. */
 async function followEvents(store: Store, isRunning: () => boolean): Promise<number[]> {
   const numbers: number[] = [];
-  for (let after = 0; ; ) {
+  for (let after = 0; ;) {
     const isLast = !isRunning();
     await sleep(isLast ? 2_000 : 50);
     const read = store.read((database) => readEvents(database, { after, limit: 5_000 }));

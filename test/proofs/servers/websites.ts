@@ -177,7 +177,7 @@ async function addAndKill(data: string, site: TestSite) {
 /** How much of the book arrived, and how much that isn't from the book. */
 async function compareTexts(demo: Demo, websiteId: string, book: Book, print: Print): Promise<void> {
   const pages: WebPageSummary[] = [];
-  for (let cursor: string | null | undefined; cursor !== null; ) {
+  for (let cursor: string | null | undefined; cursor !== null;) {
     type Listed = { items: WebPageSummary[]; nextCursor: string | null };
     const listed: Listed = await demo.call("ines", "websites.listWebPages", { websiteId, cursor });
     pages.push(...listed.items);

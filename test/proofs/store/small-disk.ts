@@ -135,7 +135,7 @@ function fillUp(bytes: number): void {
   const fd = fs.openSync(ballastFile, "a");
   const { bavail, bsize } = fs.statfsSync(disk);
   const chunk = new Uint8Array(1 << 16);
-  for (let left = Math.max(0, bavail * bsize - bytes); left > 0; ) {
+  for (let left = Math.max(0, bavail * bsize - bytes); left > 0;) {
     try {
       left -= fs.writeSync(fd, chunk, 0, Math.min(chunk.length, left));
     } catch (error) {

@@ -36,7 +36,7 @@ function ask(changes: GradeChanges): Promise<boolean> {
 export function askingAboutGrades(send: typeof command): typeof command {
   return async (name, input, key, signal) => {
     if (!gradeCommands.has(name)) return send(name, input, key, signal);
-    for (let seenGradeChanges = "none", usedKey = key; ; ) {
+    for (let seenGradeChanges = "none", usedKey = key; ;) {
       try {
         return await send(name, Object.assign({ seenGradeChanges }, input), usedKey, signal);
       } catch (error) {

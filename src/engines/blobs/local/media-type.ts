@@ -36,7 +36,7 @@ export async function isRecording(head: Uint8Array): Promise<boolean> {
 async function isText(file: Pick<PortFile, "read">, bytes: number): Promise<boolean> {
   const decoder = new TextDecoder("utf-8", { fatal: true });
   const buffer = new Uint8Array(Math.min(bytes, chunkBytes));
-  for (let position = 0; position < bytes; ) {
+  for (let position = 0; position < bytes;) {
     const count = await file.read(buffer.subarray(0, Math.min(chunkBytes, bytes - position)), position);
     if (count === 0) return false;
     const chunk = buffer.subarray(0, count);

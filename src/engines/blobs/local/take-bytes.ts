@@ -70,7 +70,7 @@ export function watchSilence(
 export async function hashOf(file: PortFile, bytes: number, from = 0): Promise<Hash> {
   const hash = createHash("sha256");
   const buffer = new Uint8Array(Math.min(bytes, 1024 * 1024));
-  for (let position = from; position < bytes; ) {
+  for (let position = from; position < bytes;) {
     const count = await file.read(
       buffer.subarray(0, Math.min(buffer.byteLength, bytes - position)),
       position,

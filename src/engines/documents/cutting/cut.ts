@@ -23,9 +23,7 @@ export const stripLimits = {
 
 /** What `strips-process.ts` sends. */
 export type StripChunk =
-  | { readonly picture: Picture }
-  | { readonly file: StrippedFile }
-  | { readonly isTooLong: true };
+  { readonly picture: Picture } | { readonly file: StrippedFile } | { readonly isTooLong: true };
 
 export interface Cutting {
   readonly documents: DocumentReader;

@@ -15,7 +15,7 @@ const colorSegments = ["JFIF", "ICC_PROFILE", "Adobe"];
 /** Also drops what follows the image, where phones put a second picture or a video. */
 function cleanJpeg(bytes: Buffer): Buffer {
   const kept = [bytes.subarray(0, 2), orientationSegment(bytes)];
-  for (let at = nextMarker(bytes, 2); at < bytes.length && bytes[at + 1] !== markers.end; ) {
+  for (let at = nextMarker(bytes, 2); at < bytes.length && bytes[at + 1] !== markers.end;) {
     const marker = bytes.readUInt8(at + 1);
     const end = at + 2 + bytes.readUInt16BE(at + 2);
     const next = nextMarker(bytes, end);
@@ -48,7 +48,7 @@ const drawingChunks = ["IHDR", "PLTE", "IDAT", "IEND", "tRNS", "gAMA", "cHRM", "
 
 function cleanPng(bytes: Buffer): Buffer {
   const kept = [bytes.subarray(0, 8)];
-  for (let at = 8, name = ""; name !== "IEND"; ) {
+  for (let at = 8, name = ""; name !== "IEND";) {
     const end = at + 12 + bytes.readUInt32BE(at);
     name = bytes.toString("latin1", at + 4, at + 8);
     if (drawingChunks.includes(name)) kept.push(bytes.subarray(at, end));

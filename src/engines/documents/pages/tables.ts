@@ -10,9 +10,7 @@ export type Cell = Fragment[][];
 
 /** A line of text, a table by rows and columns, or what only a picture can show. */
 export type Stretch =
-  | { readonly row: Row }
-  | { readonly table: readonly (readonly Cell[])[] }
-  | { readonly figure: Figure };
+  { readonly row: Row } | { readonly table: readonly (readonly Cell[])[] } | { readonly figure: Figure };
 
 type Column = Pick<Fragment, "left" | "right">;
 

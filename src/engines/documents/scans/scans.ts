@@ -93,8 +93,7 @@ export type Finding =
   | { readonly kind: "blank" | "other_exam" | "unknown" };
 
 export type StackChunk =
-  | { readonly count: number }
-  | { readonly jpeg: Uint8Array; readonly finding: Finding };
+  { readonly count: number } | { readonly jpeg: Uint8Array; readonly finding: Finding };
 
 /** First says how many pages the file has, then reads some of them in order: at least one, and up to `pagesPerProcess`. */
 export function readStack(

@@ -47,7 +47,7 @@ export function segmentsOf(path: Float32Array): Point[][] {
   const segments: Point[][] = [];
   let start: Point = [0, 0];
   let last = start;
-  for (let at = 0; at < path.length; ) {
+  for (let at = 0; at < path.length;) {
     const command = path[at++] ?? 0;
     const points: Point[] = [];
     while (points.length < (pointCounts[command] ?? 0)) points.push([path[at++] ?? 0, path[at++] ?? 0]);

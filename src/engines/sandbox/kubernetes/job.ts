@@ -121,7 +121,7 @@ export async function startJob(api: KubernetesApi, spec: JobSpec, signal: AbortS
     return pod?.reason === "Evicted" && /exceed(s|ed) .*limit/.test(pod.message) ? "disk" : null;
   }
 
-  for (const began = performance.now(); ; ) {
+  for (const began = performance.now(); ;) {
     const pod = await findPod();
     if (pod?.running) {
       const kept = cleanUp.move();

@@ -211,7 +211,7 @@ class Content {
 
   loseUnsynced(survives: () => boolean): void {
     for (const { offset, bytes } of this.#unsynced) {
-      for (let place = 0; place < bytes.length; ) {
+      for (let place = 0; place < bytes.length;) {
         const length = Math.min(sectorBytes - ((offset + place) % sectorBytes), bytes.length - place);
         const sector = { offset: offset + place, bytes: bytes.subarray(place, place + length) };
         if (survives()) this.#durable = written(this.#durable, sector);

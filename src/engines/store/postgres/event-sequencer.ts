@@ -84,7 +84,7 @@ export function createEventSequencer({
   async function moveAll(): Promise<void> {
     next = null;
     try {
-      for (let count = batchMax; count >= batchMax; ) {
+      for (let count = batchMax; count >= batchMax;) {
         count = await withClient(pool, isSharded() ? moveToShards : moveBatch);
         if (count > 0) onEvents();
       }

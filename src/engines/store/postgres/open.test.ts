@@ -276,7 +276,8 @@ test("each restore makes a new copy, and a failover doesn't", async (t) => {
   for (const [name, restore] of Object.entries(restores)) {
     await restore();
     const copy = await restart();
-    assert.ok(copy.origin !== null && copy.origin.copyId !== last.origin?.copyId, name);
+    assert.notEqual(copy.origin, null, name);
+    assert.notEqual(copy.origin?.copyId, last.origin?.copyId, name);
     assert.notEqual(copy.history, last.history, name);
     last = await restart();
     assert.deepEqual([last.origin, last.history], [copy.origin, copy.history], name);

@@ -113,7 +113,7 @@ class ChangesetReader {
 
   /** Seven bits per byte, the highest first. */
   #length(): number {
-    for (let length = 0; ; ) {
+    for (let length = 0; ;) {
       const byte = this.#bytes.readUInt8(this.#at++);
       length = length * 128 + (byte & 127);
       if (byte < 128) return length;

@@ -12,8 +12,7 @@ import { Lease } from "./dialect.ts";
 import type { TurnWatch } from "./turn-watch.ts";
 
 export type Outcome<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly error: unknown };
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: unknown };
 
 /** Savepoints for commands and their attempts, prepared once. */
 export class Savepoints {

@@ -71,7 +71,7 @@ for (let seed = 1; seed <= seeds; seed++) {
     const applier = new Applier(replica);
     const entriesMax = 1 + dice.below(20);
     const reported: Uint8Array[] = [];
-    for (let applied = 0; applied < log.last.index; ) {
+    for (let applied = 0; applied < log.last.index;) {
       const { meta, changesets } = applier.apply(log.entriesAfter(applied), { entriesMax });
       applied = meta.index;
       reported.push(...changesets);

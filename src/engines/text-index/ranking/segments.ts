@@ -139,7 +139,7 @@ export function eachPosting(
   visit: (row: number, count: number) => void,
 ): void {
   let low = 0;
-  for (let high = postings.length / 2; low < high; ) {
+  for (let high = postings.length / 2; low < high;) {
     const middle = (low + high) >>> 1;
     if ((postings[2 * middle + 1] ?? 0) < code) low = middle + 1;
     else high = middle;

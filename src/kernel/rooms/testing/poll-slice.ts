@@ -28,8 +28,7 @@ interface Poll {
 }
 
 type Change =
-  | { readonly kind: "vote"; readonly id: string; readonly memberId: string }
-  | { readonly kind: "close" };
+  { readonly kind: "vote"; readonly id: string; readonly memberId: string } | { readonly kind: "close" };
 
 const operation = operationFor<Tables>();
 const room = roomFor<Tables>();

@@ -1,7 +1,6 @@
 /** Late deductions, and when a new day of lateness begins. Readable cases: `testdata/lateness.txt`. */
 import { join } from "node:path";
 import { test } from "node:test";
-import { Temporal } from "temporal-polyfill";
 import { type Command, runTranscript } from "#base/data-driven.ts";
 import { afterDeduction, deductionForDays, type LatePolicy } from "#shared/grade-totals/work-grade.ts";
 import { startedDaysLate } from "./lateness.ts";

@@ -1,6 +1,5 @@
 /** A student's attempts as the calculation of their grade needs them: by how many days each was late, and under which rules. */
 
-import { Temporal } from "temporal-polyfill";
 import { hasPassed, startOfToday, type Time } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
 import type { LatePolicy, Work } from "#shared/grade-totals/work-grade.ts";

@@ -47,55 +47,61 @@ eachCourse("extensions", [materialsSlice, assignmentsSlice], (built) => {
     assert.equal((await student.must<Assignment>("getAssignment")).mine?.state, "late");
   });
 
-  onSqlite().test("an extension does not shorten the deadline when everybody's date moves past it", async () => {
-    const { test: kernel, people } = built();
-    const now = kernel.clock.now();
-    const assignment = await setting(built(), { dueAt: now + 1_000, untilAt: now + 2_000 });
-    const { assignmentId } = assignment;
-    await buildExtension(built(), assignment, { dueAt: now + 5_000 });
-    const everybodys = { dueAt: now + 60_000, untilAt: now + 70_000 };
-    await teach("updateAssignment", { assignmentId, version: 2, ...everybodys });
-    const { items } = await teach<{ items: Extension[] }>("listExtensions", { assignmentId });
-    assert.deepEqual(
-      items.map(({ dueAt, untilAt }) => [dueAt, untilAt]),
-      [[null, null]],
-      "everybody's date holds",
-    );
+  onSqlite().test(
+    "an extension does not shorten the deadline when everybody's date moves past it",
+    async () => {
+      const { test: kernel, people } = built();
+      const now = kernel.clock.now();
+      const assignment = await setting(built(), { dueAt: now + 1_000, untilAt: now + 2_000 });
+      const { assignmentId } = assignment;
+      await buildExtension(built(), assignment, { dueAt: now + 5_000 });
+      const everybodys = { dueAt: now + 60_000, untilAt: now + 70_000 };
+      await teach("updateAssignment", { assignmentId, version: 2, ...everybodys });
+      const { items } = await teach<{ items: Extension[] }>("listExtensions", { assignmentId });
+      assert.deepEqual(
+        items.map(({ dueAt, untilAt }) => [dueAt, untilAt]),
+        [[null, null]],
+        "everybody's date holds",
+      );
 
-    kernel.clock.advance(10_000);
-    const desk = deskOf(built(), assignment);
-    const { terms } = await desk.mine();
-    assert.deepEqual(
-      [terms.dueAt, terms.untilAt, terms.isOwnDate, terms.window],
-      [everybodys.dueAt, everybodys.untilAt, false, "open"],
-    );
-    const counts = async () => (await teach<Assignment>("getAssignment", { assignmentId })).counts;
-    assert.deepEqual(await counts(), {
-      expected: 2,
-      submitted: 0,
-      late: 0,
-      toGrade: 0,
-      toRelease: 0,
-      missing: 0,
-    });
-    await desk.add("shadow.md");
-    assert.equal((await desk.submit(1)).late, false);
-    assert.deepEqual(await counts(), {
-      expected: 2,
-      submitted: 1,
-      late: 0,
-      toGrade: 1,
-      toRelease: 0,
-      missing: 0,
-    });
-    const lines = await teach<{ items: { isLate: boolean }[] }>("listSubmissions", { assignmentId });
-    assert(lines.items.every(({ isLate }) => !isLate));
+      kernel.clock.advance(10_000);
+      const desk = deskOf(built(), assignment);
+      const { terms } = await desk.mine();
+      assert.deepEqual(
+        [terms.dueAt, terms.untilAt, terms.isOwnDate, terms.window],
+        [everybodys.dueAt, everybodys.untilAt, false, "open"],
+      );
+      const counts = async () => (await teach<Assignment>("getAssignment", { assignmentId })).counts;
+      assert.deepEqual(await counts(), {
+        expected: 2,
+        submitted: 0,
+        late: 0,
+        toGrade: 0,
+        toRelease: 0,
+        missing: 0,
+      });
+      await desk.add("shadow.md");
+      assert.equal((await desk.submit(1)).late, false);
+      assert.deepEqual(await counts(), {
+        expected: 2,
+        submitted: 1,
+        late: 0,
+        toGrade: 1,
+        toRelease: 0,
+        missing: 0,
+      });
+      const lines = await teach<{ items: { isLate: boolean }[] }>("listSubmissions", { assignmentId });
+      assert(lines.items.every(({ isLate }) => !isLate));
 
-    const earlier = { assignmentId, studentId: people.classmate.id };
-    assert.match(await refusal("grantExtension", { ...earlier, dueAt: now + 30_000 }), /earlier than/);
-    assert.match(await refusal("grantExtension", { ...earlier, untilAt: now + 65_000 }), /earlier than/);
-    assert.match(await refusal("grantExtension", { ...earlier, dueAt: everybodys.dueAt }), /changes nothing/);
-  });
+      const earlier = { assignmentId, studentId: people.classmate.id };
+      assert.match(await refusal("grantExtension", { ...earlier, dueAt: now + 30_000 }), /earlier than/);
+      assert.match(await refusal("grantExtension", { ...earlier, untilAt: now + 65_000 }), /earlier than/);
+      assert.match(
+        await refusal("grantExtension", { ...earlier, dueAt: everybodys.dueAt }),
+        /changes nothing/,
+      );
+    },
+  );
 
   onSqlite().test("one more attempt may be used after the grade, too", async () => {
     const assignment = await setting(built(), { attemptsMax: 1 });
@@ -241,78 +247,84 @@ eachCourse("a course without students", [materialsSlice, assignmentsSlice], (bui
 });
 
 eachCourse("work of groups", [materialsSlice, assignmentsSlice], (built) => {
-  onSqlite().test("any member submits the shared draft for the group, and its members at that time are recorded", async () => {
-    const { test: kernel, people, course } = built();
-    const { instructor, student, classmate } = people;
-    const courses = <Output>(name: string, input: object) =>
-      kernel.must<Output>(instructor.token, `courses.${name}`, { ...input });
-    const { groupSetId } = await courses<{ groupSetId: string }>("createGroupSet", {
-      courseId: course.courseId,
-      name: "Partners",
-      groupCount: 1,
-    });
-    const { items } = await courses<{ items: { groupId: string }[] }>("listGroups", { groupSetId });
-    const groupId = items[0]?.groupId;
-    const assignment = await setting(built(), { groupSetId, acceptsText: true });
-    const [ada, other] = [deskOf(built(), assignment), deskOf(built(), assignment, "classmate")];
-    assert.match(await ada.addCode("alone.md"), /^no_group/);
-    for (const personId of [student.id, classmate.id])
-      await courses("setGroupOfPerson", { groupSetId, groupId, personId });
+  onSqlite().test(
+    "any member submits the shared draft for the group, and its members at that time are recorded",
+    async () => {
+      const { test: kernel, people, course } = built();
+      const { instructor, student, classmate } = people;
+      const courses = <Output>(name: string, input: object) =>
+        kernel.must<Output>(instructor.token, `courses.${name}`, { ...input });
+      const { groupSetId } = await courses<{ groupSetId: string }>("createGroupSet", {
+        courseId: course.courseId,
+        name: "Partners",
+        groupCount: 1,
+      });
+      const { items } = await courses<{ items: { groupId: string }[] }>("listGroups", { groupSetId });
+      const groupId = items[0]?.groupId;
+      const assignment = await setting(built(), { groupSetId, acceptsText: true });
+      const [ada, other] = [deskOf(built(), assignment), deskOf(built(), assignment, "classmate")];
+      assert.match(await ada.addCode("alone.md"), /^no_group/);
+      for (const personId of [student.id, classmate.id])
+        await courses("setGroupOfPerson", { groupSetId, groupId, personId });
 
-    await ada.add("ours.md");
-    assert.equal((await other.mine()).draft.files[0]?.file.fileName, "ours.md");
-    await other.write("Together.", 1);
-    const receipt = await other.submit(2);
-    assert.match(await ada.code("submitDraft", { version: 2 }), /^stale_version/);
-    const mine = await ada.mine();
-    assert.equal(mine.submission?.attempts[0]?.submittedBy.personId, classmate.id);
-    assert.deepEqual(
-      mine.terms.members.map(({ personId }) => personId).sort(),
-      [student.id, classmate.id].sort(),
-    );
-    const { submissionId } = receipt;
-    const own = await kernel.must<{ fileName: string }>(student.token, "assignments.downloadSubmission", {
-      submissionId,
-    });
-    assert.equal(own.fileName, "ours.md");
+      await ada.add("ours.md");
+      assert.equal((await other.mine()).draft.files[0]?.file.fileName, "ours.md");
+      await other.write("Together.", 1);
+      const receipt = await other.submit(2);
+      assert.match(await ada.code("submitDraft", { version: 2 }), /^stale_version/);
+      const mine = await ada.mine();
+      assert.equal(mine.submission?.attempts[0]?.submittedBy.personId, classmate.id);
+      assert.deepEqual(
+        mine.terms.members.map(({ personId }) => personId).sort(),
+        [student.id, classmate.id].sort(),
+      );
+      const { submissionId } = receipt;
+      const own = await kernel.must<{ fileName: string }>(student.token, "assignments.downloadSubmission", {
+        submissionId,
+      });
+      assert.equal(own.fileName, "ours.md");
 
-    const { counts } = await kernel.must<Assignment>(instructor.token, "assignments.getAssignment", {
-      assignmentId: assignment.assignmentId,
-    });
-    assert.deepEqual(counts, { expected: 1, submitted: 1, late: 0, toGrade: 1, toRelease: 0, missing: 0 });
-    await courses("setGroupOfPerson", { groupSetId, groupId: null, personId: student.id });
-    assert.equal(
-      (await ada.mine()).submission?.submissionId,
-      submissionId,
-      "it still counts for who has left",
-    );
-    assert.match(await ada.code("submitDraft", { version: 0 }), /^no_group/);
-  });
+      const { counts } = await kernel.must<Assignment>(instructor.token, "assignments.getAssignment", {
+        assignmentId: assignment.assignmentId,
+      });
+      assert.deepEqual(counts, { expected: 1, submitted: 1, late: 0, toGrade: 1, toRelease: 0, missing: 0 });
+      await courses("setGroupOfPerson", { groupSetId, groupId: null, personId: student.id });
+      assert.equal(
+        (await ada.mine()).submission?.submissionId,
+        submissionId,
+        "it still counts for who has left",
+      );
+      assert.match(await ada.code("submitDraft", { version: 0 }), /^no_group/);
+    },
+  );
 
-  onSqlite().test("who joins a group after its work was graded is told that it doesn't count for them", async () => {
-    const { test: kernel, people, course } = built();
-    const { instructor, student, classmate } = people;
-    const courses = <Output>(name: string, input: object) =>
-      kernel.must<Output>(instructor.token, `courses.${name}`, { ...input });
-    const { groupSetId } = await courses<{ groupSetId: string }>("createGroupSet", {
-      ...{ courseId: course.courseId, name: "Tables", groupCount: 1 },
-    });
-    const { items } = await courses<{ items: { groupId: string }[] }>("listGroups", { groupSetId });
-    const join = (personId: string) =>
-      courses("setGroupOfPerson", { groupSetId, groupId: items[0]?.groupId, personId });
-    const assignment = await setting(built(), { groupSetId });
-    await join(student.id);
-    const work = await buildSubmission(built(), assignment);
-    await join(classmate.id);
-    const late = deskOf(built(), assignment, "classmate");
-    assert.equal((await late.mine()).terms.maySubmit, true, "submitting again counts for both");
-    await buildGrade(built(), work);
-    const { submission, terms } = await late.mine();
-    assert.equal(submission, null);
-    assert.match(terms.whyNot ?? "", /before you joined/);
-    const own = await deskOf(built(), assignment).mine();
-    assert.match(own.terms.whyNot ?? "", /being graded/);
-  });
+  onSqlite().test(
+    "who joins a group after its work was graded is told that it doesn't count for them",
+    async () => {
+      const { test: kernel, people, course } = built();
+      const { instructor, student, classmate } = people;
+      const courses = <Output>(name: string, input: object) =>
+        kernel.must<Output>(instructor.token, `courses.${name}`, { ...input });
+      const { groupSetId } = await courses<{ groupSetId: string }>("createGroupSet", {
+        ...{ courseId: course.courseId, name: "Tables", groupCount: 1 },
+      });
+      const { items } = await courses<{ items: { groupId: string }[] }>("listGroups", { groupSetId });
+      const join = (personId: string) =>
+        courses("setGroupOfPerson", { groupSetId, groupId: items[0]?.groupId, personId });
+      const assignment = await setting(built(), { groupSetId });
+      await join(student.id);
+      const work = await buildSubmission(built(), assignment);
+      await join(classmate.id);
+      const late = deskOf(built(), assignment, "classmate");
+      assert.equal((await late.mine()).terms.maySubmit, true, "submitting again counts for both");
+      await buildGrade(built(), work);
+      const { submission, terms } = await late.mine();
+      assert.equal(submission, null);
+      assert.match(terms.whyNot ?? "", /before you joined/);
+      const own = await deskOf(built(), assignment).mine();
+      assert.match(own.terms.whyNot ?? "", /being graded/);
+    },
+  );
 
   onSqlite().test("the grade for an earlier group's work is released once that counts again", async () => {
     const { test: kernel, people, course } = built();

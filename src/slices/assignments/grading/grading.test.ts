@@ -60,41 +60,44 @@ eachCourse("grading", [materialsSlice, assignmentsSlice], (built) => {
       levels: levels.map((each) => ({ ...each })),
     }));
 
-  onSqlite().test("a rubric grade is the sum of its levels, and the student sees each level with its note", async () => {
-    const assignment = await buildAssignment(built());
-    const made = await rubric(assignment);
-    assert.deepEqual([made.state, made.pointsMax], ["current", 10]);
-    const submission = await buildSubmission(built(), assignment);
-    const { grade: given } = await grade(submission, {
-      levels: choose(made, ["some", "good"], "Say why."),
-      feedback: "Nearly.",
-      version: 1,
-    });
-    assert.equal(given?.points, 7);
-    await release(assignment);
-    const seen = await mine(assignment);
-    assert.deepEqual(
-      seen.grade?.levels.map(({ criterion, level: chosen, points, pointsMax, note }) => [
-        criterion,
-        chosen,
-        points,
-        pointsMax,
-        note,
-      ]),
-      [
-        ["Method", "some", 3, 6, "Say why."],
-        ["Words", "good", 4, 4, "Say why."],
-      ],
-    );
-    const wrong = { submissionId: submission.submissionId, version: 2 };
-    const points = { submissionId: wrong.submissionId, points: 9, version: wrong.version };
-    assert.equal(await refused("assistant", "gradeSubmission", points), "graded_by_rubric");
-    const both = { ...wrong, points: 1, levels: choose(made, ["some", "good"]) };
-    assert.equal(await refused("assistant", "gradeSubmission", both), "invalid_input");
-    assert.equal(await refused("assistant", "gradeSubmission", wrong), "invalid_input");
-    const half = { ...wrong, levels: choose(made, ["some"]).slice(0, 1) };
-    assert.equal(await refused("assistant", "gradeSubmission", half), "invalid_input");
-  });
+  onSqlite().test(
+    "a rubric grade is the sum of its levels, and the student sees each level with its note",
+    async () => {
+      const assignment = await buildAssignment(built());
+      const made = await rubric(assignment);
+      assert.deepEqual([made.state, made.pointsMax], ["current", 10]);
+      const submission = await buildSubmission(built(), assignment);
+      const { grade: given } = await grade(submission, {
+        levels: choose(made, ["some", "good"], "Say why."),
+        feedback: "Nearly.",
+        version: 1,
+      });
+      assert.equal(given?.points, 7);
+      await release(assignment);
+      const seen = await mine(assignment);
+      assert.deepEqual(
+        seen.grade?.levels.map(({ criterion, level: chosen, points, pointsMax, note }) => [
+          criterion,
+          chosen,
+          points,
+          pointsMax,
+          note,
+        ]),
+        [
+          ["Method", "some", 3, 6, "Say why."],
+          ["Words", "good", 4, 4, "Say why."],
+        ],
+      );
+      const wrong = { submissionId: submission.submissionId, version: 2 };
+      const points = { submissionId: wrong.submissionId, points: 9, version: wrong.version };
+      assert.equal(await refused("assistant", "gradeSubmission", points), "graded_by_rubric");
+      const both = { ...wrong, points: 1, levels: choose(made, ["some", "good"]) };
+      assert.equal(await refused("assistant", "gradeSubmission", both), "invalid_input");
+      assert.equal(await refused("assistant", "gradeSubmission", wrong), "invalid_input");
+      const half = { ...wrong, levels: choose(made, ["some"]).slice(0, 1) };
+      assert.equal(await refused("assistant", "gradeSubmission", half), "invalid_input");
+    },
+  );
 
   test("a rubric fits the assignment's points, or the assignment takes the rubric's", async () => {
     const { assignmentId } = await buildAssignment(built(), { pointsMax: 12 });
@@ -166,35 +169,38 @@ eachCourse("grading", [materialsSlice, assignmentsSlice], (built) => {
     );
   });
 
-  onSqlite().test("deleting a rubric level keeps the grade until someone reviews it, and a proposal can be dropped", async () => {
-    const assignment = await buildAssignment(built());
-    const { assignmentId } = assignment;
-    const made = await rubric(assignment);
-    const submission = await buildSubmission(built(), assignment);
-    await grade(submission, { levels: choose(made, ["some", "good"]), version: 1 });
-    const without = input(made);
-    const [method] = without;
-    assert(method !== undefined);
-    method.levels = method.levels.filter(({ title }) => title !== "some");
-    const request = { assignmentId, version: made.version, criteria: without as unknown as JsonObject[] };
-    const proposal = await must<Rubric>("instructor", "setRubric", request);
-    const preview = await must<{ regrades: number }>("instructor", "previewRubric", { assignmentId });
-    assert.equal(preview.regrades, 1);
-    await must("instructor", "discardRubric", { assignmentId, version: proposal.version });
-    assert.equal(await refused("instructor", "previewRubric", { assignmentId }), "not_found");
-    const again = await must<Rubric>("instructor", "setRubric", request);
-    await must("instructor", "applyRubric", { assignmentId, version: again.version });
-    await built().test.kernel.settle();
-    const { work } = await must<ToGrade>("assistant", "getSubmission", {
-      submissionId: submission.submissionId,
-    });
-    assert.equal(work.grade?.points, 7);
-    assert.equal(work.grade?.levels[0]?.level, "some");
-    const listed = () => must("instructor", "listSubmissions", { assignmentId });
-    assert.partialDeepStrictEqual(await listed(), { counts: { toGrade: 1, partlyGraded: 1, graded: 0 } });
-    await grade(submission, { levels: choose(again, ["good", "good"]), version: work.version });
-    assert.partialDeepStrictEqual(await listed(), { counts: { toGrade: 0, partlyGraded: 0, graded: 1 } });
-  });
+  onSqlite().test(
+    "deleting a rubric level keeps the grade until someone reviews it, and a proposal can be dropped",
+    async () => {
+      const assignment = await buildAssignment(built());
+      const { assignmentId } = assignment;
+      const made = await rubric(assignment);
+      const submission = await buildSubmission(built(), assignment);
+      await grade(submission, { levels: choose(made, ["some", "good"]), version: 1 });
+      const without = input(made);
+      const [method] = without;
+      assert(method !== undefined);
+      method.levels = method.levels.filter(({ title }) => title !== "some");
+      const request = { assignmentId, version: made.version, criteria: without as unknown as JsonObject[] };
+      const proposal = await must<Rubric>("instructor", "setRubric", request);
+      const preview = await must<{ regrades: number }>("instructor", "previewRubric", { assignmentId });
+      assert.equal(preview.regrades, 1);
+      await must("instructor", "discardRubric", { assignmentId, version: proposal.version });
+      assert.equal(await refused("instructor", "previewRubric", { assignmentId }), "not_found");
+      const again = await must<Rubric>("instructor", "setRubric", request);
+      await must("instructor", "applyRubric", { assignmentId, version: again.version });
+      await built().test.kernel.settle();
+      const { work } = await must<ToGrade>("assistant", "getSubmission", {
+        submissionId: submission.submissionId,
+      });
+      assert.equal(work.grade?.points, 7);
+      assert.equal(work.grade?.levels[0]?.level, "some");
+      const listed = () => must("instructor", "listSubmissions", { assignmentId });
+      assert.partialDeepStrictEqual(await listed(), { counts: { toGrade: 1, partlyGraded: 1, graded: 0 } });
+      await grade(submission, { levels: choose(again, ["good", "good"]), version: work.version });
+      assert.partialDeepStrictEqual(await listed(), { counts: { toGrade: 0, partlyGraded: 0, graded: 1 } });
+    },
+  );
 
   test("what lateness costs is shown with the reason, and can be waived", async () => {
     const late = { latePolicy: "per_day", latePercent: 10, lateFloorPercent: 50 };

@@ -115,7 +115,7 @@ export const releaseJob = jobFor<AssignmentsTables>()<Input, { done: number }>({
   title: "Release or hide grades",
   inputSchema: z.object({ releaseId: z.string() }),
   async run({ input, write, signal, progress, services: { slices } }) {
-    for (let done = 0; ; ) {
+    for (let done = 0; ;) {
       signal.throwIfAborted();
       const { release, step } = await write(async (context) => {
         const release = await releaseRow(context.tx, input.releaseId);

@@ -27,7 +27,7 @@ eachCourse("the list of submissions", [materialsSlice, assignmentsSlice], (built
   /** All rows, one per page. */
   const walk = async (options: JsonObject): Promise<SubmissionListLine[]> => {
     const lines: SubmissionListLine[] = [];
-    for (let cursor: string | null = null; ; ) {
+    for (let cursor: string | null = null; ;) {
       const page: List = await must("assistant", "listSubmissions", {
         ...options,
         limit: 1,

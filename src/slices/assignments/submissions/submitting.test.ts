@@ -16,36 +16,39 @@ import type { SubmittedWork } from "./submission-schema.ts";
 const sha256 = (bytes: Uint8Array | string) => createHash("sha256").update(bytes).digest("hex");
 
 eachCourse("submitting", [materialsSlice, assignmentsSlice], (built) => {
-  onSqlite().test("text and files stay in the draft, on every device, until they are submitted together", async () => {
-    const assignment = await setting(built(), { filesMax: 3, acceptsText: true });
-    const desk = deskOf(built(), assignment);
-    assert.equal((await desk.write("It was short.", 0)).version, 1);
-    await desk.add("shadow.pdf", pdfOf(1));
-    const draft = await desk.add("notes.md");
-    const { mine } = deskOf(built(), assignment);
-    assert.deepEqual((await mine()).draft, draft);
-    assert.deepEqual(
-      draft.files.map(({ file }) => file.fileName),
-      ["shadow.pdf", "notes.md"],
-    );
-    assert.equal((await mine()).submission, null);
+  onSqlite().test(
+    "text and files stay in the draft, on every device, until they are submitted together",
+    async () => {
+      const assignment = await setting(built(), { filesMax: 3, acceptsText: true });
+      const desk = deskOf(built(), assignment);
+      assert.equal((await desk.write("It was short.", 0)).version, 1);
+      await desk.add("shadow.pdf", pdfOf(1));
+      const draft = await desk.add("notes.md");
+      const { mine } = deskOf(built(), assignment);
+      assert.deepEqual((await mine()).draft, draft);
+      assert.deepEqual(
+        draft.files.map(({ file }) => file.fileName),
+        ["shadow.pdf", "notes.md"],
+      );
+      assert.equal((await mine()).submission, null);
 
-    const receipt = await desk.submit(3);
-    assert.deepEqual(
-      receipt.files.map((file) => file.sha256),
-      [sha256(pdfOf(1)), sha256("Notes.\n")],
-    );
-    assert.equal(receipt.textSha256, sha256("It was short."));
-    const after = await mine();
-    assert.deepEqual([after.draft.text, after.draft.files, after.draft.version], ["", [], 4]);
-    assert.deepEqual(after.submission?.attempts[0]?.receipt, receipt.receipt);
-    assert.equal(after.submission?.attempts[0]?.text, "It was short.");
+      const receipt = await desk.submit(3);
+      assert.deepEqual(
+        receipt.files.map((file) => file.sha256),
+        [sha256(pdfOf(1)), sha256("Notes.\n")],
+      );
+      assert.equal(receipt.textSha256, sha256("It was short."));
+      const after = await mine();
+      assert.deepEqual([after.draft.text, after.draft.files, after.draft.version], ["", [], 4]);
+      assert.deepEqual(after.submission?.attempts[0]?.receipt, receipt.receipt);
+      assert.equal(after.submission?.attempts[0]?.text, "It was short.");
 
-    const second = await desk
-      .must<{ fileName: string }>("downloadDraftFile", { fileId: "none" })
-      .catch(String);
-    assert.match(String(second), /Your draft doesn't have this file/);
-  });
+      const second = await desk
+        .must<{ fileName: string }>("downloadDraftFile", { fileId: "none" })
+        .catch(String);
+      assert.match(String(second), /Your draft doesn't have this file/);
+    },
+  );
 
   test("graders see when work was queued offline, but only its arrival decides whether it's late", async () => {
     const { test: kernel, people } = built();
@@ -284,39 +287,42 @@ eachCourse("submitting", [materialsSlice, assignmentsSlice], (built) => {
     await kernel.must(people.instructor.token, "courses.endEnrollment", { enrollmentId: again.enrollmentId });
   });
 
-  onSqlite().test("so many attempts and no more; what was taken back does not count and comes back into the draft", async () => {
-    const assignment = await setting(built(), { attemptsMax: 2, acceptsText: true, filesMax: 2 });
-    const desk = deskOf(built(), assignment);
-    const { test: kernel, people } = built();
-    await desk.write("First.", 0);
-    await desk.submit(1);
-    await desk.add("second.md");
-    await desk.submit(3);
-    assert.match(await desk.code("submitDraft", { version: 4 }), /^nothing_to_submit/);
-    await desk.add("third.md");
-    assert.match(await desk.code("submitDraft", { version: 5 }), /^attempts_exhausted: You've used .*2/);
+  onSqlite().test(
+    "so many attempts and no more; what was taken back does not count and comes back into the draft",
+    async () => {
+      const assignment = await setting(built(), { attemptsMax: 2, acceptsText: true, filesMax: 2 });
+      const desk = deskOf(built(), assignment);
+      const { test: kernel, people } = built();
+      await desk.write("First.", 0);
+      await desk.submit(1);
+      await desk.add("second.md");
+      await desk.submit(3);
+      assert.match(await desk.code("submitDraft", { version: 4 }), /^nothing_to_submit/);
+      await desk.add("third.md");
+      assert.match(await desk.code("submitDraft", { version: 5 }), /^attempts_exhausted: You've used .*2/);
 
-    assert.match(await desk.code("withdrawSubmission", { attempt: 1 }), /^stale_version/);
-    const draft = await desk.withdraw(2);
-    assert.deepEqual(
-      draft.files.map(({ file }) => file.fileName),
-      ["third.md"],
-      "what was in the draft already is not mixed with the attempt",
-    );
-    const { submission, terms } = await desk.mine();
-    assert.deepEqual([submission?.isSubmitted, terms.attemptsUsed, terms.mayWithdraw], [false, 1, false]);
-    const listed = await kernel.must<{ blobs: object }>(
-      people.instructor.token,
-      "assignments.getSubmittedAssignment",
-      { assignmentId: assignment.assignmentId },
-    );
-    assert.deepEqual(listed.blobs, {});
-    const { submissionId } = await desk.submit(5);
-    assert.equal((await desk.withdraw(3)).files[0]?.file.fileName, "third.md");
-    const grading = { submissionId, points: 5, version: 5 };
-    const graded = await kernel.call(people.assistant.token, "assignments.gradeSubmission", grading);
-    assert.equal("failure" in graded && graded.failure.code, "withdrawn");
-  });
+      assert.match(await desk.code("withdrawSubmission", { attempt: 1 }), /^stale_version/);
+      const draft = await desk.withdraw(2);
+      assert.deepEqual(
+        draft.files.map(({ file }) => file.fileName),
+        ["third.md"],
+        "what was in the draft already is not mixed with the attempt",
+      );
+      const { submission, terms } = await desk.mine();
+      assert.deepEqual([submission?.isSubmitted, terms.attemptsUsed, terms.mayWithdraw], [false, 1, false]);
+      const listed = await kernel.must<{ blobs: object }>(
+        people.instructor.token,
+        "assignments.getSubmittedAssignment",
+        { assignmentId: assignment.assignmentId },
+      );
+      assert.deepEqual(listed.blobs, {});
+      const { submissionId } = await desk.submit(5);
+      assert.equal((await desk.withdraw(3)).files[0]?.file.fileName, "third.md");
+      const grading = { submissionId, points: 5, version: 5 };
+      const graded = await kernel.call(people.assistant.token, "assignments.gradeSubmission", grading);
+      assert.equal("failure" in graded && graded.failure.code, "withdrawn");
+    },
+  );
 
   test("work can only be withdrawn while something else can still be submitted", async () => {
     const { test: kernel } = built();
@@ -356,23 +362,26 @@ eachCourse("submitting", [materialsSlice, assignmentsSlice], (built) => {
     assert.equal(await free.code("submitDraft", { version: 1, seenLatePercent: 0 }), "done");
   });
 
-  onSqlite().test("after its grade is released, work can only be resubmitted if the assignment allows it", async () => {
-    const { test: kernel, people } = built();
-    for (const [resubmission, outcome] of [
-      ["until_graded", "already_graded"],
-      ["after_release", "done"],
-    ] as const) {
-      const assignment = await setting(built(), { resubmission });
-      const desk = deskOf(built(), assignment);
-      await desk.add("first.md");
-      await buildGrade(built(), await desk.submit(1));
-      await desk.add("second.md");
-      assert.match(await desk.code("submitDraft", { version: 3 }), /^already_graded/);
-      const { assignmentId } = assignment;
-      await kernel.must(people.instructor.token, "assignments.releaseGrades", { assignmentId });
-      assert.equal((await desk.code("submitDraft", { version: 3 })).split(":")[0], outcome);
-    }
-  });
+  onSqlite().test(
+    "after its grade is released, work can only be resubmitted if the assignment allows it",
+    async () => {
+      const { test: kernel, people } = built();
+      for (const [resubmission, outcome] of [
+        ["until_graded", "already_graded"],
+        ["after_release", "done"],
+      ] as const) {
+        const assignment = await setting(built(), { resubmission });
+        const desk = deskOf(built(), assignment);
+        await desk.add("first.md");
+        await buildGrade(built(), await desk.submit(1));
+        await desk.add("second.md");
+        assert.match(await desk.code("submitDraft", { version: 3 }), /^already_graded/);
+        const { assignmentId } = assignment;
+        await kernel.must(people.instructor.token, "assignments.releaseGrades", { assignmentId });
+        assert.equal((await desk.code("submitDraft", { version: 3 })).split(":")[0], outcome);
+      }
+    },
+  );
 
   test("a receipt is genuine for anyone who holds it, word for word", async () => {
     const { test: kernel, people } = built();

@@ -86,7 +86,7 @@ export const rerunJob = job({
   title: "Test all submissions again",
   inputSchema: z.object({ courseId: z.string(), assignmentId: z.string() }),
   async run({ input: { courseId, assignmentId }, write }) {
-    for (let afterId: string | null = ""; afterId !== null; ) {
+    for (let afterId: string | null = ""; afterId !== null;) {
       const after: string = afterId;
       afterId = await write(async (step) => {
         if ((await settingsOf(step.tx, assignmentId)) === undefined) return null;

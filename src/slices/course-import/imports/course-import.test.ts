@@ -121,23 +121,30 @@ eachCourse(
       assert.deepEqual(await titles("instructor", "forum.listThreads"), []);
     });
 
-    onSqlite().test("a preview from before the undo is refused, and a new one brings back what was removed", async () => {
-      const { preview, apply } = importsInto(built());
-      const { items } = await as<{ items: CourseImport[] }>("instructor", "course-import.listCourseImports", {
-        courseId: built().course.courseId,
-      });
-      await assert.rejects(apply(items[0] ?? first), /another import has changed the course/);
-      const again = await apply(await preview(await zipOf(canvasFiles)), {
-        asDrafts: true,
-        withoutDates: true,
-      });
-      assert.deepEqual([again.present, again.added], [5, 7]);
-      assert.deepEqual([await titles("student"), (await titles("instructor")).length], [[], 4]);
-      const assignmentId = (await linesOf(again))["Tide log"]?.id ?? "";
-      assert.match(
-        JSON.stringify(await as("instructor", "assignments.getAssignment", { assignmentId })),
-        /"dueAt":null/,
-      );
-    });
+    onSqlite().test(
+      "a preview from before the undo is refused, and a new one brings back what was removed",
+      async () => {
+        const { preview, apply } = importsInto(built());
+        const { items } = await as<{ items: CourseImport[] }>(
+          "instructor",
+          "course-import.listCourseImports",
+          {
+            courseId: built().course.courseId,
+          },
+        );
+        await assert.rejects(apply(items[0] ?? first), /another import has changed the course/);
+        const again = await apply(await preview(await zipOf(canvasFiles)), {
+          asDrafts: true,
+          withoutDates: true,
+        });
+        assert.deepEqual([again.present, again.added], [5, 7]);
+        assert.deepEqual([await titles("student"), (await titles("instructor")).length], [[], 4]);
+        const assignmentId = (await linesOf(again))["Tide log"]?.id ?? "";
+        assert.match(
+          JSON.stringify(await as("instructor", "assignments.getAssignment", { assignmentId })),
+          /"dueAt":null/,
+        );
+      },
+    );
   },
 );

@@ -110,25 +110,28 @@ eachCourse(
       assert.deepEqual([scheme.method, scheme.categories, columns], ["points", [], []]);
     });
 
-    onSqlite().test("a gradebook that is in use keeps its totals, and an undo keeps entered grades", async () => {
-      const { apply, undo } = importsInto(built());
-      await inCourse("grades.addGradeColumn", { title: "Participation", pointsMax: 10 });
-      const later = await apply(await preview());
-      assert.match(String((await lineOf(later, "Logs"))?.notes), /once you turn on weights/);
-      const { scheme, columns } = await gradebook();
-      assert.equal(scheme.method, "points");
+    onSqlite().test(
+      "a gradebook that is in use keeps its totals, and an undo keeps entered grades",
+      async () => {
+        const { apply, undo } = importsInto(built());
+        await inCourse("grades.addGradeColumn", { title: "Participation", pointsMax: 10 });
+        const later = await apply(await preview());
+        assert.match(String((await lineOf(later, "Logs"))?.notes), /once you turn on weights/);
+        const { scheme, columns } = await gradebook();
+        assert.equal(scheme.method, "points");
 
-      const cell = { columnId: columns[0]?.columnId ?? "", studentId: built().people.student.id };
-      await inCourse("grades.setGradeCells", {
-        cells: [{ ...cell, points: 15, excused: false, version: 1 }],
-        reason: "On paper",
-      });
-      await undo(later);
-      assert.equal((await lineOf(later, "Tide log"))?.reason, "It has grades in the gradebook.");
-      assert.deepEqual(
-        (await gradebook()).scheme.categories.map(({ title }) => title),
-        ["Logs"],
-      );
-    });
+        const cell = { columnId: columns[0]?.columnId ?? "", studentId: built().people.student.id };
+        await inCourse("grades.setGradeCells", {
+          cells: [{ ...cell, points: 15, excused: false, version: 1 }],
+          reason: "On paper",
+        });
+        await undo(later);
+        assert.equal((await lineOf(later, "Tide log"))?.reason, "It has grades in the gradebook.");
+        assert.deepEqual(
+          (await gradebook()).scheme.categories.map(({ title }) => title),
+          ["Logs"],
+        );
+      },
+    );
   },
 );

@@ -209,42 +209,45 @@ eachCourse("announcements over time", [], (built) => {
     for (const { announcementId } of [...made, one]) await remove(announcementId);
   });
 
-  onSqlite().test("what is scheduled is told at its time and not earlier; put off, it waits; called back, it never comes", async () => {
-    const { test: kernel } = built();
-    const now = kernel.clock.now();
-    const soon = await post(built(), "Soon", { publishAt: now + hourMs });
-    const never = await post(built(), "Never", { publishAt: now + hourMs });
-    const putOff = await post(built(), "Put off", { publishAt: now + hourMs });
-    await must("assistant", "courses.updateAnnouncement", {
-      announcementId: putOff.announcementId,
-      version: 1,
-      publishAt: now + 3 * hourMs,
-    });
-    await remove(never.announcementId);
-    assert.deepEqual(await titles("student"), []);
-    assert.deepEqual(await titles("assistant", { list: "scheduled" }), ["Put off", "Soon"]);
-    assert.deepEqual(await restOf(postScheduled, kernel.kernel, now), { until: now + hourMs });
-    const position = await lastPosition();
-    kernel.clock.advance(hourMs - 1_000);
-    await kernel.kernel.settle();
-    assert.deepEqual(await eventsSince(position), []);
-    kernel.clock.advance(20_000);
-    await kernel.kernel.settle();
-    assert.deepEqual(await eventsSince(position), ["announcement.posted"]);
-    const { items } = await list("student");
-    assert.deepEqual(
-      items.map(({ title, postedAt, isUnread }) => [title, postedAt >= now + hourMs, isUnread]),
-      [["Soon", true, true]],
-    );
-    const posted = await must<Announcement>("instructor", "courses.updateAnnouncement", {
-      announcementId: putOff.announcementId,
-      version: 2,
-      publishAt: null,
-    });
-    assert.deepEqual([posted.state, posted.editedAt], ["posted", null]);
-    assert.deepEqual(await titles("student"), ["Put off", "Soon"]);
-    for (const { announcementId } of [soon, putOff]) await remove(announcementId);
-  });
+  onSqlite().test(
+    "what is scheduled is told at its time and not earlier; put off, it waits; called back, it never comes",
+    async () => {
+      const { test: kernel } = built();
+      const now = kernel.clock.now();
+      const soon = await post(built(), "Soon", { publishAt: now + hourMs });
+      const never = await post(built(), "Never", { publishAt: now + hourMs });
+      const putOff = await post(built(), "Put off", { publishAt: now + hourMs });
+      await must("assistant", "courses.updateAnnouncement", {
+        announcementId: putOff.announcementId,
+        version: 1,
+        publishAt: now + 3 * hourMs,
+      });
+      await remove(never.announcementId);
+      assert.deepEqual(await titles("student"), []);
+      assert.deepEqual(await titles("assistant", { list: "scheduled" }), ["Put off", "Soon"]);
+      assert.deepEqual(await restOf(postScheduled, kernel.kernel, now), { until: now + hourMs });
+      const position = await lastPosition();
+      kernel.clock.advance(hourMs - 1_000);
+      await kernel.kernel.settle();
+      assert.deepEqual(await eventsSince(position), []);
+      kernel.clock.advance(20_000);
+      await kernel.kernel.settle();
+      assert.deepEqual(await eventsSince(position), ["announcement.posted"]);
+      const { items } = await list("student");
+      assert.deepEqual(
+        items.map(({ title, postedAt, isUnread }) => [title, postedAt >= now + hourMs, isUnread]),
+        [["Soon", true, true]],
+      );
+      const posted = await must<Announcement>("instructor", "courses.updateAnnouncement", {
+        announcementId: putOff.announcementId,
+        version: 2,
+        publishAt: null,
+      });
+      assert.deepEqual([posted.state, posted.editedAt], ["posted", null]);
+      assert.deepEqual(await titles("student"), ["Put off", "Soon"]);
+      for (const { announcementId } of [soon, putOff]) await remove(announcementId);
+    },
+  );
 
   test("in a draft it waits until the course is published, then everybody hears of it", async () => {
     const { test: kernel } = built();

@@ -1,5 +1,4 @@
 /** Moves dates by whole days in the course's time zone, so that 9:00 stays 9:00. */
-import { Temporal } from "temporal-polyfill";
 
 /**
  * `at` plus this many days in `timeZone`. If the clocks skip that hour, the result is later by as much. If the hour

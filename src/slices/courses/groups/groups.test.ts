@@ -353,23 +353,26 @@ eachCourse("a group over time", [], (built) => {
   const inGroup = async (persona: Persona, groupSetId: string) =>
     (await built().test.kernel.store.read((db) => groupIn(db, groupSetId, built().people[persona].id))).value;
 
-  onSqlite().test("people who stop being students of a course leave its groups, and are in them again if they return", async () => {
-    const { test: kernel, people, course, studentEnrollment } = built();
-    const { courseId } = course;
-    const { token } = people.instructor;
-    const { groupSetId } = await withIn("student")(built());
-    assert.equal((await inGroup("student", groupSetId))?.name, "Group 1");
-    await kernel.must(token, "courses.endEnrollment", { enrollmentId: studentEnrollment.enrollmentId });
-    assert.equal(await inGroup("student", groupSetId), null);
-    const { email } = people.student;
-    await kernel.must(token, "courses.enrollPerson", { courseId, email, role: "student" });
-    assert.equal((await inGroup("student", groupSetId))?.name, "Group 1");
+  onSqlite().test(
+    "people who stop being students of a course leave its groups, and are in them again if they return",
+    async () => {
+      const { test: kernel, people, course, studentEnrollment } = built();
+      const { courseId } = course;
+      const { token } = people.instructor;
+      const { groupSetId } = await withIn("student")(built());
+      assert.equal((await inGroup("student", groupSetId))?.name, "Group 1");
+      await kernel.must(token, "courses.endEnrollment", { enrollmentId: studentEnrollment.enrollmentId });
+      assert.equal(await inGroup("student", groupSetId), null);
+      const { email } = people.student;
+      await kernel.must(token, "courses.enrollPerson", { courseId, email, role: "student" });
+      assert.equal((await inGroup("student", groupSetId))?.name, "Group 1");
 
-    const other = await withIn("student")(built());
-    await kernel.must(token, "courses.enrollPerson", { courseId, email, role: "observer" });
-    assert.equal(await inGroup("student", other.groupSetId), null);
-    await kernel.must(token, "courses.enrollPerson", { courseId, email, role: "student" });
-  });
+      const other = await withIn("student")(built());
+      await kernel.must(token, "courses.enrollPerson", { courseId, email, role: "observer" });
+      assert.equal(await inGroup("student", other.groupSetId), null);
+      await kernel.must(token, "courses.enrollPerson", { courseId, email, role: "student" });
+    },
+  );
 
   test("a removed set is gone for everybody until it is put back as it was", async () => {
     const { test: kernel, people, course } = built();

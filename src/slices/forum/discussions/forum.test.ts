@@ -146,29 +146,35 @@ eachCourse("the forum", slices, (built) => {
     assert.doesNotMatch(submitted, /Afterthought|"late":true/);
   });
 
-  onSqlite().test("a reply that can't be submitted yet is refused, so that it isn't missing later", async () => {
-    const { clock } = built().test;
-    const { threadId, assignmentId } = await start("instructor", { grading: { pointsMax: 5 } });
-    await call("instructor", "assignments.updateAssignment", {
-      assignmentId: assignmentId ?? "",
-      version: 1,
-      availableFrom: clock.now() + dayMs,
-    });
-    await reply("instructor", { threadId, body: "We start tomorrow." });
-    await assert.rejects(reply("student", { threadId, body: "Early." }), /doesn't exist/);
-  });
+  onSqlite().test(
+    "a reply that can't be submitted yet is refused, so that it isn't missing later",
+    async () => {
+      const { clock } = built().test;
+      const { threadId, assignmentId } = await start("instructor", { grading: { pointsMax: 5 } });
+      await call("instructor", "assignments.updateAssignment", {
+        assignmentId: assignmentId ?? "",
+        version: 1,
+        availableFrom: clock.now() + dayMs,
+      });
+      await reply("instructor", { threadId, body: "We start tomorrow." });
+      await assert.rejects(reply("student", { threadId, body: "Early." }), /doesn't exist/);
+    },
+  );
 
-  onSqlite().test("a graded discussion and its assignment share their title, and are a draft together", async () => {
-    const { threadId, assignmentId, isDraft } = await start("instructor", { grading: { pointsMax: 5 } });
-    const activityId = assignmentId ?? "";
-    await call("instructor", "activities.updateActivity", { activityId, title: "Caves", published: false });
-    await settle();
-    const { thread } = await call("instructor", "forum.getThread", { threadId });
-    assert.deepEqual([thread.title, isDraft, thread.isDraft], ["Caves", false, true]);
-    await call("instructor", "forum.editThread", { threadId, version: thread.version, title: "Wells" });
-    const work = await call("instructor", "activities.getActivity", { activityId });
-    assert.deepEqual([work.title, work.isDiscussion], ["Wells", true]);
-  });
+  onSqlite().test(
+    "a graded discussion and its assignment share their title, and are a draft together",
+    async () => {
+      const { threadId, assignmentId, isDraft } = await start("instructor", { grading: { pointsMax: 5 } });
+      const activityId = assignmentId ?? "";
+      await call("instructor", "activities.updateActivity", { activityId, title: "Caves", published: false });
+      await settle();
+      const { thread } = await call("instructor", "forum.getThread", { threadId });
+      assert.deepEqual([thread.title, isDraft, thread.isDraft], ["Caves", false, true]);
+      await call("instructor", "forum.editThread", { threadId, version: thread.version, title: "Wells" });
+      const work = await call("instructor", "activities.getActivity", { activityId });
+      assert.deepEqual([work.title, work.isDiscussion], ["Wells", true]);
+    },
+  );
 
   onSqlite().test("a discussion keeps its own title when its assignment changes in other ways", async () => {
     const { threadId, assignmentId } = await start("instructor", { grading: { pointsMax: 5 } });
@@ -188,68 +194,71 @@ eachCourse("the forum", slices, (built) => {
     assert.equal((await call("instructor", "forum.getThread", { threadId })).thread.title, "Caves");
   });
 
-  onSqlite().test("an anonymous author appears in nothing that a classmate gets, and in no event", async () => {
-    const { test: kernel, people } = built();
-    const position = (await kernel.events()).at(-1)?.position ?? 0;
-    const own = await start("student", { title: "Shy axolotl", anonymous: true });
-    await reply("student", { threadId: own.threadId, body: "Another axolotl." });
-    const others = await start("classmate");
-    const { threadId } = others;
-    const replyId = await reply("student", {
-      threadId,
-      body: `Axolotl ${mentionOf("classmate")}`,
-      anonymous: true,
-    });
-    await reply("instructor", { threadId, body: "Good point.", replyTo: replyId });
-    const question = await buildThread(built(), {
-      title: "Do axolotls glow?",
-      about: { visibility: "class", anonymous: true },
-    });
-    const endorsed = await reply("instructor", {
-      threadId: question.threadId,
-      body: "Axolotls glow under blue light.",
-    });
-    await call("instructor", "forum.endorseReply", { replyId: endorsed });
-    assert((await notificationKinds("student", question.threadId)).includes("thread_answered"));
-    const events = await kernel.events(position);
+  onSqlite().test(
+    "an anonymous author appears in nothing that a classmate gets, and in no event",
+    async () => {
+      const { test: kernel, people } = built();
+      const position = (await kernel.events()).at(-1)?.position ?? 0;
+      const own = await start("student", { title: "Shy axolotl", anonymous: true });
+      await reply("student", { threadId: own.threadId, body: "Another axolotl." });
+      const others = await start("classmate");
+      const { threadId } = others;
+      const replyId = await reply("student", {
+        threadId,
+        body: `Axolotl ${mentionOf("classmate")}`,
+        anonymous: true,
+      });
+      await reply("instructor", { threadId, body: "Good point.", replyTo: replyId });
+      const question = await buildThread(built(), {
+        title: "Do axolotls glow?",
+        about: { visibility: "class", anonymous: true },
+      });
+      const endorsed = await reply("instructor", {
+        threadId: question.threadId,
+        body: "Axolotls glow under blue light.",
+      });
+      await call("instructor", "forum.endorseReply", { replyId: endorsed });
+      assert((await notificationKinds("student", question.threadId)).includes("thread_answered"));
+      const events = await kernel.events(position);
 
-    const found = await call("classmate", "search.search", { text: "axolotl" });
-    assert.deepEqual(new Set(found.items.map(({ kind }) => kind)), new Set(["thread"]));
-    const tutor = await call("classmate", "tutor.askLlm", {
-      ...course(),
-      question: "Do axolotls glow?",
-      preview: true,
-    });
-    assert.match(JSON.stringify(tutor), /endorsed this answer.*blue light/s);
-    assert.deepEqual((await call("classmate", "tutor.listConversations", course())).items, []);
-    const seen = JSON.stringify([
-      events,
-      found,
-      tutor,
-      await call("classmate", "notifications.listNotifications", {}),
-      await call("classmate", "forum.getThread", { threadId }),
-      await call("classmate", "forum.getThread", { threadId: own.threadId }),
-      kernel.mailer.sent.filter(({ to }) => to === people.classmate.email),
-    ]);
-    assert(!seen.includes(people.student.id) && !seen.includes(people.student.name));
-    assert.equal(
-      (await call("assistant", "forum.getThread", { threadId })).replies[0]?.author?.name,
-      people.student.name,
-    );
+      const found = await call("classmate", "search.search", { text: "axolotl" });
+      assert.deepEqual(new Set(found.items.map(({ kind }) => kind)), new Set(["thread"]));
+      const tutor = await call("classmate", "tutor.askLlm", {
+        ...course(),
+        question: "Do axolotls glow?",
+        preview: true,
+      });
+      assert.match(JSON.stringify(tutor), /endorsed this answer.*blue light/s);
+      assert.deepEqual((await call("classmate", "tutor.listConversations", course())).items, []);
+      const seen = JSON.stringify([
+        events,
+        found,
+        tutor,
+        await call("classmate", "notifications.listNotifications", {}),
+        await call("classmate", "forum.getThread", { threadId }),
+        await call("classmate", "forum.getThread", { threadId: own.threadId }),
+        kernel.mailer.sent.filter(({ to }) => to === people.classmate.email),
+      ]);
+      assert(!seen.includes(people.student.id) && !seen.includes(people.student.name));
+      assert.equal(
+        (await call("assistant", "forum.getThread", { threadId })).replies[0]?.author?.name,
+        people.student.name,
+      );
 
-    const { version } = await call("instructor", "forum.getForumSettings", course());
-    await call("instructor", "forum.updateForumSettings", {
-      ...course(),
-      version,
-      allowsAnonymous: false,
-      categories: [],
-    });
-    await assert.rejects(
-      reply("student", { threadId, body: "Again.", anonymous: true }),
-      /doesn't allow anonymous/,
-    );
-    assert.equal((await call("classmate", "forum.getThread", { threadId })).replies[0]?.author, null);
-  });
+      const { version } = await call("instructor", "forum.getForumSettings", course());
+      await call("instructor", "forum.updateForumSettings", {
+        ...course(),
+        version,
+        allowsAnonymous: false,
+        categories: [],
+      });
+      await assert.rejects(
+        reply("student", { threadId, body: "Again.", anonymous: true }),
+        /doesn't allow anonymous/,
+      );
+      assert.equal((await call("classmate", "forum.getThread", { threadId })).replies[0]?.author, null);
+    },
+  );
 
   onSqlite().test("a student who floods a thread has to wait", async () => {
     const { threadId } = await start("instructor");
@@ -261,49 +270,55 @@ eachCourse("the forum", slices, (built) => {
     await reply("student", { threadId, body: "Hi" });
   });
 
-  onSqlite().test("a thread with 5,000 replies is read in pages, searched, and deleted with its course", async () => {
-    const { test: kernel, people } = built();
-    const { threadId } = await start("instructor");
-    const random = seededRandom(5);
-    const rows = Array.from({ length: 5_000 }, (_, at) => ({
-      id: uuidv7(kernel.clock.now() + at, random),
-      thread_id: threadId,
-      author_id: people.classmate.id,
-      body: `Reply ${at}`,
-      created_at: kernel.clock.now(),
-      kind: "answer" as const,
-      author_role: "classmate" as const,
-      version: 1,
-    }));
-    for (let from = 0; from < rows.length; from += 500)
-      await kernel.kernel.store.write(async ({ database }) => {
-        const tx = tablesOf<ForumTables>(database);
-        await tx
-          .insertInto("replies")
-          .values(rows.slice(from, from + 500))
-          .execute();
-        await tx
-          .updateTable("threads")
-          .set({ reply_count: from + 500 })
-          .where("id", "=", threadId)
-          .execute();
-      });
-    kernel.clock.advance(minuteMs);
-    const sent = await call("student", "forum.replyToThread", { threadId, body: "A late wombat." });
-    assert.deepEqual([sent.page, sent.pageCount, sent.replies.length], [51, 51, 1]);
-    const linked = await call("student", "forum.getThread", { threadId, replyId: rows[4_321]?.id ?? "" });
-    assert.deepEqual([linked.page, linked.replies.length, linked.replies[21]?.body], [44, 100, "Reply 4321"]);
-    await settle();
-    const [hit] = (await call("classmate", "search.search", { text: "wombat" })).items;
-    assert.equal(hit?.places[0]?.place, `reply=${sent.replies[0]?.replyId}`);
+  onSqlite().test(
+    "a thread with 5,000 replies is read in pages, searched, and deleted with its course",
+    async () => {
+      const { test: kernel, people } = built();
+      const { threadId } = await start("instructor");
+      const random = seededRandom(5);
+      const rows = Array.from({ length: 5_000 }, (_, at) => ({
+        id: uuidv7(kernel.clock.now() + at, random),
+        thread_id: threadId,
+        author_id: people.classmate.id,
+        body: `Reply ${at}`,
+        created_at: kernel.clock.now(),
+        kind: "answer" as const,
+        author_role: "classmate" as const,
+        version: 1,
+      }));
+      for (let from = 0; from < rows.length; from += 500)
+        await kernel.kernel.store.write(async ({ database }) => {
+          const tx = tablesOf<ForumTables>(database);
+          await tx
+            .insertInto("replies")
+            .values(rows.slice(from, from + 500))
+            .execute();
+          await tx
+            .updateTable("threads")
+            .set({ reply_count: from + 500 })
+            .where("id", "=", threadId)
+            .execute();
+        });
+      kernel.clock.advance(minuteMs);
+      const sent = await call("student", "forum.replyToThread", { threadId, body: "A late wombat." });
+      assert.deepEqual([sent.page, sent.pageCount, sent.replies.length], [51, 51, 1]);
+      const linked = await call("student", "forum.getThread", { threadId, replyId: rows[4_321]?.id ?? "" });
+      assert.deepEqual(
+        [linked.page, linked.replies.length, linked.replies[21]?.body],
+        [44, 100, "Reply 4321"],
+      );
+      await settle();
+      const [hit] = (await call("classmate", "search.search", { text: "wombat" })).items;
+      assert.equal(hit?.places[0]?.place, `reply=${sent.replies[0]?.replyId}`);
 
-    await call("instructor", "courses.trashCourse", course());
-    kernel.clock.advance(60 * dayMs);
-    await settle();
-    await settle();
-    const left = await kernel.kernel.store.read((database) =>
-      tablesOf<ForumTables>(database).selectFrom("replies").select("id").limit(1).execute(),
-    );
-    assert.deepEqual(left.value, []);
-  });
+      await call("instructor", "courses.trashCourse", course());
+      kernel.clock.advance(60 * dayMs);
+      await settle();
+      await settle();
+      const left = await kernel.kernel.store.read((database) =>
+        tablesOf<ForumTables>(database).selectFrom("replies").select("id").limit(1).execute(),
+      );
+      assert.deepEqual(left.value, []);
+    },
+  );
 });

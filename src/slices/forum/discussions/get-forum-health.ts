@@ -1,4 +1,3 @@
-import { Temporal } from "temporal-polyfill";
 import { z } from "zod";
 import { exactTime } from "#base/time.ts";
 import { courseIdField, courseTimeZone, isCourseStaff } from "#slices/courses/api.ts";

@@ -99,17 +99,20 @@ function edited(
 }
 
 eachCourse("grades as CSV", slices, (built) => {
-  onSqlite().test("points aren't imported if their maximum has changed since the export or the preview", async () => {
-    const { columnId } = await column(built(), "Rescaled");
-    const file = edited(await exported(built()), built().people.student, { [columnId]: "9" });
-    const earlier = await preview(built(), file);
-    const { courseId } = built().course;
-    await must(built(), "instructor", "grades.updateGradeColumn", { courseId, columnId, pointsMax: 100 });
-    await apply(built(), earlier.importId);
-    assert.equal((await gradeOf(built(), columnId)).points, null);
-    const [cell] = await cellsOf(built(), (await preview(built(), file)).importId, "invalid");
-    assert.match(cell?.reason ?? "", /out of 10, but the maximum is now 100/);
-  });
+  onSqlite().test(
+    "points aren't imported if their maximum has changed since the export or the preview",
+    async () => {
+      const { columnId } = await column(built(), "Rescaled");
+      const file = edited(await exported(built()), built().people.student, { [columnId]: "9" });
+      const earlier = await preview(built(), file);
+      const { courseId } = built().course;
+      await must(built(), "instructor", "grades.updateGradeColumn", { courseId, columnId, pointsMax: 100 });
+      await apply(built(), earlier.importId);
+      assert.equal((await gradeOf(built(), columnId)).points, null);
+      const [cell] = await cellsOf(built(), (await preview(built(), file)).importId, "invalid");
+      assert.match(cell?.reason ?? "", /out of 10, but the maximum is now 100/);
+    },
+  );
 
   onSqlite().test("only people who teach the course can export or import grades", async () => {
     const { columnId } = await column(built(), "Whose");
@@ -157,40 +160,46 @@ eachCourse("grades as CSV", slices, (built) => {
     assert.match(await exported(built(), { separator: "semicolon", decimal: "comma" }), /;8,5;/);
   });
 
-  onSqlite().test("a preview changes nothing; applied, each change is in the cell's history as one by CSV", async () => {
-    const { columnId } = await column(built(), "Round trip");
-    const cleared = await column(built(), "Cleared");
-    await set(built(), "instructor", cleared.columnId, { points: 3 });
-    const { student } = built().people;
-    const text = await exported(built());
-    const one = await preview(built(), edited(text, student, { [columnId]: "7,25", [cleared.columnId]: "" }));
-    assert.deepEqual([one.changes, one.conflicts, one.toApply, one.linesRead], [2, 0, 2, 2]);
-    assert.equal((await gradeOf(built(), columnId)).points, null);
-    const done = await apply(built(), one.importId);
-    assert.deepEqual([done.state, done.applied, done.skipped], ["done", 2, 0]);
-    assert.equal((await gradeOf(built(), columnId)).points, 7.25);
-    assert.equal((await gradeOf(built(), cleared.columnId)).points, null);
-    const { items } = await must<{ items: { source: string; reason: string; pointsAfter: number }[] }>(
-      ...[built(), "assistant" as const, "grades.listGradeChanges"],
-      { courseId: built().course.courseId, columnId, studentId: student.id },
-    );
-    assert.deepEqual(
-      items.map(({ source, reason, pointsAfter }) => [source, reason, pointsAfter]),
-      [["csv", "CSV: grades.csv", 7.25]],
-    );
-    assert.match(
-      await attempt(built(), "instructor", "grades.applyGradeImport", { importId: one.importId }),
-      /^not_ready/,
-    );
-    assert.match(
-      await attempt(built(), "instructor", "grades.cancelGradeImport", { importId: one.importId }),
-      /^already_applied/,
-    );
-    const report = await must<{ text: string }>(built(), "instructor", "grades.getGradeImportReport", {
-      importId: one.importId,
-    });
-    assert.match(report.text, /Round trip.*change.*7,25/);
-  });
+  onSqlite().test(
+    "a preview changes nothing; applied, each change is in the cell's history as one by CSV",
+    async () => {
+      const { columnId } = await column(built(), "Round trip");
+      const cleared = await column(built(), "Cleared");
+      await set(built(), "instructor", cleared.columnId, { points: 3 });
+      const { student } = built().people;
+      const text = await exported(built());
+      const one = await preview(
+        built(),
+        edited(text, student, { [columnId]: "7,25", [cleared.columnId]: "" }),
+      );
+      assert.deepEqual([one.changes, one.conflicts, one.toApply, one.linesRead], [2, 0, 2, 2]);
+      assert.equal((await gradeOf(built(), columnId)).points, null);
+      const done = await apply(built(), one.importId);
+      assert.deepEqual([done.state, done.applied, done.skipped], ["done", 2, 0]);
+      assert.equal((await gradeOf(built(), columnId)).points, 7.25);
+      assert.equal((await gradeOf(built(), cleared.columnId)).points, null);
+      const { items } = await must<{ items: { source: string; reason: string; pointsAfter: number }[] }>(
+        ...[built(), "assistant" as const, "grades.listGradeChanges"],
+        { courseId: built().course.courseId, columnId, studentId: student.id },
+      );
+      assert.deepEqual(
+        items.map(({ source, reason, pointsAfter }) => [source, reason, pointsAfter]),
+        [["csv", "CSV: grades.csv", 7.25]],
+      );
+      assert.match(
+        await attempt(built(), "instructor", "grades.applyGradeImport", { importId: one.importId }),
+        /^not_ready/,
+      );
+      assert.match(
+        await attempt(built(), "instructor", "grades.cancelGradeImport", { importId: one.importId }),
+        /^already_applied/,
+      );
+      const report = await must<{ text: string }>(built(), "instructor", "grades.getGradeImportReport", {
+        importId: one.importId,
+      });
+      assert.match(report.text, /Round trip.*change.*7,25/);
+    },
+  );
 
   test("a cell that was changed here since the export is a conflict: both values, who, when, and a choice", async () => {
     const first = await column(built(), "First");
@@ -277,50 +286,53 @@ eachCourse("grades as CSV", slices, (built) => {
     assert.deepEqual([cell?.herePoints, cell?.hereBy], [6, assistant.name], "whoever graded it there");
   });
 
-  onSqlite().test("bad input: unknown students and columns, letters, points out of range, lines twice, no table at all", async () => {
-    const { columnId } = await column(built(), "Bad input");
-    const { student, classmate, outsider } = built().people;
-    const file = [
-      "Email;Name;Bad input;Shoe size",
-      `${student.email.toUpperCase()};Ada;A+;38`,
-      `${classmate.email};Bo;21;`,
-      `${outsider.email};Cy;5;`,
-      `${classmate.email};Bo again;5;`,
-      "nobody;Di;5;",
-    ].join("\n");
-    const one = await preview(built(), file);
-    assert.deepEqual(
-      [one.state, one.changes, one.invalid, one.ignoredColumns],
-      ["ready", 0, 5, ["Shoe size"]],
-    );
-    assert.deepEqual(
-      (await cellsOf(built(), one.importId)).map(({ line, reason }) => [line, (reason ?? "").slice(0, 22)]),
-      [
-        [2, "“A+” is a letter or wo"],
-        [3, "21 is more than twice "],
-        [4, "No student in this cou"],
-        [5, "This student is alread"],
-        [6, "No student in this cou"],
-      ],
-    );
-    for (const [text, says] of [
-      ["Name;Bad input\nAda;5", /must have a column/],
-      ["Email;Nothing known\na@b.example;5", /No column in the file/],
-      ["", /./],
-    ] as const) {
-      if (text === "") continue;
-      const failed = await preview(built(), text);
-      assert.equal(failed.state, "failed");
-      assert.match(failed.problem ?? "", says);
-    }
-    const many = `Student ID;Bad input\n${Array.from({ length: 20_001 }, (_, at) => `x${at};1`).join("\n")}`;
-    assert.match((await preview(built(), many)).problem ?? "", /more than 20000 lines/);
-    assert.equal((await gradeOf(built(), columnId)).points, null);
-    // Without the exported values we can't tell which one is newer.
-    await set(built(), "instructor", columnId, { points: 5 });
-    const plain = await preview(built(), `Email,Bad input\n${student.email},6\n${classmate.email},7`);
-    assert.deepEqual([plain.changes, plain.conflicts, plain.exportedAt], [1, 1, null]);
-  });
+  onSqlite().test(
+    "bad input: unknown students and columns, letters, points out of range, lines twice, no table at all",
+    async () => {
+      const { columnId } = await column(built(), "Bad input");
+      const { student, classmate, outsider } = built().people;
+      const file = [
+        "Email;Name;Bad input;Shoe size",
+        `${student.email.toUpperCase()};Ada;A+;38`,
+        `${classmate.email};Bo;21;`,
+        `${outsider.email};Cy;5;`,
+        `${classmate.email};Bo again;5;`,
+        "nobody;Di;5;",
+      ].join("\n");
+      const one = await preview(built(), file);
+      assert.deepEqual(
+        [one.state, one.changes, one.invalid, one.ignoredColumns],
+        ["ready", 0, 5, ["Shoe size"]],
+      );
+      assert.deepEqual(
+        (await cellsOf(built(), one.importId)).map(({ line, reason }) => [line, (reason ?? "").slice(0, 22)]),
+        [
+          [2, "“A+” is a letter or wo"],
+          [3, "21 is more than twice "],
+          [4, "No student in this cou"],
+          [5, "This student is alread"],
+          [6, "No student in this cou"],
+        ],
+      );
+      for (const [text, says] of [
+        ["Name;Bad input\nAda;5", /must have a column/],
+        ["Email;Nothing known\na@b.example;5", /No column in the file/],
+        ["", /./],
+      ] as const) {
+        if (text === "") continue;
+        const failed = await preview(built(), text);
+        assert.equal(failed.state, "failed");
+        assert.match(failed.problem ?? "", says);
+      }
+      const many = `Student ID;Bad input\n${Array.from({ length: 20_001 }, (_, at) => `x${at};1`).join("\n")}`;
+      assert.match((await preview(built(), many)).problem ?? "", /more than 20000 lines/);
+      assert.equal((await gradeOf(built(), columnId)).points, null);
+      // Without the exported values we can't tell which one is newer.
+      await set(built(), "instructor", columnId, { points: 5 });
+      const plain = await preview(built(), `Email,Bad input\n${student.email},6\n${classmate.email},7`);
+      assert.deepEqual([plain.changes, plain.conflicts, plain.exportedAt], [1, 1, null]);
+    },
+  );
 
   test("what is graded without names leaves by no file and comes in by none; old imports go", async () => {
     const blind = await must<{ assignmentId: string }>(

@@ -172,17 +172,22 @@ eachEngine("imports of people", (engine) => {
     assert.equal("failure" in refused ? refused.failure.code : "", "not_ready");
   });
 
-  onSqlite().test("an import that was given up cannot be applied; one that was applied cannot be given up", async (t) => {
-    const school = await openSchool(t, engine);
-    const { admin } = school.school;
-    const one = await preview(school, file);
-    await school.must(admin.token, "identity.cancelPeopleImport", { importId: one.id });
-    assert("failure" in (await school.call(admin.token, "identity.applyPeopleImport", { importId: one.id })));
-    const two = await preview(school, file);
-    await apply(school, two.id);
-    const late = await school.call(admin.token, "identity.cancelPeopleImport", { importId: two.id });
-    assert.equal("failure" in late ? late.failure.code : "", "already_applied");
-  });
+  onSqlite().test(
+    "an import that was given up cannot be applied; one that was applied cannot be given up",
+    async (t) => {
+      const school = await openSchool(t, engine);
+      const { admin } = school.school;
+      const one = await preview(school, file);
+      await school.must(admin.token, "identity.cancelPeopleImport", { importId: one.id });
+      assert(
+        "failure" in (await school.call(admin.token, "identity.applyPeopleImport", { importId: one.id })),
+      );
+      const two = await preview(school, file);
+      await apply(school, two.id);
+      const late = await school.call(admin.token, "identity.cancelPeopleImport", { importId: two.id });
+      assert.equal("failure" in late ? late.failure.code : "", "already_applied");
+    },
+  );
 
   test("links for those who were added work, and are not kept", async (t) => {
     const school = await openSchool(t, engine);

@@ -49,21 +49,24 @@ async function jobsOf({ kernel }: TestSchool): Promise<readonly { state: string;
 }
 
 eachEngine("mails", (engine) => {
-  onSqlite().test("another slice's mail goes to the person's address, once for its key, and is not kept", async (t) => {
-    const school = await openSchool(t, engine);
-    await write(school, "grade 1");
-    await write(school, "grade 1");
-    await school.kernel.settle();
-    const [mail, ...more] = school.mailer.sent;
-    assert.deepEqual(
-      [mail?.to, mail?.subject, mail?.text],
-      [school.school.student.email, "News", "Your essay was graded."],
-    );
-    assert.equal(more.length, 0);
-    const [row] = await mailsOf(school);
-    assert.equal(mail?.messageId, `${row?.id}@school.test`);
-    assert.deepEqual([row?.subject, row?.body, row?.sent_at], [null, null, school.clock.now()]);
-  });
+  onSqlite().test(
+    "another slice's mail goes to the person's address, once for its key, and is not kept",
+    async (t) => {
+      const school = await openSchool(t, engine);
+      await write(school, "grade 1");
+      await write(school, "grade 1");
+      await school.kernel.settle();
+      const [mail, ...more] = school.mailer.sent;
+      assert.deepEqual(
+        [mail?.to, mail?.subject, mail?.text],
+        [school.school.student.email, "News", "Your essay was graded."],
+      );
+      assert.equal(more.length, 0);
+      const [row] = await mailsOf(school);
+      assert.equal(mail?.messageId, `${row?.id}@school.test`);
+      assert.deepEqual([row?.subject, row?.body, row?.sent_at], [null, null, school.clock.now()]);
+    },
+  );
 
   onSqlite().test("a mail is in the reader's own language, or else in the school's", async (t) => {
     const school = await openSchool(t, engine);
@@ -132,28 +135,31 @@ eachEngine("mails", (engine) => {
     });
   });
 
-  onSqlite().test("invitations are mailed wherever the school sends mail, unless the admin says no", async (t) => {
-    const school = await openSchool(t, engine);
-    const { admin, invited } = school.school;
-    const add = (name: string, more: object) =>
-      school.must(admin.token, "identity.addPerson", {
-        ...{ name, email: `${name}@lindenhof.example`, roles: ["student"] },
-        ...more,
-      });
-    const sent = async () => {
-      await school.kernel.settle();
-      return school.mailer.sent.splice(0).length;
-    };
-    await add("first", {});
-    assert.equal(await sent(), 1);
-    await school.must(admin.token, "identity.reissueInvitation", { personId: invited.id });
-    assert.equal(await sent(), 1);
-    await add("second", { byMail: false });
-    assert.equal(await sent(), 0);
-    school.mailer.kind = "outbox";
-    await add("third", {});
-    assert.equal(await sent(), 0, "a school without mail gives the link to the admin only");
-  });
+  onSqlite().test(
+    "invitations are mailed wherever the school sends mail, unless the admin says no",
+    async (t) => {
+      const school = await openSchool(t, engine);
+      const { admin, invited } = school.school;
+      const add = (name: string, more: object) =>
+        school.must(admin.token, "identity.addPerson", {
+          ...{ name, email: `${name}@lindenhof.example`, roles: ["student"] },
+          ...more,
+        });
+      const sent = async () => {
+        await school.kernel.settle();
+        return school.mailer.sent.splice(0).length;
+      };
+      await add("first", {});
+      assert.equal(await sent(), 1);
+      await school.must(admin.token, "identity.reissueInvitation", { personId: invited.id });
+      assert.equal(await sent(), 1);
+      await add("second", { byMail: false });
+      assert.equal(await sent(), 0);
+      school.mailer.kind = "outbox";
+      await add("third", {});
+      assert.equal(await sent(), 0, "a school without mail gives the link to the admin only");
+    },
+  );
 
   onSqlite().test("an invitation that was used or withdrawn before its mail left is not sent", async (t) => {
     const school = await openSchool(t, engine);

@@ -43,86 +43,95 @@ async function signInBy(test: TestSchool, phone: Authenticator, signing: Omit<Si
 }
 
 eachEngine("passkeys", (engine) => {
-  onSqlite().test("for someone who requires their own sign-in, only a passkey of theirs unlocks as the second step", async (t) => {
-    const test = await openSchool(t, engine, { publicUrl });
-    const { student, admin } = test.school;
-    const { phone, recoveryCodes } = await addPasskey(test, student);
-    const password = fixturePassword;
-    await test.must(student.token, "identity.requireOwnSignIn", {
-      isRequired: true,
-      currentPassword: password,
-    });
-    async function signIn(answer: (nonce: string) => object) {
-      const { secondStep, challengeToken } = await test.must<{ secondStep: Asked; challengeToken: string }>(
-        null,
-        "identity.signIn",
-        { email: student.email, password },
-      );
-      const { token } = await test.must<{ token: string }>(null, "identity.completeSignIn", {
-        challengeToken,
-        ...answer(secondStep.passkey.nonce),
+  onSqlite().test(
+    "for someone who requires their own sign-in, only a passkey of theirs unlocks as the second step",
+    async (t) => {
+      const test = await openSchool(t, engine, { publicUrl });
+      const { student, admin } = test.school;
+      const { phone, recoveryCodes } = await addPasskey(test, student);
+      const password = fixturePassword;
+      await test.must(student.token, "identity.requireOwnSignIn", {
+        isRequired: true,
+        currentPassword: password,
       });
-      return { token, ...(await test.must<{ isLocked: boolean }>(token, "identity.whoAmI", {})) };
-    }
-    const { resetLink } = await test.must<{ resetLink: string }>(
-      admin.token,
-      "identity.createPasswordReset",
-      { personId: student.id },
-    );
-    await test.must(null, "identity.resetPassword", { resetToken: resetLink, password });
-    const { token } = await signIn(() => ({ code: recoveryCodes?.[0] }));
-    const planted = (await addPasskey(test, { ...student, token })).phone;
-    assert.equal((await signIn((nonce) => ({ passkey: planted.answer({ nonce }) }))).isLocked, true);
-    assert.equal((await signIn((nonce) => ({ passkey: phone.answer({ nonce }) }))).isLocked, false);
-  });
+      async function signIn(answer: (nonce: string) => object) {
+        const { secondStep, challengeToken } = await test.must<{ secondStep: Asked; challengeToken: string }>(
+          null,
+          "identity.signIn",
+          { email: student.email, password },
+        );
+        const { token } = await test.must<{ token: string }>(null, "identity.completeSignIn", {
+          challengeToken,
+          ...answer(secondStep.passkey.nonce),
+        });
+        return { token, ...(await test.must<{ isLocked: boolean }>(token, "identity.whoAmI", {})) };
+      }
+      const { resetLink } = await test.must<{ resetLink: string }>(
+        admin.token,
+        "identity.createPasswordReset",
+        { personId: student.id },
+      );
+      await test.must(null, "identity.resetPassword", { resetToken: resetLink, password });
+      const { token } = await signIn(() => ({ code: recoveryCodes?.[0] }));
+      const planted = (await addPasskey(test, { ...student, token })).phone;
+      assert.equal((await signIn((nonce) => ({ passkey: planted.answer({ nonce }) }))).isLocked, true);
+      assert.equal((await signIn((nonce) => ({ passkey: phone.answer({ nonce }) }))).isLocked, false);
+    },
+  );
 
-  onSqlite().test("one signs in with a passkey alone, and it stands beside the password as the second step", async (t) => {
-    const test = await openSchool(t, engine, { publicUrl });
-    const { student } = test.school;
-    const { phone, recoveryCodes } = await addPasskey(test, student);
-    assert.equal(recoveryCodes?.length, 10, "with the first second step");
-    const alone = await signInBy(test, phone);
-    assert("output" in alone);
-    const { person, session } = alone.output as { person: { id: string }; session: { signedInBy: string } };
-    assert.deepEqual([person.id, session.signedInBy], [student.id, "passkey"]);
-    const answer = await test.must<{
-      challengeToken: string;
-      secondStep: { passkey: { nonce: string; credentialIds: string[] } };
-    }>(null, "identity.signIn", { email: student.email, password: fixturePassword });
-    assert.deepEqual(answer.secondStep.passkey.credentialIds, [phone.id]);
-    const passkey = phone.answer({ nonce: answer.secondStep.passkey.nonce, verified: false });
-    const { challengeToken } = answer;
-    assert.equal(
-      codeOf(await test.call(null, "identity.completeSignIn", { challengeToken, passkey })),
-      "done",
-    );
-    assert.equal(
-      codeOf(await test.call(null, "identity.completeSignIn", { challengeToken, passkey })),
-      "challenge_ended",
-    );
-  });
+  onSqlite().test(
+    "one signs in with a passkey alone, and it stands beside the password as the second step",
+    async (t) => {
+      const test = await openSchool(t, engine, { publicUrl });
+      const { student } = test.school;
+      const { phone, recoveryCodes } = await addPasskey(test, student);
+      assert.equal(recoveryCodes?.length, 10, "with the first second step");
+      const alone = await signInBy(test, phone);
+      assert("output" in alone);
+      const { person, session } = alone.output as { person: { id: string }; session: { signedInBy: string } };
+      assert.deepEqual([person.id, session.signedInBy], [student.id, "passkey"]);
+      const answer = await test.must<{
+        challengeToken: string;
+        secondStep: { passkey: { nonce: string; credentialIds: string[] } };
+      }>(null, "identity.signIn", { email: student.email, password: fixturePassword });
+      assert.deepEqual(answer.secondStep.passkey.credentialIds, [phone.id]);
+      const passkey = phone.answer({ nonce: answer.secondStep.passkey.nonce, verified: false });
+      const { challengeToken } = answer;
+      assert.equal(
+        codeOf(await test.call(null, "identity.completeSignIn", { challengeToken, passkey })),
+        "done",
+      );
+      assert.equal(
+        codeOf(await test.call(null, "identity.completeSignIn", { challengeToken, passkey })),
+        "challenge_ended",
+      );
+    },
+  );
 
-  onSqlite().test("what another page, another school or somebody without the key sends is refused", async (t) => {
-    const test = await openSchool(t, engine, { publicUrl });
-    const { phone } = await addPasskey(test, test.school.student);
-    const refused = async (signing: Omit<Signing, "nonce">) => codeOf(await signInBy(test, phone, signing));
-    assert.equal(await refused({ origin: "https://school.example.evil.example" }), "passkey_invalid");
-    assert.equal(await refused({ origin: "http://school.example" }), "passkey_invalid");
-    assert.equal(await refused({ rpId: "evil.example" }), "passkey_invalid");
-    assert.equal(
-      await refused({ verified: false }),
-      "passkey_invalid",
-      "alone it must have asked for a finger or a PIN",
-    );
-    assert.equal(codeOf(await signInBy(test, new Authenticator())), "passkey_invalid");
-    const asked = await test.must<Asked>(null, "identity.beginPasskeySignIn", {});
-    const stale = phone.answer({ nonce: Buffer.from("another challenge").toString("base64url") });
-    const { challengeToken } = asked;
-    assert.equal(
-      codeOf(await test.call(null, "identity.completeSignIn", { challengeToken, passkey: stale })),
-      "passkey_invalid",
-    );
-  });
+  onSqlite().test(
+    "what another page, another school or somebody without the key sends is refused",
+    async (t) => {
+      const test = await openSchool(t, engine, { publicUrl });
+      const { phone } = await addPasskey(test, test.school.student);
+      const refused = async (signing: Omit<Signing, "nonce">) => codeOf(await signInBy(test, phone, signing));
+      assert.equal(await refused({ origin: "https://school.example.evil.example" }), "passkey_invalid");
+      assert.equal(await refused({ origin: "http://school.example" }), "passkey_invalid");
+      assert.equal(await refused({ rpId: "evil.example" }), "passkey_invalid");
+      assert.equal(
+        await refused({ verified: false }),
+        "passkey_invalid",
+        "alone it must have asked for a finger or a PIN",
+      );
+      assert.equal(codeOf(await signInBy(test, new Authenticator())), "passkey_invalid");
+      const asked = await test.must<Asked>(null, "identity.beginPasskeySignIn", {});
+      const stale = phone.answer({ nonce: Buffer.from("another challenge").toString("base64url") });
+      const { challengeToken } = asked;
+      assert.equal(
+        codeOf(await test.call(null, "identity.completeSignIn", { challengeToken, passkey: stale })),
+        "passkey_invalid",
+      );
+    },
+  );
 
   test("a counter that does not grow is a copy's", async (t) => {
     const test = await openSchool(t, engine, { publicUrl });

@@ -45,62 +45,68 @@ eachEngine("keeping accounts", (engine) => {
     assert.deepEqual(await school.must(here, "identity.endOtherSessions", {}), { sessionsEnded: 0 });
   });
 
-  onSqlite().test("sessions and programs say when they were last used, and a read stays a read", async (t) => {
-    const school = await openSchool(t, engine);
-    const { student, admin } = school.school;
-    const elsewhere = await signIn(school, student);
-    const program = await school.must<{ secret: string }>(student.token, "identity.createAccessToken", {
-      name: "Bot",
-    });
-    interface Seen {
-      readonly items: readonly { readonly seenAt: number | null; readonly isCurrent?: boolean }[];
-    }
-    const seen = async (operation: string) =>
-      (await school.must<Seen>(student.token, operation, {})).items
-        .filter(({ isCurrent = false }) => !isCurrent)
-        .map(({ seenAt }) => seenAt);
-    await school.kernel.settle();
-    school.clock.advance(noteLastUseEveryMs);
-    let commits = 0;
-    const stopCounting = school.kernel.store.onChange(() => commits++);
-    await school.must(elsewhere, "identity.whoAmI", {});
-    await school.must(program.secret, "identity.whoAmI", {});
-    const usedAt = school.clock.now();
-    stopCounting();
-    assert.equal(commits, 0, "reading wrote something");
-    await school.kernel.settle();
-    const minute = usedAt - (usedAt % 60_000);
-    assert.deepEqual(await seen("identity.listSessions"), [minute]);
-    assert.deepEqual(await seen("identity.listAccessTokens"), [minute]);
+  onSqlite().test(
+    "sessions and programs say when they were last used, and a read stays a read",
+    async (t) => {
+      const school = await openSchool(t, engine);
+      const { student, admin } = school.school;
+      const elsewhere = await signIn(school, student);
+      const program = await school.must<{ secret: string }>(student.token, "identity.createAccessToken", {
+        name: "Bot",
+      });
+      interface Seen {
+        readonly items: readonly { readonly seenAt: number | null; readonly isCurrent?: boolean }[];
+      }
+      const seen = async (operation: string) =>
+        (await school.must<Seen>(student.token, operation, {})).items
+          .filter(({ isCurrent = false }) => !isCurrent)
+          .map(({ seenAt }) => seenAt);
+      await school.kernel.settle();
+      school.clock.advance(noteLastUseEveryMs);
+      let commits = 0;
+      const stopCounting = school.kernel.store.onChange(() => commits++);
+      await school.must(elsewhere, "identity.whoAmI", {});
+      await school.must(program.secret, "identity.whoAmI", {});
+      const usedAt = school.clock.now();
+      stopCounting();
+      assert.equal(commits, 0, "reading wrote something");
+      await school.kernel.settle();
+      const minute = usedAt - (usedAt % 60_000);
+      assert.deepEqual(await seen("identity.listSessions"), [minute]);
+      assert.deepEqual(await seen("identity.listAccessTokens"), [minute]);
 
-    school.clock.advance(noteLastUseEveryMs);
-    await school.kernel.settle();
-    assert.deepEqual(await seen("identity.listSessions"), [minute], "nobody used it since");
-    const details = await school.must<{ lastSeenAt: number }>(admin.token, "identity.getPerson", {
-      personId: student.id,
-    });
-    assert.equal(details.lastSeenAt, minute, "the admin sees the latest of all sessions");
-  });
+      school.clock.advance(noteLastUseEveryMs);
+      await school.kernel.settle();
+      assert.deepEqual(await seen("identity.listSessions"), [minute], "nobody used it since");
+      const details = await school.must<{ lastSeenAt: number }>(admin.token, "identity.getPerson", {
+        personId: student.id,
+      });
+      assert.equal(details.lastSeenAt, minute, "the admin sees the latest of all sessions");
+    },
+  );
 
-  onSqlite().test("a session opened before the school asked for two steps is renewed only with one", async (t) => {
-    const school = await openSchool(t, engine);
-    const { admin, instructor, student } = school.school;
-    const elsewhere = await signIn(school, instructor);
-    await requireOf(school, "teachers");
-    const due = async (token: string) =>
-      (await school.must<{ secondStepDue: string | null }>(token, "identity.whoAmI", {})).secondStepDue;
-    const renew = async (token: string) => codeOf(await school.call(token, "identity.renewSession", {}));
-    assert.deepEqual([await due(instructor.token), await due(student.token)], ["set_up", null]);
-    assert.equal(await renew(instructor.token), "second_step_due");
-    assert.equal(await renew(student.token), "done");
-    assert.equal(await renew(admin.token), "second_step_due");
+  onSqlite().test(
+    "a session opened before the school asked for two steps is renewed only with one",
+    async (t) => {
+      const school = await openSchool(t, engine);
+      const { admin, instructor, student } = school.school;
+      const elsewhere = await signIn(school, instructor);
+      await requireOf(school, "teachers");
+      const due = async (token: string) =>
+        (await school.must<{ secondStepDue: string | null }>(token, "identity.whoAmI", {})).secondStepDue;
+      const renew = async (token: string) => codeOf(await school.call(token, "identity.renewSession", {}));
+      assert.deepEqual([await due(instructor.token), await due(student.token)], ["set_up", null]);
+      assert.equal(await renew(instructor.token), "second_step_due");
+      assert.equal(await renew(student.token), "done");
+      assert.equal(await renew(admin.token), "second_step_due");
 
-    await addApp(school, instructor.token);
-    assert.equal(await due(instructor.token), null, "they have just shown it here");
-    assert.equal(await renew(instructor.token), "done");
-    assert.equal(await due(elsewhere), "sign_in", "this one never saw the second step");
-    assert.equal(await renew(elsewhere), "second_step_due");
-  });
+      await addApp(school, instructor.token);
+      assert.equal(await due(instructor.token), null, "they have just shown it here");
+      assert.equal(await renew(instructor.token), "done");
+      assert.equal(await due(elsewhere), "sign_in", "this one never saw the second step");
+      assert.equal(await renew(elsewhere), "second_step_due");
+    },
+  );
 
   onSqlite().test("a teacher without the role is asked too, once they teach", async (t) => {
     const school = await openSchool(t, engine);

@@ -16,29 +16,32 @@ async function linkTo(test: TestSchool, address: string): Promise<string> {
 }
 
 eachEngine("people and their passwords", (engine) => {
-  onSqlite().test("a forgotten password: one link, used once, and everything that was open ends", async (t) => {
-    const school = await openSchool(t, engine);
-    const { student } = school.school;
-    const program = await school.must<{ secret: string }>(student.token, "identity.createAccessToken", {
-      name: "Bot",
-    });
-    await school.must(null, "identity.requestPasswordReset", { email: ` ${student.email.toUpperCase()}` });
-    const resetToken = await linkTo(school, student.email);
-    const reset = { resetToken, password: chosen };
-    assert.deepEqual(await school.must(null, "identity.resetPassword", reset), {
-      ...{ email: student.email, sessionsEnded: 1, accessTokensEnded: 1 },
-    });
-    assert.equal(codeOf(await school.call(null, "identity.resetPassword", reset)), "reset_used");
-    assert.equal(codeOf(await school.call(student.token, "identity.whoAmI", {})), "unauthenticated");
-    assert.equal(codeOf(await school.call(program.secret, "identity.whoAmI", {})), "unauthenticated");
-    const signIn = (password: string) =>
-      school.call(null, "identity.signIn", { email: student.email, password });
-    assert.equal(codeOf(await signIn(fixturePassword)), "wrong_credentials");
-    assert.equal(codeOf(await signIn(chosen)), "done");
-    await school.kernel.settle();
-    // The sign-in from here is emailed too, and either email may be sent first.
-    assert(school.mailer.sent.some(({ subject }) => subject === "Your password was changed"));
-  });
+  onSqlite().test(
+    "a forgotten password: one link, used once, and everything that was open ends",
+    async (t) => {
+      const school = await openSchool(t, engine);
+      const { student } = school.school;
+      const program = await school.must<{ secret: string }>(student.token, "identity.createAccessToken", {
+        name: "Bot",
+      });
+      await school.must(null, "identity.requestPasswordReset", { email: ` ${student.email.toUpperCase()}` });
+      const resetToken = await linkTo(school, student.email);
+      const reset = { resetToken, password: chosen };
+      assert.deepEqual(await school.must(null, "identity.resetPassword", reset), {
+        ...{ email: student.email, sessionsEnded: 1, accessTokensEnded: 1 },
+      });
+      assert.equal(codeOf(await school.call(null, "identity.resetPassword", reset)), "reset_used");
+      assert.equal(codeOf(await school.call(student.token, "identity.whoAmI", {})), "unauthenticated");
+      assert.equal(codeOf(await school.call(program.secret, "identity.whoAmI", {})), "unauthenticated");
+      const signIn = (password: string) =>
+        school.call(null, "identity.signIn", { email: student.email, password });
+      assert.equal(codeOf(await signIn(fixturePassword)), "wrong_credentials");
+      assert.equal(codeOf(await signIn(chosen)), "done");
+      await school.kernel.settle();
+      // The sign-in from here is emailed too, and either email may be sent first.
+      assert(school.mailer.sent.some(({ subject }) => subject === "Your password was changed"));
+    },
+  );
 
   test("a link expires, and says so", async (t) => {
     const school = await openSchool(t, engine);
@@ -145,24 +148,27 @@ eachEngine("people and their passwords", (engine) => {
     await school.must(null, "identity.signIn", { email, password: fixturePassword });
   });
 
-  onSqlite().test("changing one's password says how many programs go on, and ends them where asked", async (t) => {
-    const school = await openSchool(t, engine);
-    const { student } = school.school;
-    await school.must(student.token, "identity.createAccessToken", { name: "Bot" });
-    assert.deepEqual(
-      await school.must(student.token, "identity.changePassword", {
-        currentPassword: fixturePassword,
-        newPassword: chosen,
-      }),
-      { sessionsEnded: 0, accessTokensEnded: 0, accessTokensLeft: 1 },
-    );
-    assert.deepEqual(
-      await school.must(student.token, "identity.changePassword", {
-        currentPassword: chosen,
-        newPassword: "ten calm storks",
-        endAccessTokens: true,
-      }),
-      { sessionsEnded: 0, accessTokensEnded: 1, accessTokensLeft: 0 },
-    );
-  });
+  onSqlite().test(
+    "changing one's password says how many programs go on, and ends them where asked",
+    async (t) => {
+      const school = await openSchool(t, engine);
+      const { student } = school.school;
+      await school.must(student.token, "identity.createAccessToken", { name: "Bot" });
+      assert.deepEqual(
+        await school.must(student.token, "identity.changePassword", {
+          currentPassword: fixturePassword,
+          newPassword: chosen,
+        }),
+        { sessionsEnded: 0, accessTokensEnded: 0, accessTokensLeft: 1 },
+      );
+      assert.deepEqual(
+        await school.must(student.token, "identity.changePassword", {
+          currentPassword: chosen,
+          newPassword: "ten calm storks",
+          endAccessTokens: true,
+        }),
+        { sessionsEnded: 0, accessTokensEnded: 1, accessTokensLeft: 0 },
+      );
+    },
+  );
 });

@@ -132,22 +132,25 @@ eachEngine("signing in", (engine) => {
     assert.equal(codeOf(await call(token, "identity.renewSession", {})), "unauthenticated");
   });
 
-  onSqlite().test("revoking ends a session with the next call, shutting out ends all, and opening again revives none", async (t) => {
-    const { must, call, school } = await openSchool(t, engine);
-    const { student, admin } = school;
-    const { token } = await must<SignedIn>(null, "identity.signIn", {
-      email: student.email,
-      password: fixturePassword,
-    });
-    await must(token, "identity.revokeSession", { sessionId: student.sessionId });
-    assert.equal(codeOf(await call(student.token, "identity.whoAmI", {})), "unauthenticated");
-    const program = await must<{ secret: string }>(token, "identity.createAccessToken", { name: "Bot" });
-    await must(admin.token, "identity.setPersonActive", { personId: student.id, active: false });
-    await must(admin.token, "identity.setPersonActive", { personId: student.id, active: true });
-    for (const each of [token, program.secret])
-      assert.equal(codeOf(await call(each, "identity.whoAmI", {})), "unauthenticated");
-    await must(null, "identity.signIn", { email: student.email, password: fixturePassword });
-  });
+  onSqlite().test(
+    "revoking ends a session with the next call, shutting out ends all, and opening again revives none",
+    async (t) => {
+      const { must, call, school } = await openSchool(t, engine);
+      const { student, admin } = school;
+      const { token } = await must<SignedIn>(null, "identity.signIn", {
+        email: student.email,
+        password: fixturePassword,
+      });
+      await must(token, "identity.revokeSession", { sessionId: student.sessionId });
+      assert.equal(codeOf(await call(student.token, "identity.whoAmI", {})), "unauthenticated");
+      const program = await must<{ secret: string }>(token, "identity.createAccessToken", { name: "Bot" });
+      await must(admin.token, "identity.setPersonActive", { personId: student.id, active: false });
+      await must(admin.token, "identity.setPersonActive", { personId: student.id, active: true });
+      for (const each of [token, program.secret])
+        assert.equal(codeOf(await call(each, "identity.whoAmI", {})), "unauthenticated");
+      await must(null, "identity.signIn", { email: student.email, password: fixturePassword });
+    },
+  );
 
   onSqlite().test("a session opened by StudentLogin cannot do what the account could", async (t) => {
     const opened = await openSchool(t, engine);
@@ -301,49 +304,55 @@ eachEngine("signing in", (engine) => {
     );
   });
 
-  onSqlite().test("after a change of password the old one and the other sessions are worth nothing", async (t) => {
-    const { must, call, school } = await openSchool(t, engine);
-    const { student } = school;
-    const other = await must<SignedIn>(null, "identity.signIn", {
-      email: student.email,
-      password: fixturePassword,
-    });
-    const change = { currentPassword: fixturePassword, newPassword: "nine loud herons" };
-    await must(student.token, "identity.changePassword", change, { key: "change" });
-    assert.equal(codeOf(await call(student.token, "identity.whoAmI", {})), "done");
-    assert.equal(codeOf(await call(other.token, "identity.whoAmI", {})), "unauthenticated");
-    const signIn = (password: string) => call(null, "identity.signIn", { email: student.email, password });
-    assert.equal(codeOf(await signIn(fixturePassword)), "wrong_credentials");
-    assert.equal(codeOf(await signIn("nine loud herons")), "done");
-    const retry = await call(student.token, "identity.changePassword", change, { key: "change" });
-    assert(
-      "output" in retry && retry.replayed,
-      "a retry gets its answer, although the old password is wrong by now",
-    );
-  });
+  onSqlite().test(
+    "after a change of password the old one and the other sessions are worth nothing",
+    async (t) => {
+      const { must, call, school } = await openSchool(t, engine);
+      const { student } = school;
+      const other = await must<SignedIn>(null, "identity.signIn", {
+        email: student.email,
+        password: fixturePassword,
+      });
+      const change = { currentPassword: fixturePassword, newPassword: "nine loud herons" };
+      await must(student.token, "identity.changePassword", change, { key: "change" });
+      assert.equal(codeOf(await call(student.token, "identity.whoAmI", {})), "done");
+      assert.equal(codeOf(await call(other.token, "identity.whoAmI", {})), "unauthenticated");
+      const signIn = (password: string) => call(null, "identity.signIn", { email: student.email, password });
+      assert.equal(codeOf(await signIn(fixturePassword)), "wrong_credentials");
+      assert.equal(codeOf(await signIn("nine loud herons")), "done");
+      const retry = await call(student.token, "identity.changePassword", change, { key: "change" });
+      assert(
+        "output" in retry && retry.replayed,
+        "a retry gets its answer, although the old password is wrong by now",
+      );
+    },
+  );
 
-  onSqlite().test("a new invitation is the way back in: sessions and programs of before end when it is accepted", async (t) => {
-    const { must, call, school } = await openSchool(t, engine);
-    const { student, admin } = school;
-    const program = await must<{ secret: string }>(student.token, "identity.createAccessToken", {
-      name: "Bot",
-    });
-    const reissue = await must<{ invitationLink: string }>(admin.token, "identity.reissueInvitation", {
-      personId: student.id,
-    });
-    assert.equal(
-      codeOf(await call(student.token, "identity.whoAmI", {})),
-      "done",
-      "nothing ends before it is used",
-    );
-    const accept = { invitationToken: reissue.invitationLink, password: "nine loud herons" };
-    const { token } = await must<SignedIn>(null, "identity.acceptInvitation", accept, { key: "accept" });
-    for (const old of [student.token, program.secret])
-      assert.equal(codeOf(await call(old, "identity.whoAmI", {})), "unauthenticated");
-    assert.equal(codeOf(await call(token, "identity.whoAmI", {})), "done");
-    const retry = await call(null, "identity.acceptInvitation", accept, { key: "accept" });
-    assert("output" in retry && retry.replayed, "the retry of a lost answer signs in too");
-  });
+  onSqlite().test(
+    "a new invitation is the way back in: sessions and programs of before end when it is accepted",
+    async (t) => {
+      const { must, call, school } = await openSchool(t, engine);
+      const { student, admin } = school;
+      const program = await must<{ secret: string }>(student.token, "identity.createAccessToken", {
+        name: "Bot",
+      });
+      const reissue = await must<{ invitationLink: string }>(admin.token, "identity.reissueInvitation", {
+        personId: student.id,
+      });
+      assert.equal(
+        codeOf(await call(student.token, "identity.whoAmI", {})),
+        "done",
+        "nothing ends before it is used",
+      );
+      const accept = { invitationToken: reissue.invitationLink, password: "nine loud herons" };
+      const { token } = await must<SignedIn>(null, "identity.acceptInvitation", accept, { key: "accept" });
+      for (const old of [student.token, program.secret])
+        assert.equal(codeOf(await call(old, "identity.whoAmI", {})), "unauthenticated");
+      assert.equal(codeOf(await call(token, "identity.whoAmI", {})), "done");
+      const retry = await call(null, "identity.acceptInvitation", accept, { key: "accept" });
+      assert("output" in retry && retry.replayed, "the retry of a lost answer signs in too");
+    },
+  );
 
   test("a school is set up once, by the printed link, and its admin is signed in", async (t) => {
     const { must, call, clock, tokens } = await openIdentity(t, engine);

@@ -107,26 +107,29 @@ eachEngine("two-step sign-in", (engine) => {
     assert.equal(await tried(0), "code_used", "older than the last one that was taken");
   });
 
-  onSqlite().test("a challenge is answered once, in its time, and dies with a change of the password", async (t) => {
-    const test = await openSchool(t, engine);
-    const { student } = test.school;
-    const { secret, recoveryCodes } = await enroll(test, student);
-    const [one = "", two = "", three = ""] = recoveryCodes;
-    const first = await signIn(test, student);
-    assert.equal(codeOf(await complete(test, first, app(secret, test))), "done");
-    assert.equal(codeOf(await complete(test, first, one)), "challenge_ended");
-    const slow = await signIn(test, student);
-    test.clock.advance(11 * minuteMs);
-    assert.equal(codeOf(await complete(test, slow, two)), "challenge_ended");
-    const stolen = await signIn(test, student);
-    await test.must(student.token, "identity.changePassword", {
-      currentPassword: fixturePassword,
-      newPassword: "nine loud herons",
-    });
-    assert.equal(codeOf(await complete(test, stolen, three)), "challenge_ended");
-    const forged = await test.call(null, "identity.completeSignIn", { challengeToken: "x.y", code: three });
-    assert.equal(codeOf(forged), "challenge_ended");
-  });
+  onSqlite().test(
+    "a challenge is answered once, in its time, and dies with a change of the password",
+    async (t) => {
+      const test = await openSchool(t, engine);
+      const { student } = test.school;
+      const { secret, recoveryCodes } = await enroll(test, student);
+      const [one = "", two = "", three = ""] = recoveryCodes;
+      const first = await signIn(test, student);
+      assert.equal(codeOf(await complete(test, first, app(secret, test))), "done");
+      assert.equal(codeOf(await complete(test, first, one)), "challenge_ended");
+      const slow = await signIn(test, student);
+      test.clock.advance(11 * minuteMs);
+      assert.equal(codeOf(await complete(test, slow, two)), "challenge_ended");
+      const stolen = await signIn(test, student);
+      await test.must(student.token, "identity.changePassword", {
+        currentPassword: fixturePassword,
+        newPassword: "nine loud herons",
+      });
+      assert.equal(codeOf(await complete(test, stolen, three)), "challenge_ended");
+      const forged = await test.call(null, "identity.completeSignIn", { challengeToken: "x.y", code: three });
+      assert.equal(codeOf(forged), "challenge_ended");
+    },
+  );
 
   onSqlite().test("each recovery code lets in once, however it is typed; new ones end the old", async (t) => {
     const test = await openSchool(t, engine);
@@ -248,14 +251,17 @@ eachEngine("two-step sign-in", (engine) => {
     );
   });
 
-  onSqlite().test("an admin takes it off for somebody who has lost the phone, not for themselves", async (t) => {
-    const test = await openSchool(t, engine);
-    const { school, must, call } = test;
-    await enroll(test, school.student);
-    await must(school.admin.token, "identity.resetTwoStep", { personId: school.student.id });
-    assert.equal(codeOf(await call(school.student.token, "identity.whoAmI", {})), "unauthenticated");
-    assert.notEqual((await signIn(test, school.student)).token, "");
-    const own = await call(school.admin.token, "identity.resetTwoStep", { personId: school.admin.id });
-    assert.equal(codeOf(own), "own_account");
-  });
+  onSqlite().test(
+    "an admin takes it off for somebody who has lost the phone, not for themselves",
+    async (t) => {
+      const test = await openSchool(t, engine);
+      const { school, must, call } = test;
+      await enroll(test, school.student);
+      await must(school.admin.token, "identity.resetTwoStep", { personId: school.student.id });
+      assert.equal(codeOf(await call(school.student.token, "identity.whoAmI", {})), "unauthenticated");
+      assert.notEqual((await signIn(test, school.student)).token, "");
+      const own = await call(school.admin.token, "identity.resetTwoStep", { personId: school.admin.id });
+      assert.equal(codeOf(own), "own_account");
+    },
+  );
 });

@@ -110,21 +110,24 @@ eachCourse("trials", [consentSlice, { ...languageModelsSlice, contributes }], (b
     assert.equal(await reason("grade"), null);
   });
 
-  onSqlite().test("an outage pauses the test instead of failing the model, and it continues automatically", async () => {
-    server.reply = ({ text }) =>
-      text === "judge 2" ? { status: 503, headers: { "retry-after": "60" } } : text;
-    await choose("shaky");
-    assert.partialDeepStrictEqual(await settled(), {
-      state: "paused",
-      failure: { kind: "down" },
-      trials: [{ outcome: "passed" }, { outcome: null }, { outcome: null }],
-    });
-    server.reply = ({ text }) => text;
-    built().test.clock.advance(60_000);
-    assert.equal((await settled()).state, "done");
-    assert.equal(asked().filter((text) => text === "explain 1").length, 1);
-    assert.equal(await reason("grade"), null);
-  });
+  onSqlite().test(
+    "an outage pauses the test instead of failing the model, and it continues automatically",
+    async () => {
+      server.reply = ({ text }) =>
+        text === "judge 2" ? { status: 503, headers: { "retry-after": "60" } } : text;
+      await choose("shaky");
+      assert.partialDeepStrictEqual(await settled(), {
+        state: "paused",
+        failure: { kind: "down" },
+        trials: [{ outcome: "passed" }, { outcome: null }, { outcome: null }],
+      });
+      server.reply = ({ text }) => text;
+      built().test.clock.advance(60_000);
+      assert.equal((await settled()).state, "done");
+      assert.equal(asked().filter((text) => text === "explain 1").length, 1);
+      assert.equal(await reason("grade"), null);
+    },
+  );
 
   onSqlite().test("a trial that has changed in a new release runs again automatically", async (t) => {
     await passTrials(built().test.kernel, { url: server.url, name: "upgraded" });

@@ -49,7 +49,7 @@ export const addToMaterials = operation({
     requireNotLive(row);
     const chat: ChatLine[] = [];
     const roomId = input.includesChat ? row.chat_room_id : null;
-    for (let afterSeq = 0, length = 0; roomId !== null && length < pageTextLengthMax; ) {
+    for (let afterSeq = 0, length = 0; roomId !== null && length < pageTextLengthMax;) {
       const lines = await read((db) => transcriptOf(db, roomId, { afterSeq, limit: messagesAtOnce }));
       chat.push(...lines);
       // The label of each line takes space too.

@@ -88,28 +88,34 @@ eachCourse("ending a class", [materialsSlice, moderationSlice, chatSlice, liveCl
     );
   });
 
-  onSqlite().test("ending a class closes its chat, and starting it again continues where it stopped", async () => {
-    const { school, people, call, enter } = await holdClass();
-    const { chatRoomId: roomId } = await call<{ chatRoomId: string }>("getClass");
-    const canPost = async () =>
-      "output" in (await school.call(people.student.token, "chat.postMessage", { roomId, text: "Hi" }));
-    const host = await enter("instructor");
-    await host.send("setStage", { slide: 7 });
-    await call("endClass");
-    await host.until(() => false);
-    assert.equal(await canPost(), false);
-    await call("startClass");
-    assert.deepEqual([await canPost(), (await enter("student")).view.slide], [true, 7]);
-    await call("endClass");
-  });
+  onSqlite().test(
+    "ending a class closes its chat, and starting it again continues where it stopped",
+    async () => {
+      const { school, people, call, enter } = await holdClass();
+      const { chatRoomId: roomId } = await call<{ chatRoomId: string }>("getClass");
+      const canPost = async () =>
+        "output" in (await school.call(people.student.token, "chat.postMessage", { roomId, text: "Hi" }));
+      const host = await enter("instructor");
+      await host.send("setStage", { slide: 7 });
+      await call("endClass");
+      await host.until(() => false);
+      assert.equal(await canPost(), false);
+      await call("startClass");
+      assert.deepEqual([await canPost(), (await enter("student")).view.slide], [true, 7]);
+      await call("endClass");
+    },
+  );
 
-  onSqlite().test("a class that has ended is only scheduled again if it's moved to a later time", async () => {
-    const { call } = await holdClass();
-    const { startsAt, endsAt } = await call<LiveClass>("endClass");
-    assert.equal((await call<LiveClass>("updateClass", { version: 1, title: "Waves" })).state, "ended");
-    const tomorrow = { version: 2, startsAt: startsAt + dayMs, endsAt: endsAt + dayMs };
-    assert.equal((await call<LiveClass>("updateClass", tomorrow)).state, "scheduled");
-  });
+  onSqlite().test(
+    "a class that has ended is only scheduled again if it's moved to a later time",
+    async () => {
+      const { call } = await holdClass();
+      const { startsAt, endsAt } = await call<LiveClass>("endClass");
+      assert.equal((await call<LiveClass>("updateClass", { version: 1, title: "Waves" })).state, "ended");
+      const tomorrow = { version: 2, startsAt: startsAt + dayMs, endsAt: endsAt + dayMs };
+      assert.equal((await call<LiveClass>("updateClass", tomorrow)).state, "scheduled");
+    },
+  );
 
   test("a class that runs over stays live until no host has been there for 30 minutes", async () => {
     const { school, call, enter } = await holdClass();

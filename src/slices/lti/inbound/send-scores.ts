@@ -133,7 +133,7 @@ async function changedScores({ read, services, now }: Run, passback: LtiPassback
     return column !== undefined && !column.hides_names && column.points_max_hundredths > 0 ? column : null;
   });
   const changed: LtiPassbackScoresTable[] = [];
-  for (let after: string | undefined = ""; graded !== null && after !== undefined; ) {
+  for (let after: string | undefined = ""; graded !== null && after !== undefined;) {
     const from: string = after;
     after = await read(async (db) => {
       const rows = await selectStudents(db, passback).where("person_id", ">", from).execute();

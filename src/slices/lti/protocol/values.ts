@@ -1,5 +1,4 @@
 /** Times, numbers and missing values, in the ways that other systems write them. */
-import { Temporal } from "temporal-polyfill";
 import { z } from "zod";
 
 const timeLengthMax = 100;

@@ -83,7 +83,7 @@ export function locksOf(rules: ReleaseRules, reader: ReaderFacts): Lock[] {
 /** Observers read nothing, so we count the materials that have opened for them, along with all that those require. */
 export function reachedIds(all: ReadonlyMap<string, ReleaseRules>, reader: ReaderFacts): Set<string> {
   const readIds = new Set<string>();
-  for (let count = -1; count < readIds.size; ) {
+  for (let count = -1; count < readIds.size;) {
     count = readIds.size;
     for (const [id, rules] of all)
       if (

@@ -96,40 +96,48 @@ eachCourse("office documents", [materialsSlice], (built) => {
     assert.equal(await document("instructor", { materialId: text.materialId }), "not_a_document");
   });
 
-  onSqlite().test("after an upgrade, it can be read until it's replaced, and if the new reader fails", async () => {
-    const { kernel, clock } = built().test;
-    const upload = async (bytes: Uint8Array) => {
-      const { materialId } = await buildMaterial(built(), { published: true, fileName: "old.docx", bytes });
-      return { materialId };
-    };
-    const sound = await upload(await readFile(file));
-    const broken = await upload(damaged);
-    await kernel.settle();
-    const htmlOf = async (input: JsonObject) => ((await document("student", input)) as Document).html?.sha256;
-    const current = await htmlOf(sound);
-    const old = await storeBytes(kernel.services, "system:test", Buffer.from("<p>From an older reader</p>"));
-    const steps = stepsOf<MaterialsTables>({ store: kernel.store, clock, random: seededRandom(7) });
-    await steps.write(async ({ tx, blobs }) => {
-      const outdated = await tx
-        .updateTable("material_documents")
-        .set({
-          state: "ready",
-          problem: "",
-          html_sha256: old.sha256,
-          html_bytes: old.bytes,
-          reader_version: 1,
-        })
-        .where("html_sha256", "in", [current ?? "", ""])
-        .returning("sha256")
-        .execute();
-      for (const { sha256 } of outdated) await blobs.hold(old, documentHolder(sha256));
-    });
+  onSqlite().test(
+    "after an upgrade, it can be read until it's replaced, and if the new reader fails",
+    async () => {
+      const { kernel, clock } = built().test;
+      const upload = async (bytes: Uint8Array) => {
+        const { materialId } = await buildMaterial(built(), { published: true, fileName: "old.docx", bytes });
+        return { materialId };
+      };
+      const sound = await upload(await readFile(file));
+      const broken = await upload(damaged);
+      await kernel.settle();
+      const htmlOf = async (input: JsonObject) =>
+        ((await document("student", input)) as Document).html?.sha256;
+      const current = await htmlOf(sound);
+      const old = await storeBytes(
+        kernel.services,
+        "system:test",
+        Buffer.from("<p>From an older reader</p>"),
+      );
+      const steps = stepsOf<MaterialsTables>({ store: kernel.store, clock, random: seededRandom(7) });
+      await steps.write(async ({ tx, blobs }) => {
+        const outdated = await tx
+          .updateTable("material_documents")
+          .set({
+            state: "ready",
+            problem: "",
+            html_sha256: old.sha256,
+            html_bytes: old.bytes,
+            reader_version: 1,
+          })
+          .where("html_sha256", "in", [current ?? "", ""])
+          .returning("sha256")
+          .execute();
+        for (const { sha256 } of outdated) await blobs.hold(old, documentHolder(sha256));
+      });
 
-    await keepDocuments.run({ ...steps, now: clock.now() } as never);
-    assert.deepEqual([await htmlOf(sound), await htmlOf(broken)], [old.sha256, old.sha256]);
-    await kernel.settle();
-    assert.deepEqual([await htmlOf(sound), await htmlOf(broken)], [current, old.sha256]);
-  });
+      await keepDocuments.run({ ...steps, now: clock.now() } as never);
+      assert.deepEqual([await htmlOf(sound), await htmlOf(broken)], [old.sha256, old.sha256]);
+      await kernel.settle();
+      assert.deepEqual([await htmlOf(sound), await htmlOf(broken)], [current, old.sha256]);
+    },
+  );
 
   test("what belongs to no file any more is forgotten, what nobody has read yet is", async () => {
     const { kernel, clock } = built().test;

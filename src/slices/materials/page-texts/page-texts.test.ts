@@ -42,47 +42,55 @@ eachCourse("texts of pages", used, (built) => {
     return ["Filters", "Draft"].filter((title) => JSON.stringify(results).includes(`"${title}"`));
   }
 
-  onSqlite().test("a page is read once, search uses its text and corrections, and a draft's text stays closed", async () => {
-    const [materialId, draftId] = [await upload("Filters", true), await upload("Draft", false)];
-    await assert.rejects(send("instructor", "materials.startPdfModel", { materialId }), { code: "no_model" });
-    await using server = await startSeeingModel();
-    for (let times = 0; times < 2; times++) {
-      await send("instructor", "materials.startPdfModel", { materialId });
-      await settle();
-    }
-    assert.equal(server.requests.filter(({ body }) => JSON.stringify(body).includes("image/png")).length, 1);
-    const page = { materialId, page: 1 };
-    assert.deepEqual(await send("student", "materials.getPdfText", page), {
-      markdown: "The filter passes low tones. [A diagram with a resistor] ![] (https://evil.example/a.png)",
-      isByModel: true,
-      version: 1,
-    });
-    const input = { courseId: built().course.courseId, text: "resistor" };
-    assert.partialDeepStrictEqual(await send("student", "search.search", input), {
-      items: [{ places: [{ page: 1, pageText: { isByModel: true } }] }],
-    });
-    // The draft has the same file.
-    assert.deepEqual(await found("instructor", "resistor"), ["Filters"]);
+  onSqlite().test(
+    "a page is read once, search uses its text and corrections, and a draft's text stays closed",
+    async () => {
+      const [materialId, draftId] = [await upload("Filters", true), await upload("Draft", false)];
+      await assert.rejects(send("instructor", "materials.startPdfModel", { materialId }), {
+        code: "no_model",
+      });
+      await using server = await startSeeingModel();
+      for (let times = 0; times < 2; times++) {
+        await send("instructor", "materials.startPdfModel", { materialId });
+        await settle();
+      }
+      assert.equal(
+        server.requests.filter(({ body }) => JSON.stringify(body).includes("image/png")).length,
+        1,
+      );
+      const page = { materialId, page: 1 };
+      assert.deepEqual(await send("student", "materials.getPdfText", page), {
+        markdown: "The filter passes low tones. [A diagram with a resistor] ![] (https://evil.example/a.png)",
+        isByModel: true,
+        version: 1,
+      });
+      const input = { courseId: built().course.courseId, text: "resistor" };
+      assert.partialDeepStrictEqual(await send("student", "search.search", input), {
+        items: [{ places: [{ page: 1, pageText: { isByModel: true } }] }],
+      });
+      // The draft has the same file.
+      assert.deepEqual(await found("instructor", "resistor"), ["Filters"]);
 
-    const corrected = { ...page, revision: 1, version: 1, markdown: "[A diagram with a capacitor]" };
-    await send("instructor", "materials.savePdfText", corrected);
-    await assert.rejects(send("instructor", "materials.savePdfText", corrected), { code: "stale_version" });
-    assert.deepEqual(
-      [await found("student", "capacitor"), await found("student", "resistor")],
-      [["Filters"], []],
-    );
+      const corrected = { ...page, revision: 1, version: 1, markdown: "[A diagram with a capacitor]" };
+      await send("instructor", "materials.savePdfText", corrected);
+      await assert.rejects(send("instructor", "materials.savePdfText", corrected), { code: "stale_version" });
+      assert.deepEqual(
+        [await found("student", "capacitor"), await found("student", "resistor")],
+        [["Filters"], []],
+      );
 
-    await send("instructor", "materials.savePdfText", {
-      ...corrected,
-      materialId: draftId,
-      version: 0,
-      markdown: "zebra",
-    });
-    await assert.rejects(send("student", "materials.getPdfText", { ...page, materialId: draftId }), {
-      code: "not_found",
-    });
-    assert.deepEqual(await found("student", "zebra"), []);
-  });
+      await send("instructor", "materials.savePdfText", {
+        ...corrected,
+        materialId: draftId,
+        version: 0,
+        markdown: "zebra",
+      });
+      await assert.rejects(send("student", "materials.getPdfText", { ...page, materialId: draftId }), {
+        code: "not_found",
+      });
+      assert.deepEqual(await found("student", "zebra"), []);
+    },
+  );
 
   onSqlite().test("a page's text comes back with its revision", async () => {
     const materialId = await upload("Revised", true);

@@ -95,19 +95,25 @@ eachCourse("transcripts", [materialsSlice, searchSlice, consentSlice, languageMo
     assert.equal((await as<{ captions: [] }>("student", "getMaterial")).captions.length, 1);
   });
 
-  onSqlite().test("a hosted server only gets a recording on request, with a record, and silence gives no captions", async () => {
-    const { test: school, people } = built();
-    await using server = await serveSpeech(built(), true, [[[0, 2, "Thank you."]]]);
-    const { as, transcript } = await addRecording(built(), 10);
-    assert.equal(await transcript(), null);
-    await as("instructor", "startTranscript", { terms: `${people.student.name}, modulo` });
-    assert.partialDeepStrictEqual(await transcript(), { state: "failed", problem: "no_speech" });
-    assert.match(String(server.requests[0]?.get("prompt")), /modulo/);
-    assert(!String(server.requests[0]?.get("prompt")).includes(people.student.name));
-    assert.partialDeepStrictEqual(await school.must(people.admin.token, "language-models.listRequests", {}), {
-      items: [{ kind: "transcription", prompt: "10 s of sound" }],
-    });
-    await school.must(people.instructor.token, "language-models.setConsent", { consent: "school" });
-    await assert.rejects(as("instructor", "startTranscript"), /don't allow this server/);
-  });
+  onSqlite().test(
+    "a hosted server only gets a recording on request, with a record, and silence gives no captions",
+    async () => {
+      const { test: school, people } = built();
+      await using server = await serveSpeech(built(), true, [[[0, 2, "Thank you."]]]);
+      const { as, transcript } = await addRecording(built(), 10);
+      assert.equal(await transcript(), null);
+      await as("instructor", "startTranscript", { terms: `${people.student.name}, modulo` });
+      assert.partialDeepStrictEqual(await transcript(), { state: "failed", problem: "no_speech" });
+      assert.match(String(server.requests[0]?.get("prompt")), /modulo/);
+      assert(!String(server.requests[0]?.get("prompt")).includes(people.student.name));
+      assert.partialDeepStrictEqual(
+        await school.must(people.admin.token, "language-models.listRequests", {}),
+        {
+          items: [{ kind: "transcription", prompt: "10 s of sound" }],
+        },
+      );
+      await school.must(people.instructor.token, "language-models.setConsent", { consent: "school" });
+      await assert.rejects(as("instructor", "startTranscript"), /don't allow this server/);
+    },
+  );
 });

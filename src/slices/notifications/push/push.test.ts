@@ -155,15 +155,23 @@ eachEngine("push notifications", (engine) => {
     assert.deepEqual(titles(), []);
   });
 
-  onSqlite().test("an address in the school's network is refused, and so are keys that aren't keys", async (t) => {
-    const { kernel, service, student } = await openSchool(t, engine);
-    const inside = ["https://10.0.0.5/", "https://169.254.169.254/", "https://[::1]/", "file:///etc/passwd"];
-    for (const wrong of [...inside.map((endpoint) => ({ endpoint })), { p256dh: "B".repeat(87) }]) {
-      const result = await kernel.call(student.token, "notifications.subscribeToPush", {
-        ...service.subscription,
-        ...wrong,
-      });
-      assert.equal("failure" in result && result.failure.code, "invalid_input", JSON.stringify(wrong));
-    }
-  });
+  onSqlite().test(
+    "an address in the school's network is refused, and so are keys that aren't keys",
+    async (t) => {
+      const { kernel, service, student } = await openSchool(t, engine);
+      const inside = [
+        "https://10.0.0.5/",
+        "https://169.254.169.254/",
+        "https://[::1]/",
+        "file:///etc/passwd",
+      ];
+      for (const wrong of [...inside.map((endpoint) => ({ endpoint })), { p256dh: "B".repeat(87) }]) {
+        const result = await kernel.call(student.token, "notifications.subscribeToPush", {
+          ...service.subscription,
+          ...wrong,
+        });
+        assert.equal("failure" in result && result.failure.code, "invalid_input", JSON.stringify(wrong));
+      }
+    },
+  );
 });

@@ -33,7 +33,7 @@ function classWith(reviewsEach: number, groupSize = 1) {
       const contributors = new Map(
         [...Map.groupBy(students, workOf)].map(([id, group]) => [id, new Set(group.map(String))]),
       );
-      for (let isChanging = true; isChanging; ) {
+      for (let isChanging = true; isChanging;) {
         const changes = allocate({
           reviewsEach,
           reviewers,

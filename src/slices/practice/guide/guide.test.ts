@@ -68,47 +68,53 @@ eachCourse("the study guide", practiceSlices, (school) => {
     };
   }
 
-  onSqlite().test("students only get good cards and no questions, and two editions of a chapter give everything once", async () => {
-    const { add, shown, review, keep, startRound } = await buildGuide();
-    const edition = chapter.replace("A **fjord** is a deep and narrow inlet", "**Fjords** are deep inlets");
-    await add(`${edition} A **squall** is a kind of sudden wind.`);
-    assert.deepEqual(await shown(), [
-      "Coasts: Lagoon* Estuary* Fjord*",
-      "Weather: Monsoon* Blizzard* Drought*",
-    ]);
-    await assert.rejects(startRound(), { code: "nothing_to_practice" });
-    await keep();
-    assert.partialDeepStrictEqual((await review()).topics[0], {
-      questions: 3,
-      terms: [{ term: "Spit", status: "suggested" }],
-    });
-  });
+  onSqlite().test(
+    "students only get good cards and no questions, and two editions of a chapter give everything once",
+    async () => {
+      const { add, shown, review, keep, startRound } = await buildGuide();
+      const edition = chapter.replace("A **fjord** is a deep and narrow inlet", "**Fjords** are deep inlets");
+      await add(`${edition} A **squall** is a kind of sudden wind.`);
+      assert.deepEqual(await shown(), [
+        "Coasts: Lagoon* Estuary* Fjord*",
+        "Weather: Monsoon* Blizzard* Drought*",
+      ]);
+      await assert.rejects(startRound(), { code: "nothing_to_practice" });
+      await keep();
+      assert.partialDeepStrictEqual((await review()).topics[0], {
+        questions: 3,
+        terms: [{ term: "Spit", status: "suggested" }],
+      });
+    },
+  );
 
-  onSqlite().test("unsure cards and questions wait in one list, and a kept card has its earlier reviews again", async () => {
-    const { courseId, call, add, idOf, review, replace, derive, setRule, keep } = await buildGuide();
-    await keep();
-    await add(
-      "The **fetch** of a wave is the distance over which a steady breeze has blown across open ocean.",
-    );
-    const waiting = async () =>
-      (await review()).waiting.map(({ term, status, question }) => [term, status, question !== null]);
-    assert.deepEqual(await waiting(), [
-      ["Spit", "suggested", true],
-      ["Fetch", "automatic", true],
-    ]);
-    await call("practice.reviewCard", { courseId, cardId: idOf("Fjord"), rating: "good" });
-    await replace(chapter.replace("A **fjord** is a deep", "**Fjord**, a deep"));
-    await derive();
-    const fjord = async () =>
-      (await call("practice.getGuide", { courseId })).topics
-        .flatMap(({ terms }) => terms)
-        .find(({ term }) => term === "Fjord");
-    assert.equal(await fjord(), undefined);
-    await call("practice.approveTerms", { courseId, termIds: [idOf("Fjord")] }, "instructor");
-    await setRule("extract", idOf("Spit"), "excluded");
-    assert.equal((await fjord())?.recall, "known");
-    assert.deepEqual(await waiting(), [["Fetch", "automatic", true]]);
-  });
+  onSqlite().test(
+    "unsure cards and questions wait in one list, and a kept card has its earlier reviews again",
+    async () => {
+      const { courseId, call, add, idOf, review, replace, derive, setRule, keep } = await buildGuide();
+      await keep();
+      await add(
+        "The **fetch** of a wave is the distance over which a steady breeze has blown across open ocean.",
+      );
+      const waiting = async () =>
+        (await review()).waiting.map(({ term, status, question }) => [term, status, question !== null]);
+      assert.deepEqual(await waiting(), [
+        ["Spit", "suggested", true],
+        ["Fetch", "automatic", true],
+      ]);
+      await call("practice.reviewCard", { courseId, cardId: idOf("Fjord"), rating: "good" });
+      await replace(chapter.replace("A **fjord** is a deep", "**Fjord**, a deep"));
+      await derive();
+      const fjord = async () =>
+        (await call("practice.getGuide", { courseId })).topics
+          .flatMap(({ terms }) => terms)
+          .find(({ term }) => term === "Fjord");
+      assert.equal(await fjord(), undefined);
+      await call("practice.approveTerms", { courseId, termIds: [idOf("Fjord")] }, "instructor");
+      await setRule("extract", idOf("Spit"), "excluded");
+      assert.equal((await fjord())?.recall, "known");
+      assert.deepEqual(await waiting(), [["Fetch", "automatic", true]]);
+    },
+  );
 
   test("keeping can be undone, which leaves an instructor's own wording alone", async () => {
     const { courseId, call, idOf, review, derive, shown } = await buildGuide();
@@ -174,54 +180,65 @@ eachCourse("the study guide", practiceSlices, (school) => {
     assert.deepEqual(await shown(), ["Weather: Monsoon Blizzard Drought"]);
   });
 
-  onSqlite().test("no wrong option comes twice in a round, or from a draft, a suggestion or a dropped term", async () => {
-    const { add, idOf, setRule, startRound, shown, keep } = await buildGuide();
-    await add("A **tsunami** is a giant wave that an earthquake under the sea sets off.", false);
-    await keep();
-    await setRule("extract", idOf("Drought"), "excluded");
-    const round = await startRound({ skillId: idOf("Coasts") });
-    await round.answer(null, null, null);
-    const { questions } = await round.look();
-    const wrong = questions
-      .slice(0, 3)
-      .flatMap(({ item, result }) =>
-        item.options.filter(({ id }) => !result?.solution.response.optionIds.includes(id)),
+  onSqlite().test(
+    "no wrong option comes twice in a round, or from a draft, a suggestion or a dropped term",
+    async () => {
+      const { add, idOf, setRule, startRound, shown, keep } = await buildGuide();
+      await add("A **tsunami** is a giant wave that an earthquake under the sea sets off.", false);
+      await keep();
+      await setRule("extract", idOf("Drought"), "excluded");
+      const round = await startRound({ skillId: idOf("Coasts") });
+      await round.answer(null, null, null);
+      const { questions } = await round.look();
+      const wrong = questions
+        .slice(0, 3)
+        .flatMap(({ item, result }) =>
+          item.options.filter(({ id }) => !result?.solution.response.optionIds.includes(id)),
+        );
+      assert(wrong.length >= 3);
+      assert.equal(new Set(wrong.map(({ text }) => text)).size, wrong.length);
+      assert.doesNotMatch(JSON.stringify([questions, await shown()]), /tsunami|spit|drought/i);
+    },
+  );
+
+  onSqlite().test(
+    "if a file is replaced during a round, the questions that still hold come back",
+    async () => {
+      const { idOf, replace, derive, startRound, keep } = await buildGuide();
+      await keep();
+      const round = await startRound({ skillId: idOf("Weather") });
+      await replace(chapter.replace("months", "weeks"));
+      await assert.rejects(round.answer(null), { code: "question_withdrawn" });
+      await derive();
+      assert.deepEqual(
+        (await round.look()).questions.map(({ item }) => item.text.includes("months")),
+        [false, false],
       );
-    assert(wrong.length >= 3);
-    assert.equal(new Set(wrong.map(({ text }) => text)).size, wrong.length);
-    assert.doesNotMatch(JSON.stringify([questions, await shown()]), /tsunami|spit|drought/i);
-  });
+    },
+  );
 
-  onSqlite().test("if a file is replaced during a round, the questions that still hold come back", async () => {
-    const { idOf, replace, derive, startRound, keep } = await buildGuide();
-    await keep();
-    const round = await startRound({ skillId: idOf("Weather") });
-    await replace(chapter.replace("months", "weeks"));
-    await assert.rejects(round.answer(null), { code: "question_withdrawn" });
-    await derive();
-    assert.deepEqual(
-      (await round.look()).questions.map(({ item }) => item.text.includes("months")),
-      [false, false],
-    );
-  });
-
-  onSqlite().test("a draft with better definitions takes no card away, and what is written for it stays hidden", async () => {
-    const { courseId, call, add, idOf, shown, review } = await buildGuide();
-    const reword = (termId: string, term: string, definition: string) =>
-      call("practice.saveTerm", { courseId, termId, term, definition }, "instructor");
-    await reword(idOf("Lagoon"), "Lagoon", "Calm water behind a barrier.");
-    const before = await shown();
-    const glossary = (...terms: string[]) =>
-      `## Glossary\n\n${terms.map((term) => `${term}: a landform that the sea has shaped over many years.`).join("\n\n")}`;
-    await add(glossary("Lagoon", "Fjord", "Atoll"), false);
-    assert.deepEqual(await shown(), before);
-    const atoll = (await review()).topics.flatMap(({ terms }) => terms).find(({ term }) => term === "Atoll");
-    await reword(present(atoll, "it's in the draft").termId, "Atoll", "The secret ring of coral.");
-    await add(glossary("Atoll"));
-    const guide = JSON.stringify(await call("practice.getGuide", { courseId }));
-    assert.match(guide, /Calm water.*Atoll/);
-    assert.doesNotMatch(guide, /secret/);
-  });
+  onSqlite().test(
+    "a draft with better definitions takes no card away, and what is written for it stays hidden",
+    async () => {
+      const { courseId, call, add, idOf, shown, review } = await buildGuide();
+      const reword = (termId: string, term: string, definition: string) =>
+        call("practice.saveTerm", { courseId, termId, term, definition }, "instructor");
+      await reword(idOf("Lagoon"), "Lagoon", "Calm water behind a barrier.");
+      const before = await shown();
+      const glossary = (...terms: string[]) =>
+        `## Glossary\n\n${terms.map((term) => `${term}: a landform that the sea has shaped over many years.`).join("\n\n")}`;
+      await add(glossary("Lagoon", "Fjord", "Atoll"), false);
+      assert.deepEqual(await shown(), before);
+      const atoll = (await review()).topics
+        .flatMap(({ terms }) => terms)
+        .find(({ term }) => term === "Atoll");
+      await reword(present(atoll, "it's in the draft").termId, "Atoll", "The secret ring of coral.");
+      await add(glossary("Atoll"));
+      const guide = JSON.stringify(await call("practice.getGuide", { courseId }));
+      assert.match(guide, /Calm water.*Atoll/);
+      assert.doesNotMatch(guide, /secret/);
+    },
+  );
 
   test("dropped terms and questions stay dropped when their wording changes", async () => {
     const { courseId, call, idOf, setRule, replace, derive, shown, review, startRound, keep } =

@@ -1,5 +1,4 @@
 /** When the students of a class did something. */
-import { Temporal } from "temporal-polyfill";
 import type { Database } from "#engines/store/port.ts";
 import { courseTimeZone } from "#slices/courses/api.ts";
 import { classActivity } from "#slices/skills/api.ts";

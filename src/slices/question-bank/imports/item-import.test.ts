@@ -78,21 +78,26 @@ eachCourse("files of questions", [questionBankSlice], (built) => {
     }
   });
 
-  onSqlite().test("every format can be checked and downloaded, and has the questions that its check promises", async () => {
-    for (const format of ItemFormat.options) {
-      const { items } = await inCourse<{ items: ItemImportLine[] }>("checkItemExport", { format });
-      const input = { format, skipRefused: true };
-      const { blobs } = built().test.kernel.services;
-      const file = format.startsWith("qti")
-        ? await buffer(zipStream(blobs, (await inCourse<Archive>("exportItemPackage", input)).entries).stream)
-        : Buffer.from((await inCourse<{ text: string }>("exportItems", input)).text);
-      const back = await readFile(file);
-      assert.deepEqual(
-        [back.format, back.items.filter(({ item }) => item !== null).length],
-        [format, items.filter(({ outcome }) => outcome !== "refused").length],
-      );
-    }
-  });
+  onSqlite().test(
+    "every format can be checked and downloaded, and has the questions that its check promises",
+    async () => {
+      for (const format of ItemFormat.options) {
+        const { items } = await inCourse<{ items: ItemImportLine[] }>("checkItemExport", { format });
+        const input = { format, skipRefused: true };
+        const { blobs } = built().test.kernel.services;
+        const file = format.startsWith("qti")
+          ? await buffer(
+              zipStream(blobs, (await inCourse<Archive>("exportItemPackage", input)).entries).stream,
+            )
+          : Buffer.from((await inCourse<{ text: string }>("exportItems", input)).text);
+        const back = await readFile(file);
+        assert.deepEqual(
+          [back.format, back.items.filter(({ item }) => item !== null).length],
+          [format, items.filter(({ outcome }) => outcome !== "refused").length],
+        );
+      }
+    },
+  );
 
   test("an export leaves out what its report refuses, and only if you agree", async () => {
     await assert.rejects(inCourse("exportItems", { format: "aiken" }), /can't be exported/);

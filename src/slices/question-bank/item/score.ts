@@ -15,8 +15,7 @@ import type { Variant } from "./variant.ts";
 
 /** Without a credit, a person has to grade it. */
 type Match =
-  | { readonly credit: number | null; readonly feedback: string; readonly reading?: string }
-  | undefined;
+  { readonly credit: number | null; readonly feedback: string; readonly reading?: string } | undefined;
 
 const sum = (numbers: readonly number[]) => numbers.reduce((all, each) => all + each, 0);
 const readingOf = (match: Match) => (match?.reading === undefined ? {} : { reading: match.reading });

@@ -1,4 +1,7 @@
-/** How Lyceum 0.4 read a key, with its mistakes. It's only kept to show instructors what has changed. */
+/**
+ * How Lyceum 0.4 read a key, with its mistakes. It's only kept to show instructors what has changed. Compute Engine must stay at
+ * the version that 0.4 used, because a newer one would read keys in a way that no school has seen.
+ */
 import { LatexSyntax } from "@cortex-js/compute-engine/latex-syntax";
 import { inequalities, isA, node, operandsOf, subtreesOf, type Tree } from "#shared/math/tree.ts";
 

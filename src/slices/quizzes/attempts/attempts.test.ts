@@ -176,135 +176,147 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
     assert.match(JSON.stringify(seen), /Ceres/);
   });
 
-  onSqlite().test("time given during an attempt counts, and at the deadline it's submitted with no one online", async () => {
-    const {
-      test: { clock, kernel },
-      people: { student },
-      course: { courseId },
-    } = built();
-    const { save, review, quizId } = await sit(built(), { timeLimitMinutes: 1 });
-    const endsAt = clock.now() + 120_000;
-    const limitsTutor = async () => {
-      const [work] = activityKind.of([quizzesSlice]);
-      const { value } = await kernel.store.read(async (database) =>
-        work?.openTo?.(
-          { database, actor: student.actor, now: clock.now(), slices: kernel.registry.slices },
-          courseId,
-        ),
-      );
-      return value?.some(({ id }) => id === quizId);
-    };
-    await teach("quizzes.setAccommodation", { courseId, quizId, studentId: student.id, timeFactor: 2 });
-    assert.deepEqual(await restOf(submitOverdue, kernel, clock.now()), { until: endsAt + afterClosingMs });
-    clock.advance(119_999);
-    await kernel.settle();
-    assert.equal(await save(1, "Mars"), "done");
-    assert.equal(await limitsTutor(), true);
-    clock.advance(1);
-    assert.equal(await save(2, "Venus"), "attempt_time_up");
-    assert.equal(await save(1, "Mars"), "done");
-    assert.equal(await limitsTutor(), true, "its last answers may still be waiting");
-    assert.partialDeepStrictEqual(await review(), { submittedAt: null, isTimeUp: true });
-    assert.partialDeepStrictEqual(
-      await built().test.must(student.token, "quizzes.getMyAttempts", { quizId }),
-      {
-        attempts: [{ submittedAt: null, ranOutOfTime: true }],
-      },
-    );
-    assert.partialDeepStrictEqual(await teach("quizzes.monitorExam", { quizId }), {
-      students: [{ studentId: student.id, state: "time_up" }],
-    });
-    clock.advance(afterClosingMs + 2_000);
-    await kernel.settle();
-    assert.equal(await limitsTutor(), false);
-    assert.partialDeepStrictEqual(await review(), { submittedAt: endsAt, ranOutOfTime: true, points: 3 });
-  });
-
-  onSqlite().test("an answer that arrived in time counts, even if the practice attempt was submitted while it waited", async () => {
-    const { clock, kernel } = built().test;
-    const math = { type: "math", text: "Expand (x+1)^2.", answers: [{ text: "x^2+2x+1" }] };
-    for (const [content, text] of [
-      [planet, "Mars"],
-      [math, "1+2x+x^2"],
-    ] as const) {
-      const { attemptId, review } = await sit(built(), { timeLimitMinutes: 1, isGraded: false }, content);
-      const endsAt = clock.now() + 60_000;
-      clock.advance(65_000);
-      await kernel.settle();
-      assert.partialDeepStrictEqual(await review(), { submittedAt: endsAt, points: 0 });
-      const save = (receivedAt: number) =>
-        built().test.call(
-          built().people.student.token,
-          "quizzes.saveAnswer",
-          { attemptId, position: 0, sequence: 1, response: { text } },
-          { receivedAt },
+  onSqlite().test(
+    "time given during an attempt counts, and at the deadline it's submitted with no one online",
+    async () => {
+      const {
+        test: { clock, kernel },
+        people: { student },
+        course: { courseId },
+      } = built();
+      const { save, review, quizId } = await sit(built(), { timeLimitMinutes: 1 });
+      const endsAt = clock.now() + 120_000;
+      const limitsTutor = async () => {
+        const [work] = activityKind.of([quizzesSlice]);
+        const { value } = await kernel.store.read(async (database) =>
+          work?.openTo?.(
+            { database, actor: student.actor, now: clock.now(), slices: kernel.registry.slices },
+            courseId,
+          ),
         );
-      assert.partialDeepStrictEqual(await save(endsAt), { failure: { code: "attempt_time_up" } });
-      assert.partialDeepStrictEqual(await save(endsAt - 1), { output: { savedAt: endsAt - 1 } });
-      await kernel.settle();
-      assert.partialDeepStrictEqual(await review(), { submittedAt: endsAt, points: 3 });
-    }
-  });
-
-  onSqlite().test("while an answer waits in the queue, no result or solution shows, however long that takes", async (t) => {
-    const { test: school, people } = built();
-    for (const shown of ["after_submit", "after_close"]) {
-      const settings = { closesAt: school.clock.now() + 5_000, reviewGrade: shown, reviewSolutions: shown };
-      const { quizId, attemptId, save, review } = await sit(built(), settings);
-      const classmates = await buildAttempt(built(), quizId, { as: "classmate" });
-      await save(1, "Venus");
-      const queued = await sendIntoLongQueue(t, school, (how) =>
-        school.must(
-          people.student.token,
-          "quizzes.saveAnswer",
-          { attemptId, position: 0, sequence: 2, response: { text: "Mars" } },
-          how,
-        ),
-      );
-      await queued.waitFor(5 * afterClosingMs);
-      await school.must(people.student.token, "quizzes.submitAttempt", { attemptId });
-      assert.partialDeepStrictEqual(await review(), { submittedAt: null, points: null });
-      const theirs = await school.must(people.classmate.token, "quizzes.reviewAttempt", {
-        attemptId: classmates,
-      });
-      assert.partialDeepStrictEqual(theirs, { showsSolutions: shown === "after_submit" });
-      await queued.finish();
-      await queued.waitFor(afterClosingMs + 2_000);
-      assert.partialDeepStrictEqual(await review(), { submittedAt: settings.closesAt, points: 3 });
-    }
-  });
-
-  onSqlite().test("for a minute after a deadline, no result shows, because an answer may still be waiting", async () => {
-    const { clock, kernel } = built().test;
-    for (const shown of ["after_submit", "after_close"]) {
-      const settings = { closesAt: clock.now() + 60_000, reviewGrade: shown, reviewSolutions: shown };
-      const { attemptId, quizId, save, review } = await sit(built(), settings);
-      await save(1, "Mars");
+        return value?.some(({ id }) => id === quizId);
+      };
+      await teach("quizzes.setAccommodation", { courseId, quizId, studentId: student.id, timeFactor: 2 });
+      assert.deepEqual(await restOf(submitOverdue, kernel, clock.now()), { until: endsAt + afterClosingMs });
       clock.advance(119_999);
       await kernel.settle();
-      await built().test.must(built().people.student.token, "quizzes.submitAttempt", { attemptId });
-      assert.partialDeepStrictEqual(await review(), { points: null });
-      assert.doesNotMatch(JSON.stringify(await review()), /Mars/);
-      const work = await teach("activities.getActivity", { activityId: quizId });
-      assert.partialDeepStrictEqual(work, { counts: { missing: 1 } }, "only the classmate's is missing");
-      clock.advance(2_001);
+      assert.equal(await save(1, "Mars"), "done");
+      assert.equal(await limitsTutor(), true);
+      clock.advance(1);
+      assert.equal(await save(2, "Venus"), "attempt_time_up");
+      assert.equal(await save(1, "Mars"), "done");
+      assert.equal(await limitsTutor(), true, "its last answers may still be waiting");
+      assert.partialDeepStrictEqual(await review(), { submittedAt: null, isTimeUp: true });
+      assert.partialDeepStrictEqual(
+        await built().test.must(student.token, "quizzes.getMyAttempts", { quizId }),
+        {
+          attempts: [{ submittedAt: null, ranOutOfTime: true }],
+        },
+      );
+      assert.partialDeepStrictEqual(await teach("quizzes.monitorExam", { quizId }), {
+        students: [{ studentId: student.id, state: "time_up" }],
+      });
+      clock.advance(afterClosingMs + 2_000);
       await kernel.settle();
-      assert.partialDeepStrictEqual(await review(), { submittedAt: settings.closesAt, points: 3 });
-    }
-    const { quizId } = await sit(built(), { timeLimitMinutes: 1, attemptsMax: 2 });
-    clock.advance(61_000);
-    const start = () => outcomeOf(built(), built().people.student.token, "startAttempt", { quizId });
-    assert.equal(await start(), "attempt_time_up");
-    const { value: open } = await kernel.store.read((database) =>
-      openQuizzes(
-        { database, actor: built().people.student.actor, now: clock.now() },
-        built().course.courseId,
-      ),
-    );
-    assert.equal(open.find(({ id }) => id === quizId)?.attempt, "running", "its keys stay secret in games");
-    clock.advance(60_000);
-    assert.equal(await start(), "done");
-  });
+      assert.equal(await limitsTutor(), false);
+      assert.partialDeepStrictEqual(await review(), { submittedAt: endsAt, ranOutOfTime: true, points: 3 });
+    },
+  );
+
+  onSqlite().test(
+    "an answer that arrived in time counts, even if the practice attempt was submitted while it waited",
+    async () => {
+      const { clock, kernel } = built().test;
+      const math = { type: "math", text: "Expand (x+1)^2.", answers: [{ text: "x^2+2x+1" }] };
+      for (const [content, text] of [
+        [planet, "Mars"],
+        [math, "1+2x+x^2"],
+      ] as const) {
+        const { attemptId, review } = await sit(built(), { timeLimitMinutes: 1, isGraded: false }, content);
+        const endsAt = clock.now() + 60_000;
+        clock.advance(65_000);
+        await kernel.settle();
+        assert.partialDeepStrictEqual(await review(), { submittedAt: endsAt, points: 0 });
+        const save = (receivedAt: number) =>
+          built().test.call(
+            built().people.student.token,
+            "quizzes.saveAnswer",
+            { attemptId, position: 0, sequence: 1, response: { text } },
+            { receivedAt },
+          );
+        assert.partialDeepStrictEqual(await save(endsAt), { failure: { code: "attempt_time_up" } });
+        assert.partialDeepStrictEqual(await save(endsAt - 1), { output: { savedAt: endsAt - 1 } });
+        await kernel.settle();
+        assert.partialDeepStrictEqual(await review(), { submittedAt: endsAt, points: 3 });
+      }
+    },
+  );
+
+  onSqlite().test(
+    "while an answer waits in the queue, no result or solution shows, however long that takes",
+    async (t) => {
+      const { test: school, people } = built();
+      for (const shown of ["after_submit", "after_close"]) {
+        const settings = { closesAt: school.clock.now() + 5_000, reviewGrade: shown, reviewSolutions: shown };
+        const { quizId, attemptId, save, review } = await sit(built(), settings);
+        const classmates = await buildAttempt(built(), quizId, { as: "classmate" });
+        await save(1, "Venus");
+        const queued = await sendIntoLongQueue(t, school, (how) =>
+          school.must(
+            people.student.token,
+            "quizzes.saveAnswer",
+            { attemptId, position: 0, sequence: 2, response: { text: "Mars" } },
+            how,
+          ),
+        );
+        await queued.waitFor(5 * afterClosingMs);
+        await school.must(people.student.token, "quizzes.submitAttempt", { attemptId });
+        assert.partialDeepStrictEqual(await review(), { submittedAt: null, points: null });
+        const theirs = await school.must(people.classmate.token, "quizzes.reviewAttempt", {
+          attemptId: classmates,
+        });
+        assert.partialDeepStrictEqual(theirs, { showsSolutions: shown === "after_submit" });
+        await queued.finish();
+        await queued.waitFor(afterClosingMs + 2_000);
+        assert.partialDeepStrictEqual(await review(), { submittedAt: settings.closesAt, points: 3 });
+      }
+    },
+  );
+
+  onSqlite().test(
+    "for a minute after a deadline, no result shows, because an answer may still be waiting",
+    async () => {
+      const { clock, kernel } = built().test;
+      for (const shown of ["after_submit", "after_close"]) {
+        const settings = { closesAt: clock.now() + 60_000, reviewGrade: shown, reviewSolutions: shown };
+        const { attemptId, quizId, save, review } = await sit(built(), settings);
+        await save(1, "Mars");
+        clock.advance(119_999);
+        await kernel.settle();
+        await built().test.must(built().people.student.token, "quizzes.submitAttempt", { attemptId });
+        assert.partialDeepStrictEqual(await review(), { points: null });
+        assert.doesNotMatch(JSON.stringify(await review()), /Mars/);
+        const work = await teach("activities.getActivity", { activityId: quizId });
+        assert.partialDeepStrictEqual(work, { counts: { missing: 1 } }, "only the classmate's is missing");
+        clock.advance(2_001);
+        await kernel.settle();
+        assert.partialDeepStrictEqual(await review(), { submittedAt: settings.closesAt, points: 3 });
+      }
+      const { quizId } = await sit(built(), { timeLimitMinutes: 1, attemptsMax: 2 });
+      clock.advance(61_000);
+      const start = () => outcomeOf(built(), built().people.student.token, "startAttempt", { quizId });
+      assert.equal(await start(), "attempt_time_up");
+      const { value: open } = await kernel.store.read((database) =>
+        openQuizzes(
+          { database, actor: built().people.student.actor, now: clock.now() },
+          built().course.courseId,
+        ),
+      );
+      assert.equal(open.find(({ id }) => id === quizId)?.attempt, "running", "its keys stay secret in games");
+      clock.advance(60_000);
+      assert.equal(await start(), "done");
+    },
+  );
 
   test("after an outage, added time reopens what ran out of time, unless it's been graded", async () => {
     const { clock, kernel } = built().test;
@@ -388,33 +400,41 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
     assert.equal((await review()).points, 2.25);
   });
 
-  onSqlite().test("an answer is scored once, so that no request matches the patterns of a whole quiz", async ({
-    mock,
-  }) => {
-    const content = { ...planet, answers: [{ text: "Mars?", match: "pattern" }] };
-    const { save, check, paper, outcome, review } = await sit(built(), { feedback: "interactive" }, content);
-    const { RE2JS }: typeof Re2 = createRequire(import.meta.url)("re2js");
-    const compile = mock.method(RE2JS, "compile");
-    await save(1, "Venus");
-    await check();
-    await save(2, "Mars");
-    await paper();
-    await outcome("submitAttempt");
-    assert.equal((await review()).questions[0]?.result?.score?.fraction, 1);
-    assert.equal(compile.mock.callCount(), 2);
-  });
+  onSqlite().test(
+    "an answer is scored once, so that no request matches the patterns of a whole quiz",
+    async ({ mock }) => {
+      const content = { ...planet, answers: [{ text: "Mars?", match: "pattern" }] };
+      const { save, check, paper, outcome, review } = await sit(
+        built(),
+        { feedback: "interactive" },
+        content,
+      );
+      const { RE2JS }: typeof Re2 = createRequire(import.meta.url)("re2js");
+      const compile = mock.method(RE2JS, "compile");
+      await save(1, "Venus");
+      await check();
+      await save(2, "Mars");
+      await paper();
+      await outcome("submitAttempt");
+      assert.equal((await review()).questions[0]?.result?.score?.fraction, 1);
+      assert.equal(compile.mock.callCount(), 2);
+    },
+  );
 
-  onSqlite().test("a practice quiz can't be reviewed during a graded one that has the same question", async () => {
-    const { outcome, review, itemId } = await sit(built(), {
-      isGraded: false,
-      reviewSolutions: "after_submit",
-    });
-    await outcome("submitAttempt");
-    const attemptId = await buildAttempt(built(), await buildQuiz(built(), [{ itemId }]), { isOpen: true });
-    assert.doesNotMatch(JSON.stringify(await review()), /Mars/);
-    await outcome("submitAttempt", { attemptId });
-    assert.match(JSON.stringify(await review()), /Mars/);
-  });
+  onSqlite().test(
+    "a practice quiz can't be reviewed during a graded one that has the same question",
+    async () => {
+      const { outcome, review, itemId } = await sit(built(), {
+        isGraded: false,
+        reviewSolutions: "after_submit",
+      });
+      await outcome("submitAttempt");
+      const attemptId = await buildAttempt(built(), await buildQuiz(built(), [{ itemId }]), { isOpen: true });
+      assert.doesNotMatch(JSON.stringify(await review()), /Mars/);
+      await outcome("submitAttempt", { attemptId });
+      assert.match(JSON.stringify(await review()), /Mars/);
+    },
+  );
 
   test("a teaching assistant can't release results through the settings", async () => {
     const closesAt = built().test.clock.now() + 3_600_000;
@@ -505,49 +525,60 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
     }
   });
 
-  onSqlite().test("only files that were uploaded for the question count, and a person grades them", async () => {
-    const { save, must, outcome, paper, review } = await sit(
-      built(),
-      {},
-      { type: "file_upload", text: "Your log", extensions: ["txt"] },
-    );
-    const upload = async (name: string) => ({
-      position: 0,
-      uploadId: await built().test.upload(`person:${built().people.student.id}`, name, Buffer.from(name)),
-    });
-    assert.equal(await outcome("addAnswerFile", await upload("log.md")), "unsupported_type");
-    await must("addAnswerFile", await upload("lost.txt"));
-    const { fileId } = await must<{ fileId: string }>("addAnswerFile", await upload("log.txt"));
-    assert.equal(await save(1, "", { response: { fileIds: ["someone-elses"] } }), "invalid_input");
-    assert.equal(await save(1, "", { response: { fileIds: [fileId] } }), "done");
-    assert.deepEqual(
-      (await paper()).questions[0]?.files.map(({ file }) => file.fileName),
-      ["log.txt"],
-    );
-    await outcome("submitAttempt");
-    assert.partialDeepStrictEqual(await review(), { showsGrade: true, points: null });
-  });
+  onSqlite().test(
+    "only files that were uploaded for the question count, and a person grades them",
+    async () => {
+      const { save, must, outcome, paper, review } = await sit(
+        built(),
+        {},
+        { type: "file_upload", text: "Your log", extensions: ["txt"] },
+      );
+      const upload = async (name: string) => ({
+        position: 0,
+        uploadId: await built().test.upload(`person:${built().people.student.id}`, name, Buffer.from(name)),
+      });
+      assert.equal(await outcome("addAnswerFile", await upload("log.md")), "unsupported_type");
+      await must("addAnswerFile", await upload("lost.txt"));
+      const { fileId } = await must<{ fileId: string }>("addAnswerFile", await upload("log.txt"));
+      assert.equal(await save(1, "", { response: { fileIds: ["someone-elses"] } }), "invalid_input");
+      assert.equal(await save(1, "", { response: { fileIds: [fileId] } }), "done");
+      assert.deepEqual(
+        (await paper()).questions[0]?.files.map(({ file }) => file.fileName),
+        ["log.txt"],
+      );
+      await outcome("submitAttempt");
+      assert.partialDeepStrictEqual(await review(), { showsGrade: true, points: null });
+    },
+  );
 
-  onSqlite().test("a file that arrived in time counts, also if the page had no time left to name it", async () => {
-    const { test: school, people } = built();
-    const { token, id } = people.student;
-    for (const waitMs of [0, 5_000]) {
-      const question = { type: "file_upload", text: "Your log" };
-      const { attemptId, review } = await sit(built(), { timeLimitMinutes: 1, isGraded: false }, question);
-      school.clock.advance(59_000);
-      const uploadId = await school.upload(`person:${id}`, "log.txt", Buffer.from("Day one"));
-      const receivedAt = school.clock.now();
-      school.clock.advance(waitMs);
-      await school.kernel.settle();
-      await school.must(token, "quizzes.addAnswerFile", { attemptId, position: 0, uploadId }, { receivedAt });
-      school.clock.advance(5_000);
-      await school.kernel.settle();
-      const flagged = { attemptId, position: 0, sequence: 1, response: null, isFlagged: true };
-      await school.must(token, "quizzes.saveAnswer", flagged, { receivedAt });
-      const questions = [{ files: [{ file: { fileName: "log.txt" } }], response: { text: "" } }];
-      assert.partialDeepStrictEqual(await review(), { points: null, questions });
-    }
-  });
+  onSqlite().test(
+    "a file that arrived in time counts, also if the page had no time left to name it",
+    async () => {
+      const { test: school, people } = built();
+      const { token, id } = people.student;
+      for (const waitMs of [0, 5_000]) {
+        const question = { type: "file_upload", text: "Your log" };
+        const { attemptId, review } = await sit(built(), { timeLimitMinutes: 1, isGraded: false }, question);
+        school.clock.advance(59_000);
+        const uploadId = await school.upload(`person:${id}`, "log.txt", Buffer.from("Day one"));
+        const receivedAt = school.clock.now();
+        school.clock.advance(waitMs);
+        await school.kernel.settle();
+        await school.must(
+          token,
+          "quizzes.addAnswerFile",
+          { attemptId, position: 0, uploadId },
+          { receivedAt },
+        );
+        school.clock.advance(5_000);
+        await school.kernel.settle();
+        const flagged = { attemptId, position: 0, sequence: 1, response: null, isFlagged: true };
+        await school.must(token, "quizzes.saveAnswer", flagged, { receivedAt });
+        const questions = [{ files: [{ file: { fileName: "log.txt" } }], response: { text: "" } }];
+        assert.partialDeepStrictEqual(await review(), { points: null, questions });
+      }
+    },
+  );
 
   onSqlite().test("a file that was removed in time stays removed, and its replacement counts", async () => {
     const { test: school, people } = built();

@@ -42,7 +42,7 @@ export async function rescoreAnswers(
   const ids = ["", ...answers.map(({ id }) => id)];
   const load = (db: Kysely<QuizzesTables>) =>
     db.selectFrom("quiz_answers").selectAll().where("id", "in", ids).execute();
-  for (let isDone = false; !isDone; ) {
+  for (let isDone = false; !isDone;) {
     const scores: NewScores[] = [];
     for (const answer of await read(load)) {
       const columns = await columnsOf(answer);

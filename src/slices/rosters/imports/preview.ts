@@ -119,7 +119,7 @@ export async function previewRoster(context: Context): Promise<readonly string[]
 const wasActive = (row: ExternalIdsTable) => row.synced?.status === "active";
 
 async function* allExternalIds({ read, signal }: Context, kind: Kind): AsyncGenerator<ExternalIdsTable[]> {
-  for (let after: string | undefined = ""; after !== undefined; ) {
+  for (let after: string | undefined = ""; after !== undefined;) {
     signal.throwIfAborted();
     const from: string = after;
     const rows: ExternalIdsTable[] = await read((db) =>

@@ -126,29 +126,35 @@ eachCourse("SCORM attempts", [observersSlice, materialsSlice, gradesSlice, scorm
       assert.equal(await grade(), expected);
     });
 
-  onSqlite().test("grades follow a change of the points, and a package without points has no column", async () => {
-    const { call, save, grade } = await publish();
-    await save(scored("85"));
-    await call("instructor", "updateScormPackage", { version: 1, pointsMax: 50 });
-    assert.equal(await grade(), 42.5);
-    await call("instructor", "updateScormPackage", { version: 2, pointsMax: 0 });
-    assert.equal(await grade(), undefined);
-    await call("instructor", "updateScormPackage", { version: 3, pointsMax: 10, isGraded: false });
-    await call("instructor", "updateScormPackage", { version: 4, title: "Waves" });
-    assert.equal(await grade(), 8.5);
-  });
+  onSqlite().test(
+    "grades follow a change of the points, and a package without points has no column",
+    async () => {
+      const { call, save, grade } = await publish();
+      await save(scored("85"));
+      await call("instructor", "updateScormPackage", { version: 1, pointsMax: 50 });
+      assert.equal(await grade(), 42.5);
+      await call("instructor", "updateScormPackage", { version: 2, pointsMax: 0 });
+      assert.equal(await grade(), undefined);
+      await call("instructor", "updateScormPackage", { version: 3, pointsMax: 10, isGraded: false });
+      await call("instructor", "updateScormPackage", { version: 4, title: "Waves" });
+      assert.equal(await grade(), 8.5);
+    },
+  );
 
-  onSqlite().test("a part can save 64,000 characters to resume from, and a refused save loses nothing", async () => {
-    const { save, saved } = await publish();
-    const long = "x".repeat(64_000);
-    await save(valuesOf({ suspend_data: long }));
-    await assert.rejects(
-      save(Array.from({ length: 10 }, (_, at) => ({ name: `adl.data.${at}.store`, value: long }))),
-      /more than SCORM allows/,
-    );
-    await assert.rejects(save([], 1), /doesn't have this part/);
-    assert.deepEqual(await saved("student"), valuesOf({ suspend_data: long }));
-  });
+  onSqlite().test(
+    "a part can save 64,000 characters to resume from, and a refused save loses nothing",
+    async () => {
+      const { save, saved } = await publish();
+      const long = "x".repeat(64_000);
+      await save(valuesOf({ suspend_data: long }));
+      await assert.rejects(
+        save(Array.from({ length: 10 }, (_, at) => ({ name: `adl.data.${at}.store`, value: long }))),
+        /more than SCORM allows/,
+      );
+      await assert.rejects(save([], 1), /doesn't have this part/);
+      assert.deepEqual(await saved("student"), valuesOf({ suspend_data: long }));
+    },
+  );
 
   test("a package in a hidden module doesn't exist for students, or in the gradebook", async () => {
     const { packageId, call, inCourse, save, grade } = await publish();

@@ -95,7 +95,7 @@ export async function matchTasks(
 async function* taskPages(run: Run, skills: readonly DescribedSkill[]): AsyncGenerator<Task[]> {
   const { courseId } = run.input;
   const { slices } = run.services;
-  for (let after = ""; ; ) {
+  for (let after = ""; ;) {
     const items = await run.read((db) => itemTexts(db, courseId, { after, limit: tasksPerStep }));
     const last = items.at(-1);
     if (last === undefined) break;

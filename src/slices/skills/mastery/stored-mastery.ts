@@ -1,5 +1,4 @@
 /** The stored mastery of a class. It follows the evidence within a second, and can be recomputed at any time. */
-import { Temporal } from "temporal-polyfill";
 import { present } from "#base/assert.ts";
 import { minuteMs } from "#base/time-units.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";

@@ -80,28 +80,31 @@ eachCourse("conversations with the tutor", others, (built) => {
     assert.deepEqual(await turnsIn(asked), [turn]);
   });
 
-  onSqlite().test("no one else can read, continue or rate a conversation, and the audit trail doesn't name it", async () => {
-    const { conversationId, turnId } = await ask("Is my zebrafish question silly?");
-    await must("student", "tutor.rateAnswer", { turnId, rating: "unhelpful", comment: "zebrafish" });
-    for (const who of personas.filter((each) => each !== "student")) {
-      await assert.rejects(must(who, "tutor.getConversation", { conversationId }), { code: "not_found" });
-      await assert.rejects(must(who, "tutor.rateAnswer", { turnId }), { code: "not_found" });
-      await assert.rejects(ask("And then?", { conversationId }, who), { code: /not_found|forbidden/ });
-    }
-    const { student, admin } = built().people;
-    const viewing = tokenOf({ ...student.actor, view: { viewerId: admin.id, courseId: null } });
-    const { exportId = "" } = await must("student", "identity.exportPerson", {});
-    for (const [name, input] of [
-      ["identity.getPersonExport", { exportId }],
-      ["tutor.getConversation", { conversationId }],
-      ["tutor.listConversations", inCourse()],
-    ] as const)
-      await assert.rejects(built().test.must(viewing, name, input), { code: "read_only_view" });
-    assert.doesNotMatch(
-      (await exported("admin")) + (await stored("audit_entries", "event_log")),
-      new RegExp(`zebrafish|${turnId}|${conversationId}`),
-    );
-  });
+  onSqlite().test(
+    "no one else can read, continue or rate a conversation, and the audit trail doesn't name it",
+    async () => {
+      const { conversationId, turnId } = await ask("Is my zebrafish question silly?");
+      await must("student", "tutor.rateAnswer", { turnId, rating: "unhelpful", comment: "zebrafish" });
+      for (const who of personas.filter((each) => each !== "student")) {
+        await assert.rejects(must(who, "tutor.getConversation", { conversationId }), { code: "not_found" });
+        await assert.rejects(must(who, "tutor.rateAnswer", { turnId }), { code: "not_found" });
+        await assert.rejects(ask("And then?", { conversationId }, who), { code: /not_found|forbidden/ });
+      }
+      const { student, admin } = built().people;
+      const viewing = tokenOf({ ...student.actor, view: { viewerId: admin.id, courseId: null } });
+      const { exportId = "" } = await must("student", "identity.exportPerson", {});
+      for (const [name, input] of [
+        ["identity.getPersonExport", { exportId }],
+        ["tutor.getConversation", { conversationId }],
+        ["tutor.listConversations", inCourse()],
+      ] as const)
+        await assert.rejects(built().test.must(viewing, name, input), { code: "read_only_view" });
+      assert.doesNotMatch(
+        (await exported("admin")) + (await stored("audit_entries", "event_log")),
+        new RegExp(`zebrafish|${turnId}|${conversationId}`),
+      );
+    },
+  );
 
   test("the audit trail doesn't say who rated an answer, which would put a name to the question", async () => {
     await must("student", "tutor.rateAnswer", { turnId: (await ask("Why?")).turnId, rating: "unhelpful" });

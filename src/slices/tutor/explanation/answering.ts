@@ -55,7 +55,7 @@ export async function* withModel<Result>(
   const switches = options.switches ?? defaultSwitches;
   const chunks = work({ model, tools, options, can, uses: (stage) => switches[stage] && can(stage) });
   try {
-    for (let next = chunks.next(); ; ) {
+    for (let next = chunks.next(); ;) {
       const step = await Promise.race([moved.promise, next]);
       if (step === null) {
         moved = Promise.withResolvers();

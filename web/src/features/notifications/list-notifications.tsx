@@ -74,7 +74,7 @@ function MarkAll() {
   const { run, isPending } = useCommand("notifications.markNotificationsRead");
   async function markAll() {
     let count = 0;
-    for (let remaining = true; remaining; ) {
+    for (let remaining = true; remaining;) {
       const marked = await run({});
       count += marked.marked;
       remaining = marked.remaining;

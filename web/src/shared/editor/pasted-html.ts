@@ -17,12 +17,7 @@ import {
 } from "../../../../src/shared/html/tree.ts";
 
 export type PasteNotice =
-  | "linkedImages"
-  | "pastedHidden"
-  | "pastedEmbedded"
-  | "pastedFormula"
-  | "pastedStyles"
-  | "pastedTable";
+  "linkedImages" | "pastedHidden" | "pastedEmbedded" | "pastedFormula" | "pastedStyles" | "pastedTable";
 
 export interface PastedHtml {
   /** With the plain elements that the schema reads. */

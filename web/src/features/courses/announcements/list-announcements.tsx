@@ -109,7 +109,7 @@ function MarkAllRead({ course }: { readonly course: Course }) {
   if (unread === 0 || course.myRole === null || !isOpen(course)) return null;
   async function markAll() {
     let count = 0;
-    for (let remaining = true; remaining; ) {
+    for (let remaining = true; remaining;) {
       const done = await run({ courseId });
       count += done.marked;
       remaining = done.remaining;

@@ -11,8 +11,7 @@ import type { Figure, Sorting } from "../figures.ts";
 
 export type ColumnAction = "curve" | "release" | "zeros" | "edit";
 export type MenuChoice =
-  | { readonly figure: Figure }
-  | { readonly action: ColumnAction; readonly column: Column };
+  { readonly figure: Figure } | { readonly action: ColumnAction; readonly column: Column };
 
 /** Returns a function that gives the menu's actions for a column or total (a `Figure`). Pass null for the column of names. */
 export function useColumnMenu(

@@ -234,7 +234,7 @@ function Fields({ answer, part, section, onSaved, onReset }: Props & { readonly 
 /** The server grades a few in each command. */
 async function gradeEqualAnswers(input: CommandInput<"quizzes.gradeEqualAnswers">): Promise<void> {
   let count = 0;
-  for (let left = 1; left > 0; ) {
+  for (let left = 1; left > 0;) {
     const step = await command("quizzes.gradeEqualAnswers", input);
     count += step.graded;
     left = step.left;

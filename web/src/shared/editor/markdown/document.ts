@@ -43,7 +43,7 @@ export function openMarkdown(markdown: string): OpenedMarkdown {
     let previous = "";
     // The original that was written last: -1 at the start, and null after a changed block.
     let last: number | null = -1;
-    for (let at = 0; at < blocks.length; ) {
+    for (let at = 0; at < blocks.length;) {
       const fits = (each: Original) =>
         each.blocks.every((block, offset) => blocks[at + offset]?.eq(block)) &&
         (!each.isUnclosed || at + each.blocks.length === blocks.length);
