@@ -35,7 +35,7 @@ export interface Library {
 const otherProcessors = ["@node-llama-cpp/linux-armv7l", "@node-llama-cpp/linux-riscv64"];
 /** Licenses that let us distribute a library with Lyceum, as SPDX identifiers. */
 const allowedLicenses =
-  /^(0BSD|Apache-2\.0|BlueOak-1\.0\.0|BSD(-[23]-Clause)?|ISC|MIT(-0)?|MPL-2\.0|OFL-1\.1|Unlicense|Zlib)$/;
+  /^(0BSD|Apache-2\.0|BlueOak-1\.0\.0|BSD(-[23]-Clause)?|ISC|PSF-2\.0|MIT(-0)?|MPL-2\.0|OFL-1\.1|Unlicense|Zlib)$/;
 /** The LGPL lets us use libvips and libheif, because they stay unchanged packages that a school can replace. */
 const replaceable = /^(@img\/sharp-|libheif-js$)/;
 /** Packages that only name their license in their README. */

@@ -66,7 +66,7 @@ export async function describeFiles(files: readonly string[], log: string): Prom
  */
 async function linkTogether(files: readonly string[]): Promise<void> {
   const moduleOf = (source: string) => `data:text/javascript,${encodeURIComponent(source)}`;
-  const urls = [moduleOf("throw null"), ...files.map((file) => pathToFileURL(file).href)];
+  const urls = [moduleOf("throw new Error()"), ...files.map((file) => pathToFileURL(file).href)];
   await import(moduleOf(urls.map((url) => `import ${JSON.stringify(url)};`).join(""))).catch(() => {});
 }
 

@@ -1,8 +1,6 @@
 /** The error text in the `grpc-message` trailer. */
-import { Http2ServerResponse, type OutgoingHttpHeaders } from "node:http2";
-import { Code, ConnectError } from "@connectrpc/connect";
-
-type Written = (error: Error) => void;
+import type { OutgoingHttpHeaders } from "node:http2";
+import { CallResponse } from "#base/net/call-response.ts";
 
 const trailerName = "grpc-message";
 
@@ -22,20 +20,8 @@ function messageTrailer(text: string): string {
 }
 
 /** An HTTP/2 response whose `grpc-message` trailer is encoded by `withPlainMessage`. */
-export class GrpcResponse extends Http2ServerResponse {
+export class GrpcResponse extends CallResponse {
   override addTrailers(trailers: OutgoingHttpHeaders): void {
     super.addTrailers(withPlainMessage(trailers));
-  }
-
-  /** A write only fails if the call is over. For any error but `Aborted`, the library would print a stack trace. */
-  override write(
-    chunk: string | Uint8Array,
-    encoding?: BufferEncoding | Written,
-    written?: Written,
-  ): boolean {
-    if (typeof encoding !== "string") return super.write(chunk, encoding);
-    return super.write(chunk, encoding, (error) =>
-      written?.(error && new ConnectError(error.message, Code.Aborted)),
-    );
   }
 }

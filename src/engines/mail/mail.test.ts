@@ -83,16 +83,16 @@ test("a server that is not there is worth another attempt", async () => {
   await mailer.close();
 });
 
-test("an address with a comma is one address and no list, and a subject adds no header", async (t) => {
+test("an address with a comma is refused, a name adds no recipient, and a subject adds no header", async (t) => {
   const { server, mailer } = await openSmtp(t);
+  await assert.rejects(mailer.send({ ...mail, to: "a,b@lindenhof.example" }), MailRefused);
   await mailer.send({
     ...mail,
-    to: "a,b@lindenhof.example",
     toName: "X>, <evil@else.example",
     subject: "Hello\r\nBcc: evil@else.example",
   });
-  const [received] = server.received;
-  assert.equal(received?.to.length, 1);
+  const [received, ...others] = server.received;
+  assert.deepEqual([received?.to, others], [[mail.to], []]);
   assert.doesNotMatch(received?.data ?? "", /^Bcc:/m);
 });
 

@@ -2,7 +2,7 @@
 import {
   createSecureServer,
   Http2ServerRequest,
-  Http2ServerResponse,
+  type Http2ServerResponse,
   type IncomingHttpHeaders,
   type ServerHttp2Session,
   type ServerHttp2Stream,
@@ -11,6 +11,7 @@ import type { AddressInfo, Socket } from "node:net";
 import { TLSSocket } from "node:tls";
 import { Code } from "@connectrpc/connect";
 import type { Clock } from "#base/clock.ts";
+import { CallResponse } from "#base/net/call-response.ts";
 import { hangUp, rememberSocket } from "#base/net/hang-up.ts";
 import { sessionMemoryMax, sessionWindowBytes, streamWindowBytes } from "./dial.ts";
 import { refuseStream } from "./grpc-call.ts";
@@ -105,10 +106,7 @@ export function createListener(options: ListenerOptions): Listener {
         else refuseStream(stream, refusal(Code.Unauthenticated, connection.reason));
         return;
       }
-      options.onCall(
-        new Http2ServerRequest(stream, headers, {}, rawHeaders),
-        new Http2ServerResponse(stream),
-      );
+      options.onCall(new Http2ServerRequest(stream, headers, {}, rawHeaders), new CallResponse(stream));
     },
   );
 

@@ -89,6 +89,7 @@ async function libraryFor({ idp, entityId, acsUrl, privateKey }: SamlClient, sta
     idpCert: [...idp.certificates],
     privateKey,
     signatureAlgorithm: "sha256",
+    digestAlgorithm: "sha256",
     generateUniqueId: () => requestId(state),
     // With both set to false, the library requires a signature on either the assertion or the response. Providers differ in which
     // they sign.
@@ -96,6 +97,8 @@ async function libraryFor({ idp, entityId, acsUrl, privateKey }: SamlClient, sta
     wantAuthnResponseSigned: false,
     // It would remember requests on this node only. `requireOurs` does this instead.
     validateInResponseTo: ValidateInResponseTo.never,
+    // It would remember assertions on this node only, too. Ours answer one request, whose state can only be used once.
+    rejectReplayedAssertions: false,
     acceptedClockSkewMs: 2 * minuteMs,
     // The provider chooses the kind of id and how people sign in.
     identifierFormat: null,

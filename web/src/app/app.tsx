@@ -14,7 +14,9 @@ import { temporalLoaded } from "../shared/dates/temporal.ts";
 import { labels } from "../shared/features.ts";
 import { openPagesWhereTheyAre } from "../shared/late-pages.ts";
 import { lazyPart } from "../shared/lazy-part.ts";
+import { appIcons } from "../ui/app-icons.ts";
 import { leaveKeysToInputMethod } from "../ui/composition.ts";
+import { addIcons } from "../ui/icon.tsx";
 import { applyScheme } from "../ui/scheme.ts";
 import { addMessages, locale, markPage, translationsLoaded } from "../ui/text.ts";
 import app from "./en/app.json";
@@ -32,6 +34,7 @@ const blankMsMax = 200;
 
 const SignedOut = lazyPart(async () => (await import("../client/offline/signed-out.tsx")).SignedOut);
 
+addIcons(appIcons);
 applyScheme();
 markPage();
 leaveKeysToInputMethod();

@@ -91,11 +91,21 @@ export const nodeFiles: FilePort = {
   },
 };
 
+/**
+ * Node ends the process when it collects a file handle that is still open. Streams of files go to many callers and libraries, and
+ * one that drops a stream without destroying it must not stop the school.
+ */
+const forgottenFiles = new FinalizationRegistry<FileHandle>((handle) => {
+  // No one is left to tell if this fails.
+  handle.close().catch(() => {});
+});
+
 class NodeFile implements PortFile {
   readonly #handle: FileHandle;
 
   constructor(handle: FileHandle) {
     this.#handle = handle;
+    forgottenFiles.register(this, handle, this);
   }
 
   async write(chunks: readonly Uint8Array[], position: number): Promise<void> {
@@ -130,6 +140,7 @@ class NodeFile implements PortFile {
   }
 
   close(): Promise<void> {
+    forgottenFiles.unregister(this);
     return this.#handle.close();
   }
 }

@@ -4,6 +4,7 @@ import { createSecureServer, createServer, type Http2Session } from "node:http2"
 import type { AddressInfo } from "node:net";
 import { Code } from "@connectrpc/connect";
 import { connectNodeAdapter } from "@connectrpc/connect-node";
+import { CallResponse } from "#base/net/call-response.ts";
 import { hasToken } from "../../bearer-token.ts";
 import { ModelFilesService, TutoringService } from "../../peer/generated/tutor.ts";
 import { continueTrace } from "../../telemetry/spans.ts";
@@ -61,8 +62,9 @@ export async function startTutoringServer(
     });
     response.end();
   };
-  const secure = tls === null ? null : createSecureServer(tls, admit);
-  const server = secure ?? createServer(admit);
+  const options = { Http2ServerResponse: CallResponse };
+  const secure = tls === null ? null : createSecureServer({ ...tls, ...options }, admit);
+  const server = secure ?? createServer(options, admit);
   const sessions = new Set<Http2Session>();
   server.setTimeout(silentMsMax);
   server.on("session", (session: Http2Session) => {

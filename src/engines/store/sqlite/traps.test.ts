@@ -202,7 +202,7 @@ test("a session that outlives its transaction or its database does no harm", () 
   assert.throws(() => orphan.changeset());
 });
 
-test("an error in a filter hides the error of the next failing statement (guard: callbacks only note)", () => {
+test("an error in a filter doesn't hide the error of the next failing statement, as it did in Node 24", () => {
   const changeset = captured(memory(table), "INSERT INTO t VALUES ('x', 1, 'y')");
   const database = memory(table);
   const filter = () => {
@@ -210,7 +210,5 @@ test("an error in a filter hides the error of the next failing statement (guard:
   };
   assert.throws(() => database.applyChangeset(changeset, { filter, onConflict: () => abort }));
   const wrong = database.prepare("INSERT INTO t VALUES ('x', 'no integer', 'y')");
-  // Node's wrong answer: it failed and reports nothing. Later versions of Node fix this.
-  assert.doesNotThrow(() => wrong.run());
   assert.throws(() => wrong.run(), /cannot store TEXT value in INTEGER column/);
 });
