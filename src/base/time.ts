@@ -3,7 +3,9 @@
  * and each question notes when its answer will change. So the kernel knows how long the read's answer is right, and no date can
  * be forgotten.
  */
+
 import { dayMs } from "./time-units.ts";
+import { zonedAt } from "./time-zone.ts";
 
 /** The time of one read. */
 export class ReadClock {
@@ -81,7 +83,7 @@ function dayAround(instant: number, timeZone: string): Day {
   }
   const last = lastDays.get(timeZone);
   if (last !== undefined && last.start <= instant && instant < last.end) return last;
-  const start = Temporal.Instant.fromEpochMilliseconds(instant).toZonedDateTimeISO(timeZone).startOfDay();
+  const start = zonedAt(instant, timeZone).startOfDay();
   const day = { start: start.epochMilliseconds, end: start.add({ days: 1 }).startOfDay().epochMilliseconds };
   lastDays.set(timeZone, day);
   return day;

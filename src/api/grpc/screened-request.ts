@@ -35,12 +35,12 @@ export class ScreenedRequest extends Http2ServerRequest {
     this.#checks = checks;
   }
 
-  /** Yields whole messages, each with its head. What is too large or incomplete is for the library to refuse. */
-  override async *[Symbol.asyncIterator](): AsyncGenerator<Buffer, undefined> {
+  /** The library reads with this. Yields whole messages, each with its head. It refuses what is too large or incomplete itself. */
+  override async *iterator(): AsyncGenerator<Buffer, undefined> {
     let chunks: Buffer[] = [];
     let bytes = 0;
     let needed = headBytes;
-    for await (const chunk of this.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
+    for await (const chunk of super.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
       chunks.push(chunk);
       bytes += chunk.length;
       if (bytes < needed) continue;

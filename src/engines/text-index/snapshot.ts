@@ -24,12 +24,15 @@ export function removeUnfinishedCopies(folder: string): Promise<void> {
 }
 
 /** A consistent copy, made while the index is in use. The file has no name, so it's gone once it's closed. */
-export function openSnapshot(folder: string): Promise<FileHandle> {
-  return withScratchFile(folder, async (file) => {
+export async function openSnapshot(folder: string): Promise<FileHandle> {
+  await using unlessReturned = new AsyncDisposableStack();
+  const snapshot = await withScratchFile(folder, async (file) => {
     using source = new DatabaseSync(join(folder, indexFileName), { readOnly: true, timeout: 1_000 });
     await backup(source, file, { rate: allPages });
-    return await open(file);
+    return unlessReturned.use(await open(file));
   });
+  unlessReturned.move();
+  return snapshot;
 }
 
 /** Makes the bytes of a snapshot this folder's index, once all have arrived. The index must not be in use yet. */

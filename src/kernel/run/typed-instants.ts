@@ -5,6 +5,7 @@
 
 import type { z } from "zod";
 import type { JsonObject, JsonValue } from "#base/json.ts";
+import { zoneIdOf } from "#base/time-zone.ts";
 import type { Store } from "#engines/store/port.ts";
 import { invalidField } from "../declare/errors.ts";
 import { type DayMeans, dayMeaning, unwrapped } from "../declare/instant-field.ts";
@@ -88,12 +89,12 @@ async function instantOf(text: string, { day, timeZone, path }: Reading): Promis
       const date = Temporal.PlainDate.from(text);
       const zone = await timeZone();
       return day === "start"
-        ? date.toZonedDateTime(zone).epochMilliseconds
-        : date.add({ days: 1 }).toZonedDateTime(zone).epochMilliseconds - 1;
+        ? date.toZonedDateTime(zoneIdOf(zone)).epochMilliseconds
+        : date.add({ days: 1 }).toZonedDateTime(zoneIdOf(zone)).epochMilliseconds - 1;
     }
     if (/(Z|[+-]\d{2}(:?\d{2})?)$/i.test(text.slice("2026-12-01".length)))
       return Temporal.Instant.from(text).epochMilliseconds;
-    return Temporal.PlainDateTime.from(text).toZonedDateTime(await timeZone()).epochMilliseconds;
+    return Temporal.PlainDateTime.from(text).toZonedDateTime(zoneIdOf(await timeZone())).epochMilliseconds;
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     throw invalidField(

@@ -1,4 +1,5 @@
 /** Reads the events of courses and checks their times. */
+import { zonedAt } from "#base/time-zone.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { type CalendarEvent, eventDurationMsMax } from "./schema.ts";
 import type { CalendarEventsTable } from "./tables.ts";
@@ -32,9 +33,7 @@ export function requireTimes({ startsAt, endsAt }: Times): void {
 
 /** The same local time in `timeZone` for several `weeks`, even if the clocks change. */
 export function weekly(times: Times, weeks: number, timeZone: string): Times[] {
-  const later = (at: number, count: number) =>
-    Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(timeZone).add({ weeks: count })
-      .epochMilliseconds;
+  const later = (at: number, count: number) => zonedAt(at, timeZone).add({ weeks: count }).epochMilliseconds;
   return Array.from({ length: weeks }, (_, week) => ({
     startsAt: later(times.startsAt, week),
     endsAt: later(times.endsAt, week),

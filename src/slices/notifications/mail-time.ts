@@ -2,6 +2,7 @@
  * Decides when to email a notification, from the person's settings and the current time. Times of day are local, also
  * on days when the clocks change.
  */
+import { zonedAt, zoneIdOf } from "#base/time-zone.ts";
 import type { MailMode } from "./schema.ts";
 
 /** Someone's email settings. Minutes count from midnight, local time. */
@@ -49,11 +50,11 @@ export function nextDigest(now: number, { digestMinute, timeZone }: MailPreferen
 }
 
 function onWall(now: number, timeZone: string): Temporal.ZonedDateTime {
-  return Temporal.Instant.fromEpochMilliseconds(now).toZonedDateTimeISO(timeZone);
+  return zonedAt(now, timeZone);
 }
 
 /** If the clocks skip a time, the one after the gap counts. If it happens twice, the first one (RFC 5545, 3.3.5). */
 function atMinute(day: Temporal.PlainDate, minute: number, timeZone: string): number {
   const plainTime = Temporal.PlainTime.from({ hour: Math.floor(minute / 60), minute: minute % 60 });
-  return day.toZonedDateTime({ timeZone, plainTime }).epochMilliseconds;
+  return day.toZonedDateTime({ timeZone: zoneIdOf(timeZone), plainTime }).epochMilliseconds;
 }

@@ -2,6 +2,7 @@
 
 import { hasPassed, startOfToday, type Time } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
+import { zonedAt } from "#base/time-zone.ts";
 import type { DueBucket } from "./schema.ts";
 
 export interface DueFacts {
@@ -38,7 +39,7 @@ export function bucketOf(
 /** The number of midnights between two instants in this time zone. Days of 23 and 25 hours are days too. */
 export function daysBetween(from: number, to: number, timeZone: string): number {
   const dayOf = (at: number) => {
-    const { offsetNanoseconds } = Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(timeZone);
+    const { offsetNanoseconds } = zonedAt(at, timeZone);
     return Math.floor((at + offsetNanoseconds / 1e6) / dayMs);
   };
   return dayOf(to) - dayOf(from);

@@ -146,13 +146,9 @@ async function openPart(
     return blobs.open(sha256, { start: file.start + range.start, end: file.start + range.end });
   const packed = await blobs.open(sha256, { start: file.start, end: file.start + file.packedBytes - 1 });
   // An error destroys the last stream, so its reader hears of it.
-  return Readable.from(
-    bytesIn(
-      pipeline(packed, createInflateRaw(), () => {}),
-      range,
-    ),
-    { objectMode: false },
-  );
+  const unpacked = pipeline(packed, createInflateRaw(), () => {});
+  // If the caller has left before the first read, `bytesIn` never starts, and so can't close the file.
+  return Readable.from(bytesIn(unpacked, range), { objectMode: false }).on("close", () => packed.destroy());
 }
 
 /** The same stream, once it has something to read or has ended. */

@@ -1,10 +1,11 @@
 /** A folder as a bucket, for nodes that share a disk or a network file system. Blobs are where a single node has them. */
 import { randomUUID } from "node:crypto";
 import { createWriteStream } from "node:fs";
-import { open, readdir } from "node:fs/promises";
+import { readdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { nodeFiles as files, isCode } from "../local/file-port.ts";
+import { readRange } from "../local/read-blob.ts";
 import { StorageUnavailable } from "../port.ts";
 import { type Bucket, fullMessage, type StoredObject } from "./port.ts";
 import { checkedBytes } from "./verified.ts";
@@ -59,7 +60,15 @@ export function folderBucket(root: string): Bucket {
         await files.syncFolder(dirname(path));
       }),
     get: (key, range) =>
-      using(async () => (await unlessMissing(open(pathOf(key))))?.createReadStream(range) ?? null),
+      using(async () => {
+        const file = await unlessMissing(files.open(pathOf(key), "read"));
+        if (file === null) return null;
+        const { bytes } = await file.stat();
+        const to = Math.min(bytes, (range?.end ?? Infinity) + 1);
+        const from = Math.min(to, range?.start ?? 0);
+        // Those who read from a bucket check the hash themselves.
+        return readRange({ file, sha256: key, from, to, verify: false, onDamage: () => {} });
+      }),
     remove: (key) => using(() => files.unlink(pathOf(key))),
     close() {},
   };

@@ -52,12 +52,16 @@ export function layersIn(folder: string) {
     async open(image: string): Promise<Layer | null> {
       const file = await open(pathOf(image)).catch(() => null);
       if (file === null) return null;
+      await using unlessReturned = new AsyncDisposableStack();
+      unlessReturned.use(file);
       await file.utimes(new Date(), new Date());
       const { buffer } = await file.read({ position: 0 });
       const end = buffer.indexOf(10);
+      const { size } = await file.stat();
+      unlessReturned.move();
       return {
         base: Buffer.from(buffer).toString("utf8", 0, end),
-        mebibytes: Math.ceil((await file.stat()).size / 1024 ** 2),
+        mebibytes: Math.ceil(size / 1024 ** 2),
         read: () => file.createReadStream({ start: end + 1 }),
         [Symbol.asyncDispose]: () => file.close(),
       };

@@ -2,6 +2,7 @@
 
 import { hasPassed, startOfToday, type Time } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
+import { zonedAt } from "#base/time-zone.ts";
 import type { LatePolicy, Work } from "#shared/grade-totals/work-grade.ts";
 import type { ActivityRow, Facts } from "../tables.ts";
 
@@ -34,7 +35,7 @@ export interface Lateness {
  */
 export function startedDaysLate({ dueAt, receivedAt, timeZone }: Lateness): number {
   if (dueAt === null || !hasPassed(dueAt, receivedAt)) return 0;
-  const due = Temporal.Instant.fromEpochMilliseconds(dueAt).toZonedDateTimeISO(timeZone);
+  const due = zonedAt(dueAt, timeZone);
   // At most as many as have started, even if the clocks have changed.
   let days = Math.max(1, Math.floor((startOfToday(receivedAt) - dueAt) / dayMs));
   while (hasPassed(due.add({ days }).epochMilliseconds, receivedAt)) days++;

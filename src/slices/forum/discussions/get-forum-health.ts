@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { exactTime } from "#base/time.ts";
+import { zonedAt } from "#base/time-zone.ts";
 import { courseIdField, courseTimeZone, isCourseStaff } from "#slices/courses/api.ts";
 import { frustratedContentIds } from "#slices/moderation/api.ts";
 import { operation } from "../tables.ts";
@@ -37,9 +38,7 @@ export const getForumHealth = operation({
   }),
   policy: isCourseStaff,
   async handle({ input: { courseId }, db, now }) {
-    const today = Temporal.Instant.fromEpochMilliseconds(exactTime(now))
-      .toZonedDateTimeISO(await courseTimeZone(db, courseId))
-      .startOfDay();
+    const today = zonedAt(exactTime(now), await courseTimeZone(db, courseId)).startOfDay();
     const starts = Array.from({ length: weeksMax }, (_, at) => today.add({ days: 1 - 7 * (weeksMax - at) }));
     const startTimes = starts.map((start) => start.epochMilliseconds);
     const posts = await studentPosts(db, courseId, startTimes[0] ?? exactTime(now));

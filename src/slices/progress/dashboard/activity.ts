@@ -1,4 +1,5 @@
 /** When the students of a class did something. */
+import { zonedAt, zoneIdOf } from "#base/time-zone.ts";
 import type { Database } from "#engines/store/port.ts";
 import { courseTimeZone } from "#slices/courses/api.ts";
 import { classActivity } from "#slices/skills/api.ts";
@@ -38,7 +39,7 @@ export function weeksOfActivity(
   students: readonly StudentActivity[],
   { now, timeZone }: { readonly now: number; readonly timeZone: string },
 ): WeekOfActivity[] {
-  const today = Temporal.Instant.fromEpochMilliseconds(now).toZonedDateTimeISO(timeZone).toPlainDate();
+  const today = zonedAt(now, timeZone).toPlainDate();
   const weeks = Array.from({ length: weeksMax }, (_, at) => {
     const firstDay = today.add({ days: 1 - 7 * (weeksMax - at) });
     const [from, until] = [startOf(firstDay, timeZone), startOf(firstDay.add({ days: 7 }), timeZone)];
@@ -56,5 +57,5 @@ export function weeksOfActivity(
 }
 
 function startOf(day: Temporal.PlainDate, timeZone: string): number {
-  return day.toZonedDateTime(timeZone).epochMilliseconds;
+  return day.toZonedDateTime(zoneIdOf(timeZone)).epochMilliseconds;
 }

@@ -1,6 +1,8 @@
 /** The stored mastery of a class. It follows the evidence within a second, and can be recomputed at any time. */
+
 import { present } from "#base/assert.ts";
 import { minuteMs } from "#base/time-units.ts";
+import { zonedAt, zoneIdOf } from "#base/time-zone.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { studentIdsOf } from "#slices/courses/api.ts";
 import { courseSkills, type Skill } from "../map/skills.ts";
@@ -102,10 +104,10 @@ function dayOf(at: number, timeZone: string) {
   const key = `${timeZone} ${Math.floor(at / (15 * minuteMs))}`;
   let known = knownDays.get(key);
   if (known === undefined) {
-    const date = Temporal.Instant.fromEpochMilliseconds(at).toZonedDateTimeISO(timeZone).toPlainDate();
+    const date = zonedAt(at, timeZone).toPlainDate();
     known = {
       day: date.toString(),
-      endsAt: date.add({ days: 1 }).toZonedDateTime(timeZone).epochMilliseconds,
+      endsAt: date.add({ days: 1 }).toZonedDateTime(zoneIdOf(timeZone)).epochMilliseconds,
     };
     if (knownDays.size >= knownDaysMax) knownDays.clear();
     knownDays.set(key, known);
