@@ -11,6 +11,8 @@ const entries = {
   signIn: source("./src/features/identity/sessions/sign-in-entry.tsx"),
   app: source("./src/app/app.tsx"),
 };
+/** People who are signed in rarely need it. */
+const signInForm = source("./src/features/identity/sessions/sign-in.tsx");
 /** A module with less source code than this isn't worth a file of its own. */
 const smallCharactersMax = 4_000;
 
@@ -22,7 +24,7 @@ export function chunks(): Plugin {
   const groups: Rolldown.CodeSplittingGroup[] = [
     { name: "client", test: (id) => loads.headStart.has(id) && loads.signIn.has(id) },
     { name: "head-start", test: (id) => loads.headStart.has(id) },
-    { name: "base", test: (id) => loads.signIn.has(id) && id !== entries.signIn },
+    { name: "base", test: (id) => loads.signIn.has(id) && id !== entries.signIn && id !== signInForm },
     { name: "app", test: (id) => loads.app.has(id) && id !== entries.app },
     { name: "small-parts", test: (id) => small.has(id), minShareCount: 2 },
   ];

@@ -107,6 +107,11 @@ async function firstCertificateAndRenewals(): Promise<void> {
       return (await servedSerial("school.example")) !== first;
     }),
   );
+  // The second process gets the certificate from the first a moment later. Until then, it serves the old one, which is still valid.
+  await until("both processes have it", async () => {
+    const serials = await Promise.all(Array.from({ length: 10 }, () => servedSerial("school.example")));
+    return !serials.includes(first);
+  });
   const second = await servedSerial("school.example");
   for (let count = 0; count < 10; count += 1) assert.equal(await servedSerial("school.example"), second);
   assert.equal(await servedSerial("school.example", 50_051), second);

@@ -16,6 +16,7 @@ import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { lateAmountText } from "../../../shared/grading/late-rule.ts";
 import { adjustedPoints } from "../../../shared/grading/overrides.ts";
+import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
@@ -28,12 +29,15 @@ import { AttemptResults, MyResults, useTestTerms } from "../../autograders/tests
 import { DraftDesk } from "../drafts/draft-desk.tsx";
 import { TextToCopy } from "../drafts/leftovers.tsx";
 import { assignmentPath, unqueueText, useQueuedWork } from "../drafts/queued-work.ts";
-import { GradebookGrade, MyGrade } from "../grading/my-grade.tsx";
 import { NotArrived } from "./not-arrived.tsx";
 import { Receipt, SignedReceipt } from "./receipt.tsx";
-import { StaffSubmission } from "./staff-submission.tsx";
 import "../messages.ts";
 import "../assignments.css";
+
+/** These bring the texts of grading with them, which no one needs while they still work on the assignment. */
+const MyGrade = lazyPart(async () => (await import("../grading/my-grade.tsx")).MyGrade);
+const GradebookGrade = lazyPart(async () => (await import("../grading/my-grade.tsx")).GradebookGrade);
+const StaffSubmission = lazyPart(async () => (await import("./staff-submission.tsx")).StaffSubmission);
 
 const waitMsMax = 24 * 3_600_000;
 const justAfterMs = 100;
