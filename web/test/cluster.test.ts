@@ -55,6 +55,8 @@ test("work in a browser goes on at another node when its own is killed, and happ
   process.kill(first.child.pid, "SIGKILL");
   await teacher.getByRole("button", { name: say("courses.create") }).click();
   const dialog = teacher.getByRole("dialog");
+  // The editor's code can't be loaded, so a plain field takes its place, and the dialog stays open.
+  await dialog.locator("textarea").fill("Clouds and wind");
   await dialog.getByLabel(say("title"), { exact: true }).fill("Weather");
   await dialog.getByLabel(say("courses.code")).fill("WEA-1");
   await dialog.getByLabel(say("courses.term")).fill("Winter 2026");

@@ -17,6 +17,7 @@ import { useKeptField } from "../../ui/forms/kept-field.tsx";
 import { FieldErrorsContext } from "../../ui/forms/plain-form.tsx";
 import { Icon } from "../../ui/icon.tsx";
 import { text } from "../../ui/text.ts";
+import { loadOrElse } from "../late-pages.ts";
 import { lazyPart } from "../lazy-part.ts";
 import { SourceArea } from "./source-area.tsx";
 import type { ImageStore, SurfaceHandle, SurfaceProps } from "./surface.ts";
@@ -54,11 +55,11 @@ export interface RichTextFieldProps {
 }
 
 const VisualEditor = lazyPart<SurfaceProps>(
+  // People can still write if they're offline, if their node is down, or if the page has been open since before an upgrade.
   () =>
-    import("./visual-editor.tsx").then(
-      (loaded): ComponentType<SurfaceProps> => loaded.VisualEditor,
-      // People can still write if they're offline, or if the page has been open since before an upgrade.
-      () => SourceArea,
+    loadOrElse<ComponentType<SurfaceProps>>(
+      async () => (await import("./visual-editor.tsx")).VisualEditor,
+      SourceArea,
     ),
   <div className="editor-loading skeleton" />,
 );
