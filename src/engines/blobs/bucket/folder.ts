@@ -66,7 +66,7 @@ export function folderBucket(root: string): Bucket {
         const { bytes } = await file.stat();
         const to = Math.min(bytes, (range?.end ?? Infinity) + 1);
         const from = Math.min(to, range?.start ?? 0);
-        // Those who read from a bucket check the hash themselves.
+        // The caller checks the hash, so it isn't checked here.
         return readRange({ file, sha256: key, from, to, verify: false, onDamage: () => {} });
       }),
     remove: (key) => using(() => files.unlink(pathOf(key))),

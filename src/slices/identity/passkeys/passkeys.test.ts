@@ -109,7 +109,7 @@ eachEngine("passkeys", (engine) => {
   );
 
   onSqlite().test(
-    "what another page, another school or somebody without the key sends is refused",
+    "requests from another page, another school or someone without the key are refused",
     async (t) => {
       const test = await openSchool(t, engine, { publicUrl });
       const { phone } = await addPasskey(test, test.school.student);

@@ -252,7 +252,7 @@ eachEngine("two-step sign-in", (engine) => {
   });
 
   onSqlite().test(
-    "an admin takes it off for somebody who has lost the phone, not for themselves",
+    "an admin can turn it off for someone who lost their phone, but not for themselves",
     async (t) => {
       const test = await openSchool(t, engine);
       const { school, must, call } = test;
