@@ -13,6 +13,9 @@ updates:
     ignore:
       # It shows how Lyceum 0.4 read mathematics (earlier-reading.ts).
       - dependency-name: "@cortex-js/compute-engine"
+      # Version 3 can't share a process with those that acme-client and the library for passkeys bring (certificate-libraries.test.ts).
+      - dependency-name: "@peculiar/x509"
+        update-types: [version-update:semver-major]
       # All systems move to the next major version of Node together, by hand.
       - dependency-name: "node-*-x64"
         update-types: [version-update:semver-major]
