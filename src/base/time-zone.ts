@@ -1,10 +1,12 @@
 /** Names of time zones from the IANA database. Unlike an offset, a zone includes clock changes. */
 
-/** Whether this machine knows a time zone with this name, such as `Europe/Vienna` or `UTC`. Offsets aren't names. */
+/** Whether this is a name from the IANA database, such as `Europe/Vienna` or `UTC`. Offsets and `PST` aren't. */
 export function isTimeZone(name: string): boolean {
   if (!/^[A-Za-z]/.test(name)) return false;
   try {
-    zonedAt(0, name);
+    // Both must know it: Intl also takes old names that pages can't calculate with, and Temporal takes times with an offset.
+    Temporal.Instant.fromEpochMilliseconds(0).toZonedDateTimeISO(name);
+    zoneIdOf(name);
     return true;
   } catch (error) {
     if (error instanceof RangeError) return false;
@@ -15,12 +17,23 @@ export function isTimeZone(name: string): boolean {
 /** By the name in lowercase, because asking `Intl` is slow. */
 const zoneIds = new Map<string, string>();
 
+/** What the names from Unix System V with a clock change stand for, as in the IANA database's former file `systemv`. */
+const systemVZones: Readonly<Record<string, string>> = {
+  "SystemV/AST4ADT": "America/Halifax",
+  "SystemV/EST5EDT": "America/New_York",
+  "SystemV/CST6CDT": "America/Chicago",
+  "SystemV/MST7MDT": "America/Denver",
+  "SystemV/PST8PDT": "America/Los_Angeles",
+  "SystemV/YST9YDT": "America/Anchorage",
+};
+
 /** The name to give to Temporal, which doesn't know old names that people have saved, such as `PST`. Throws a `RangeError` for no zone. */
 export function zoneIdOf(timeZone: string): string {
-  const resolve = () => new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
-  const id = zoneIds.get(timeZone.toLowerCase()) ?? resolve();
-  zoneIds.set(timeZone.toLowerCase(), id);
-  return id;
+  return zoneIds.getOrInsertComputed(timeZone.toLowerCase(), () => {
+    const name = new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
+    // The other names from System V, such as `SystemV/EST5`, have a fixed offset.
+    return systemVZones[name] ?? name.replace(/^SystemV\/[A-Z]ST/, "Etc/GMT+");
+  });
 }
 
 /** The date and time in a time zone at an instant, in milliseconds since 1970. */
