@@ -136,11 +136,22 @@ test("an SMTP server needs an address that mails come from, and is not printed",
   const { config, provenance } = readConfig({ ...nothing, environment: withFrom });
   assert.equal(config.mailFrom, "Lindenhof School <lyceum@lindenhof.example>");
   assert.doesNotMatch(describeConfig(config, provenance), /hunter22/);
-  assert.throws(
-    () =>
-      readConfig({ ...nothing, environment: { ...withFrom, LYCEUM_MAIL_FROM: "a@b.example, c@d.example" } }),
-    /LYCEUM_MAIL_FROM .* address/,
-  );
+});
+
+test("a sender that no mail could be sent from is refused at the start", () => {
+  const senderOf = (text: string) =>
+    readConfig({ ...nothing, environment: { LYCEUM_MAIL_FROM: text } }).config.mailFrom;
+  for (const text of [
+    "a@b.example",
+    '"School (North" <a@b.example>',
+    "St. Mary's (North) <o'hara@b.example>",
+  ])
+    assert.equal(senderOf(text), text);
+  // Docker keeps the quotation marks in a file of variables.
+  const quoted = ['"a@b.example"', '"School <a@b.example>"'];
+  const unbalanced = ["School (North <a@b.example>", '12" School <a@b.example>'];
+  for (const text of ["a@b.example, c@d.example", ...quoted, ...unbalanced])
+    assert.throws(() => senderOf(text), /LYCEUM_MAIL_FROM .* address/, text);
 });
 
 test("a domain brings its address and ports, and refuses what contradicts it", () => {

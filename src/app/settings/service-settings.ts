@@ -20,8 +20,7 @@ export const mailSettings = {
     summary: "The sender of the school's emails. Required with smtp-url.",
     takes: "an email address, optionally with a name: Lindenhof School <lyceum@school.example>",
     fallback: null,
-    parse: (text) =>
-      /^([^<>@\p{Cc}]+ <[^\s<>@]+@[^\s<>@]+>|[^\s<>@]+@[^\s<>@]+)$/u.test(text) ? text : null,
+    parse: (text) => (isSender(text) ? text : null),
   }),
 } as const;
 
@@ -68,4 +67,11 @@ function smtpAddress(text: string): string | null {
   if (!/^smtps?:\/\//.test(text) || !URL.canParse(text)) return null;
   const { hostname, pathname, search, hash } = new URL(text);
   return hostname !== "" && ["", "/"].includes(pathname) && search === "" && hash === "" ? text : null;
+}
+
+/** An address, or a name and an address in angle brackets. With a stray quotation mark or parenthesis, no mail could be sent. */
+function isSender(text: string): boolean {
+  const [, name = "", address = text] = /^([^<>@\p{Cc}]+) <([^<>]+)>$/u.exec(text) ?? [];
+  const isBalanced = /^(?:[^"(]|"[^"]*"|\([^)]*\))*$/.test(name);
+  return isBalanced && /^[^\s<>@"(]+@[^\s<>@"(]+$/.test(address);
 }
