@@ -16,6 +16,8 @@ export interface SamlClient {
 }
 
 const bearer = "urn:oasis:names:tc:SAML:2.0:cm:bearer";
+/** How far the provider's clock may differ from ours. */
+const clockSkewMs = 2 * minuteMs;
 
 /** Where to send the browser. `state` comes back as the RelayState, and is the request's id too. */
 export async function samlSignInUrl(client: SamlClient, state: string): Promise<string> {
@@ -99,7 +101,7 @@ async function libraryFor({ idp, entityId, acsUrl, privateKey }: SamlClient, sta
     validateInResponseTo: ValidateInResponseTo.never,
     // It would remember assertions on this node only, too. Ours answer one request, whose state can only be used once.
     rejectReplayedAssertions: false,
-    acceptedClockSkewMs: 2 * minuteMs,
+    acceptedClockSkewMs: clockSkewMs,
     // The provider chooses the kind of id and how people sign in.
     identifierFormat: null,
     disableRequestedAuthnContext: true,
@@ -123,7 +125,8 @@ function requireOurs(assertion: Element, { idp, acsUrl }: SamlClient, state: str
       (data) =>
         data.getAttribute("Recipient") === acsUrl &&
         data.getAttribute("InResponseTo") === requestId(state) &&
-        data.hasAttribute("NotOnOrAfter"),
+        // The library is content if any confirmation is still valid, even one for another address.
+        Date.now() - clockSkewMs < Date.parse(data.getAttribute("NotOnOrAfter") ?? ""),
     );
   if (!isOurs) throw new ProviderFailure("invalid", `The assertion doesn't answer our request at ${acsUrl}.`);
 }

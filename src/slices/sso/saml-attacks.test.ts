@@ -145,6 +145,15 @@ const forgeries: Readonly<Record<string, readonly [(forge: Forge) => string | Pr
     (forge) => forge.response(forge.signed(forge.assertion({ recipient: "https://shop.example/acs" }))),
     /our request/,
   ],
+  "an assertion that has expired for us, but not for another address": [
+    (forge) => {
+      const forOthers = forge.assertion({ recipient: "https://shop.example/acs" });
+      const expired = forge.assertion({ notOnOrAfter: Date.now() - 1_800_000 });
+      const ours = /<SubjectConfirmation .*<\/SubjectConfirmation>/.exec(expired)?.[0];
+      return forge.response(forge.signed(forOthers.replace("</Subject>", `${ours}</Subject>`)));
+    },
+    /our request/,
+  ],
   "an assertion for another request, in a new response": [
     (forge) => forge.response(forge.signed(forge.assertion({ requestId: "_earlier" }))),
     /our request/,
