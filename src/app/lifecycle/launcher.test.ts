@@ -1,7 +1,7 @@
 /** Every start uses the pinned Node without help from npm, and keeps compiled code for the next start. */
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { test } from "node:test";
@@ -46,6 +46,17 @@ test("a server's first start doesn't load the TypeScript compiler", { skip: !isT
   });
   assert.match(stdout, /internal\/modules\/typescript/);
   assert.doesNotMatch(stdout, /amaro/);
+});
+
+test("without the pinned Node, one that was built without Temporal is refused", async (t) => {
+  const folder = await mkdtemp(join(tmpdir(), "lyceum-launcher-"));
+  t.after(() => rm(folder, { recursive: true, force: true }));
+  await cp(join(root, "bin"), join(folder, "bin"), { recursive: true });
+  await writeFile(join(folder, "package.json"), '{ "type": "module" }');
+  await assert.rejects(
+    run(process.execPath, ["--no-harmony-temporal", join(folder, "bin", "node.js"), "--version"]),
+    { code: 69, stderr: /without Temporal/ },
+  );
 });
 
 test("no command of package.json needs npm to link the pinned Node", async () => {
