@@ -85,6 +85,7 @@ eachCourse("final grades", [observersSlice, materialsSlice, assignmentsSlice, gr
     await assert.rejects(call("overrideTotal", { studentId, letter: "A" }), /Say why/);
     await assert.rejects(call("overrideTotal", { studentId, letter: "A", reason: "Kind" }, "assistant"));
     await call("overrideTotal", { studentId, letter: "A", reason: "Oral make-up" });
+    await assert.rejects(call("overrideTotal", { studentId, percent: 900, reason: "Rounded up" }), /200/);
     const { total } = await own();
     assert.deepEqual([total.letter, total.calculated], ["A", { percent: 85, letter: "B" }]);
     assert.doesNotMatch(JSON.stringify(await own()), /make-up/);

@@ -8,6 +8,9 @@ import { reasonLengthMax, studentIdField } from "../schema.ts";
 import { requireStudent } from "../students.ts";
 import { operation } from "../tables.ts";
 
+/** Twice the full points, as in a cell of the gradebook. That leaves room for extra credit, and catches 900 for 90. */
+const percentMax = 200;
+
 /** The student sees the grade as their total, but not the reason. Without a percentage and a letter, it removes the override. */
 export const overrideTotal = operation({
   name: "grades.overrideTotal",
@@ -17,6 +20,7 @@ export const overrideTotal = operation({
     courseId: courseIdField,
     studentId: studentIdField,
     percent: percentField
+      .max(percentMax)
       .nullable()
       .default(null)
       .meta({ description: "Null keeps the calculated percentage." }),
