@@ -235,3 +235,16 @@ test("editing an event keeps what wasn't changed", async () => {
   await edit("Noon watch");
   for (const [key, value] of Object.entries(typed)) assert.equal(await field(key).inputValue(), value);
 });
+
+test("the calendar names the weekday of a course's own time if it's another day there", async () => {
+  const course = { code: "BIO-9", term: "Spring", title: "Biology", timeZone: "America/Chicago" };
+  const { courseId } = await demo.call<{ courseId: string }>("ines", "courses.createCourse", course);
+  // The browser is in Berlin, where both are on Tuesday.
+  for (const [title, time] of Object.entries({ Stargazing: "04:00", Lab: "18:00" })) {
+    const startsAt = Date.parse(`2030-01-15T${time}Z`);
+    await demo.call("ines", "calendar.createEvent", { courseId, title, startsAt, endsAt: startsAt + 1 });
+  }
+  const page = await demo.openAs("ines", "/calendar?view=agenda&day=2030-01-15");
+  await page.getByText(/· Mon,? (22:00|10:00\sPM) \(America\/Chicago\)/).waitFor();
+  await page.getByText(/· 12:00(\sPM)? \(America\/Chicago\)/).waitFor();
+});

@@ -6,7 +6,7 @@ import { text } from "../../ui/text.ts";
 import type { Day } from "./days.ts";
 import type { CalendarCourse, Item } from "./event-dialog.tsx";
 import { ItemRow, useRemovals } from "./item-row.tsx";
-import { clockChangeText, clockText, dayText, hoursText, itemKey } from "./item-text.ts";
+import { clockChangeText, courseClockText, dayText, hoursText, itemKey } from "./item-text.ts";
 import "./calendar.css";
 import "./messages.ts";
 
@@ -25,15 +25,7 @@ export function ItemDialog({ item, day, course, onEdit, onClose }: ItemDialogPro
     [text("calendar.when"), `${dayText(day.key)}, ${hoursText(item, day, zoneName())}`],
     ...(zone === zoneName()
       ? []
-      : [
-          [
-            text("calendar.courseClock"),
-            text("calendar.there", {
-              time: clockText(item.startsAt, { timeZone: zone, isNamed: day.clockChange !== 0 }),
-              zone,
-            }),
-          ],
-        ]),
+      : [[text("calendar.courseClock"), courseClockText(item.startsAt, day, zone)]]),
     ...(course === undefined ? [] : [[text("calendar.course"), `${course.code} ${course.title}`]]),
     ...(item.place === "" ? [] : [[text("calendar.place"), item.place]]),
   ] as const;

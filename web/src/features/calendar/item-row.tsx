@@ -11,7 +11,7 @@ import { toast } from "../../ui/toast.tsx";
 import type { Day } from "./days.ts";
 import type { CalendarCourse, Item } from "./event-dialog.tsx";
 import { ItemLink } from "./item-link.tsx";
-import { clockText, hoursText } from "./item-text.ts";
+import { courseClockText, hoursText } from "./item-text.ts";
 import "./calendar.css";
 import "./messages.ts";
 
@@ -47,12 +47,7 @@ export function ItemRow({ item, day, course, onEdit }: ItemRowProps) {
           {[
             isolated(course?.code ?? "", language),
             isolated(place, language),
-            zone === zoneName()
-              ? ""
-              : text("calendar.there", {
-                  time: clockText(startsAt, { timeZone: zone, isNamed: day.clockChange !== 0 }),
-                  zone,
-                }),
+            zone === zoneName() ? "" : courseClockText(startsAt, day, zone),
           ]
             .filter((part) => part !== "")
             .join(" · ")}

@@ -8,14 +8,22 @@ import type { Item } from "./event-dialog.tsx";
 /** Names the time zone on days when the clocks change, because an hour can come twice. */
 export function clockText(
   at: number,
-  options: { readonly timeZone?: string; readonly isNamed?: boolean } = {},
+  options: { readonly timeZone?: string; readonly isNamed?: boolean; readonly hasWeekday?: boolean } = {},
 ) {
   return new Intl.DateTimeFormat(locale, {
+    ...(options.hasWeekday === true ? { weekday: "short" as const } : {}),
     hour: "numeric",
     minute: "2-digit",
     ...(options.timeZone === undefined ? {} : { timeZone: options.timeZone }),
     ...(options.isNamed === true ? { timeZoneName: "short" as const } : {}),
   }).format(at);
+}
+
+/** The time in a course's own time zone, listed under the reader's `day`. It has its weekday if it's another day there. */
+export function courseClockText(at: number, day: Day, timeZone: string): string {
+  const hasWeekday = dayAt(at, timeZone) !== day.key;
+  const time = clockText(at, { timeZone, isNamed: day.clockChange !== 0, hasWeekday });
+  return text("calendar.there", { time, zone: timeZone });
 }
 
 /** Whether an item covers the whole day. An end date without a time is that day's last millisecond, hence the `+ 1`. */
