@@ -169,6 +169,9 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
         const cells = [{ columnId, studentId, version: at + 1, points, excused: false }];
         await call("grades.setGradeCells", inCourse({ cells }));
         assert.equal((await call(name, input)).isOverridden, isTold && points !== null, name);
+        if (name !== "assignments.getSubmission") continue;
+        const list = await call("assignments.listSubmissions", { assignmentId: columnId, filter: "work" });
+        assert.partialDeepStrictEqual(list.items, [{ isOverridden: isTold && points !== null }]);
       }
   });
 

@@ -151,7 +151,7 @@ export {
   overAt,
   rememberTaskFiles,
 } from "./standing/over.ts";
-export { isOverriddenField, loadIsOverridden } from "./standing/overrides.ts";
+export { isOverriddenField, loadIsOverridden, loadOverridden } from "./standing/overrides.ts";
 export { dueFor, dueSoon } from "./standing/reminders.ts";
 export { lateDeductionIn, type Reader, type Standing } from "./standing/standing.ts";
 export { countsAsProgress, type OwnWork, withoutDraft, workOfClass, workOfStudent } from "./standing/work.ts";

@@ -268,3 +268,20 @@ test("a file that was refused doesn't hold up Submit after a reload", async () =
   await page.reload();
   await submit.click({ trial: true, timeout: 5_000 });
 });
+
+test("a grade from the gradebook ends the wait for one, and graders see it in the list of submissions", async () => {
+  const { courseId } = demo;
+  const { page, assignmentId } = await openDesk();
+  await demo.call("mira", "assignments.submitDraft", { assignmentId, text: "Done.", version: 0 });
+  await page.getByText(say("submit.waiting")).waitFor();
+  const { student } = await demo.call<{ student: { personId: string } }>("mira", "grades.getStudentGrades", {
+    courseId,
+  });
+  const cell = { columnId: assignmentId, studentId: student.personId, version: 1, points: 9, excused: false };
+  await demo.call("ines", "grades.setGradeCells", { courseId, cells: [cell] });
+  await page.getByText(say("grade.fromGradebook")).waitFor();
+  await page.getByText(say("submit.waiting")).waitFor({ state: "detached" });
+
+  const list = await demo.openAs("ines", `/courses/${courseId}/assignments/${assignmentId}/submissions`);
+  await list.getByRole("row", { name: /Mira/ }).getByText(say("grading.overriddenInGradebook")).waitFor();
+});

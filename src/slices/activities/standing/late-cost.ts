@@ -129,17 +129,17 @@ export async function requireCostSeen(
   if (otherWork.length > 0 && (seenLatePercent === null || lateDays > seenLateDays))
     throw new Refusal(
       "late_now",
-      "If you submit now, this takes late days from your other work, which then loses points. Nothing was submitted yet.",
+      "If you submit now, this takes late days from your other work, which then loses points. This attempt wasn't submitted.",
     );
   if (seenLatePercent !== null && percent <= seenLatePercent && (points ?? 0) <= seenLatePoints) return;
   if (points !== null && points > 0)
     throw new Refusal(
       "late_now",
-      `The due date has passed. If you submit now, the late deduction in points is ${points}. Nothing was submitted yet.`,
+      `The due date has passed. If you submit now, the late deduction in points is ${points}. This attempt wasn't submitted.`,
     );
   const loss = percent === 0 ? "your work will be late" : `you'll lose ${percent}% of your points`;
   throw new Refusal(
     "late_now",
-    `The due date has passed. If you submit now, ${loss}. Nothing was submitted yet.`,
+    `The due date has passed. If you submit now, ${loss}. This attempt wasn't submitted.`,
   );
 }

@@ -12,8 +12,15 @@ export const isOverriddenField = z.boolean().meta({
 
 /** Whether any of these students has a grade in the gradebook that overrides the activity's own. */
 export async function loadIsOverridden(looking: Looking, activityId: string, studentIds: readonly string[]) {
+  return (await loadOverridden(looking, activityId, studentIds)).size > 0;
+}
+
+/** The ids of the students among these whose grade in the gradebook overrides the activity's own. */
+export async function loadOverridden(looking: Looking, activityId: string, studentIds: readonly string[]) {
   const activities = await activitiesByIds(looking.database, [activityId]);
   // This reader ignores the cells of anonymous work, which would reveal whose submission it is.
   const standings = await loadStandings(looking, activities, { studentIds, reader: "counter" });
-  return activities.some((activity) => studentIds.some((id) => standings(activity, id).isOverride));
+  return new Set(
+    studentIds.filter((id) => activities.some((activity) => standings(activity, id).isOverride)),
+  );
 }

@@ -64,6 +64,10 @@ export const SubmissionListLine = z
     receivedAt: z.int().nullable().meta({ description: "Milliseconds UTC." }),
     points: z.number().nullable(),
     pointsMax: z.number(),
+    isOverridden: z.boolean().meta({
+      description:
+        "Whether a grade entered in the gradebook counts instead of this submission's. Always false for anonymous assignments.",
+    }),
   })
   .meta({ id: "RosterLine" });
 export type SubmissionListLine = z.output<typeof SubmissionListLine>;

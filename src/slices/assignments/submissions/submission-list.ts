@@ -6,6 +6,7 @@ import { lookUp } from "#base/look-up.ts";
 import type { Looking } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { evenInView } from "#kernel/access/private-tables.ts";
+import { loadOverridden } from "#slices/activities/api.ts";
 import {
   courseStudents,
   type InCourse,
@@ -408,8 +409,13 @@ async function placed(
     assignment,
     rows.flatMap((row) => row.submissionId ?? []),
   );
+  const submitterIds = rows.flatMap((row) => (row.submissionId === null ? [] : row.studentId));
+  const overridden = await loadOverridden(school, assignment.id, submitterIds);
   return rows.map((row) => ({
-    line: lineOf({ ...row, hundredths: lookUp(points, row.submissionId) ?? null }, names, pointsMax),
+    line: {
+      ...lineOf({ ...row, hundredths: lookUp(points, row.submissionId) ?? null }, names, pointsMax),
+      isOverridden: row.submissionId !== null && overridden.has(row.studentId),
+    },
     studentId: row.studentId,
     place: placeOf(row),
   }));
@@ -419,7 +425,7 @@ function lineOf(
   row: NamedRow & { readonly hundredths: number | null },
   names: NameView,
   pointsMax: number,
-): SubmissionListLine {
+): Omit<SubmissionListLine, "isOverridden"> {
   const { hundredths } = row;
   return {
     studentId: names.idOf(row.studentId, row.submissionId),

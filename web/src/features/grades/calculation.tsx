@@ -92,7 +92,9 @@ function TotalCard({ grades }: { readonly grades: Grades }) {
           })}
         </p>
       )}
-      <p className="soft prose">{text(`myGrades.explain.${scheme.missing}`)}</p>
+      {total.calculated === null && (
+        <p className="soft prose">{text(`myGrades.explain.${scheme.missing}`)}</p>
+      )}
       {scheme.absences && absences && (
         <p className="soft prose">
           {text("myGrades.absences", { absences: absences.count, allowed: scheme.absences.allowed })}{" "}

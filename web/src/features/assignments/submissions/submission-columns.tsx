@@ -94,12 +94,13 @@ export function columnsOf({
     },
     {
       title: text("status"),
-      cell: ({ state, hasRegradeRequest, isRegrade }) => (
+      cell: ({ state, hasRegradeRequest, isRegrade, isOverridden }) => (
         <span className="row">
           <Badge {...(toneOf[state] ? { tone: toneOf[state] } : {})}>
             {text(isRegrade && state === "submitted" ? "grading.regrade" : `grading.state.${state}`)}
           </Badge>
           {hasRegradeRequest && <Badge tone="danger">{text("grading.filter.regrade_request")}</Badge>}
+          {isOverridden && <Badge tone="warm">{text("grading.overriddenInGradebook")}</Badge>}
         </span>
       ),
     },

@@ -151,6 +151,7 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
                 assignment={assignment}
                 submission={found.submission}
                 terms={found.terms}
+                hasGrade={found.submission.grade !== null || override !== undefined}
                 mayWithdraw={found.terms.mayWithdraw && !isLooking && isOpenCourse && !isByReplies}
                 onWithdrawn={() => setReceipt(null)}
               />
@@ -262,11 +263,13 @@ interface AttemptsProps {
   readonly assignment: Assignment;
   readonly submission: Submission;
   readonly terms: MySubmission["terms"];
+  /** Also true for a grade that was entered in the gradebook. */
+  readonly hasGrade: boolean;
   readonly mayWithdraw: boolean;
   readonly onWithdrawn: () => void;
 }
 
-function Attempts({ assignment, submission, terms, mayWithdraw, onWithdrawn }: AttemptsProps) {
+function Attempts({ assignment, submission, terms, hasGrade, mayWithdraw, onWithdrawn }: AttemptsProps) {
   const [isAsking, setAsking] = useState(false);
   const withdraw = useCommand("assignments.withdrawSubmission");
   const { assignmentId } = assignment;
@@ -274,7 +277,7 @@ function Attempts({ assignment, submission, terms, mayWithdraw, onWithdrawn }: A
   const isTested = useTestTerms(assignment) !== null;
   return (
     <div className="stack-tight">
-      {submission.grade === null && (
+      {!hasGrade && (
         <p className="soft">{text(submission.isSubmitted ? "submit.waiting" : "submit.withdrawnNow")}</p>
       )}
       <div className="row row-apart">
