@@ -148,9 +148,7 @@ test("a sender that no mail could be sent from is refused at the start", () => {
   ])
     assert.equal(senderOf(text), text);
   // Docker keeps the quotation marks in a file of variables.
-  const quoted = ['"a@b.example"', '"School <a@b.example>"'];
-  const unbalanced = ["School (North <a@b.example>", '12" School <a@b.example>'];
-  for (const text of ["a@b.example, c@d.example", ...quoted, ...unbalanced])
+  for (const text of ['"a@b.example"', '"School <a@b.example>"', "a@b.example, c@d.example"])
     assert.throws(() => senderOf(text), /LYCEUM_MAIL_FROM .* address/, text);
 });
 

@@ -1,5 +1,7 @@
 /** The settings for outside services: mail, video, Kafka, LibreOffice and MLflow. */
+
 import { parseKafkaUrl } from "#engines/kafka/address.ts";
+import { senderOf } from "#engines/mail/compose.ts";
 import { isLiveKitUrl } from "#engines/media-server/livekit.ts";
 import { isMlflowUrl } from "#engines/mlflow/client.ts";
 import { nonEmpty, setting } from "./setting.ts";
@@ -20,7 +22,7 @@ export const mailSettings = {
     summary: "The sender of the school's emails. Required with smtp-url.",
     takes: "an email address, optionally with a name: Lindenhof School <lyceum@school.example>",
     fallback: null,
-    parse: (text) => (isSender(text) ? text : null),
+    parse: (text) => (/^[^\s<>@"(),;]+@[^\s<>@"(),;]+$/.test(senderOf(text).address) ? text : null),
   }),
 } as const;
 
@@ -67,11 +69,4 @@ function smtpAddress(text: string): string | null {
   if (!/^smtps?:\/\//.test(text) || !URL.canParse(text)) return null;
   const { hostname, pathname, search, hash } = new URL(text);
   return hostname !== "" && ["", "/"].includes(pathname) && search === "" && hash === "" ? text : null;
-}
-
-/** An address, or a name and an address in angle brackets. With a stray quotation mark or parenthesis, no mail could be sent. */
-function isSender(text: string): boolean {
-  const [, name = "", address = text] = /^([^<>@\p{Cc}]+) <([^<>]+)>$/u.exec(text) ?? [];
-  const isBalanced = /^(?:[^"(]|"[^"]*"|\([^)]*\))*$/.test(name);
-  return isBalanced && /^[^\s<>@"(]+@[^\s<>@"(]+$/.test(address);
 }

@@ -4,8 +4,8 @@ import type { Mail } from "./port.ts";
 /** The mail in nodemailer's format. It must not name a file or an address to fetch. */
 export function composed(mail: Mail, from: string) {
   return {
-    from,
-    // As an object it is always one address, even if the text has commas or brackets.
+    // As an object, each is always one address, even if its name has commas, brackets or quotation marks.
+    from: senderOf(from),
     to: { name: mail.toName ?? "", address: mail.to },
     subject: mail.subject,
     text: mail.text,
@@ -16,6 +16,13 @@ export function composed(mail: Mail, from: string) {
     disableFileAccess: true,
     disableUrlAccess: true,
   };
+}
+
+/** The parts of a sender like `Lyceum <lyceum@school.example>`. Its name is optional, and may be in quotation marks. */
+export function senderOf(from: string): { readonly name: string; readonly address: string } {
+  const [, name = "", address = from] = /^([^<>@\p{Cc}]+) <([^<>]+)>$/u.exec(from) ?? [];
+  const unquoted = /^"(.*)"$/.exec(name)?.[1]?.replaceAll(/\\(.)/g, "$1");
+  return { name: unquoted ?? name, address };
 }
 
 /** The domain of an address like `Lyceum <lyceum@school.example>`. */

@@ -49,6 +49,24 @@ test("a mail arrives with its id, its name in Arabic and its text", async (t) =>
   assert.match(received?.data ?? "", /^To: =\?UTF-8\?[BQ]\?/m);
 });
 
+test("no punctuation in the sender's name keeps a mail from being sent", async (t) => {
+  const { server } = await openSmtp(t);
+  const names = {
+    '"Lindenhof School"': "Lindenhof School",
+    "School (North": '"School (North"',
+    '12" School': '"12\\" School"',
+    '"12\\" School"': '"12\\" School"',
+  };
+  for (const [name, sent] of Object.entries(names)) {
+    const mailer = createSmtpMailer({
+      url: `smtp://127.0.0.1:${server.port}`,
+      from: `${name} <a@b.example>`,
+    });
+    await mailer.send(mail).finally(() => mailer.close());
+    assert.equal(/^From: (.*)\r$/m.exec(server.received.at(-1)?.data ?? "")?.[1], `${sent} <a@b.example>`);
+  }
+});
+
 test("the login of the address is used", async (t) => {
   const { server, mailer } = await openSmtp(t, "school:p%40ss@");
   await mailer.send(mail);
