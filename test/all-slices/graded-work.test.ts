@@ -175,6 +175,22 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
       }
   });
 
+  test("the list of submissions shows an override for a member who didn't submit the group's work", async () => {
+    const { student, classmate } = built().people;
+    const { groupSetId } = await call("courses.createGroupSet", inCourse({ name: "Pairs", groupCount: 1 }));
+    const [group] = (await call("courses.listGroups", { groupSetId })).items;
+    for (const { id: personId } of [student, classmate])
+      await call("courses.setGroupOfPerson", { groupSetId, groupId: group?.groupId ?? null, personId });
+    const input = inCourse({ title: "Poster", pointsMax: 10, published: true, groupSetId });
+    const assignment = await call("assignments.createAssignment", input);
+    const { assignmentId } = assignment;
+    await buildSubmission(built(), assignment);
+    const cell = { columnId: assignmentId, studentId: classmate.id, version: 1, points: 4, excused: false };
+    await call("grades.setGradeCells", inCourse({ cells: [cell] }));
+    const { items } = await call("assignments.listSubmissions", { assignmentId, filter: "work" });
+    assert.partialDeepStrictEqual(items, [{ studentId: student.id, isOverridden: true }]);
+  });
+
   test("a graded discussion is hidden with its assignment, and refuses a reply that it can't submit", async () => {
     const cases = [
       [null, "not_found"],

@@ -1,5 +1,6 @@
 /** The API's types for the list of submissions. */
 import { z } from "zod";
+import { isOverriddenField } from "#slices/activities/api.ts";
 
 export const SubmissionListState = z
   .enum([
@@ -64,10 +65,7 @@ export const SubmissionListLine = z
     receivedAt: z.int().nullable().meta({ description: "Milliseconds UTC." }),
     points: z.number().nullable(),
     pointsMax: z.number(),
-    isOverridden: z.boolean().meta({
-      description:
-        "Whether a grade entered in the gradebook counts instead of this submission's. Always false for anonymous assignments.",
-    }),
+    isOverridden: isOverriddenField,
   })
   .meta({ id: "RosterLine" });
 export type SubmissionListLine = z.output<typeof SubmissionListLine>;

@@ -409,16 +409,36 @@ async function placed(
     assignment,
     rows.flatMap((row) => row.submissionId ?? []),
   );
-  const submitterIds = rows.flatMap((row) => (row.submissionId === null ? [] : row.studentId));
-  const overridden = await loadOverridden(school, assignment.id, submitterIds);
+  const overridden = await overriddenWork(school, assignment, rows);
   return rows.map((row) => ({
     line: {
       ...lineOf({ ...row, hundredths: lookUp(points, row.submissionId) ?? null }, names, pointsMax),
-      isOverridden: row.submissionId !== null && overridden.has(row.studentId),
+      isOverridden: row.submissionId !== null && overridden.has(row.submissionId),
     },
     studentId: row.studentId,
     place: placeOf(row),
   }));
+}
+
+/** The ids of the submissions in which the gradebook overrides the grade of the student, or of a member of the group. */
+async function overriddenWork(school: ListSource, assignment: AssignmentsTable, rows: readonly NamedRow[]) {
+  const submitters = rows.flatMap(({ submissionId, studentId }) =>
+    submissionId === null ? [] : { submissionId, studentId },
+  );
+  const people =
+    assignment.group_set_id === null
+      ? submitters
+      : await school.database
+          .selectFrom("counted_submissions")
+          .select(["submission_id as submissionId", "student_id as studentId"])
+          .where("assignment_id", "=", assignment.id)
+          .where(isAmong("submission_id", new Set(submitters.map(({ submissionId }) => submissionId))))
+          .execute();
+  const studentIds = people.map(({ studentId }) => studentId);
+  const overridden = await loadOverridden(school, assignment.id, studentIds);
+  return new Set(
+    people.filter(({ studentId }) => overridden.has(studentId)).map((each) => each.submissionId),
+  );
 }
 
 function lineOf(
