@@ -29,11 +29,15 @@ const systemVZones: Readonly<Record<string, string>> = {
 
 /** The name to give to Temporal, which doesn't know old names that people have saved, such as `PST`. Throws a `RangeError` for no zone. */
 export function zoneIdOf(timeZone: string): string {
-  return zoneIds.getOrInsertComputed(timeZone.toLowerCase(), () => {
-    const name = new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
-    // The other names from System V, such as `SystemV/EST5`, have a fixed offset.
-    return systemVZones[name] ?? name.replace(/^SystemV\/[A-Z]ST/, "Etc/GMT+");
-  });
+  const id = zoneIds.get(timeZone.toLowerCase()) ?? resolveZone(timeZone);
+  zoneIds.set(timeZone.toLowerCase(), id);
+  return id;
+}
+
+function resolveZone(timeZone: string): string {
+  const name = new Intl.DateTimeFormat("en", { timeZone }).resolvedOptions().timeZone;
+  // The other names from System V, such as `SystemV/EST5`, have a fixed offset.
+  return systemVZones[name] ?? name.replace(/^SystemV\/[A-Z]ST/, "Etc/GMT+");
 }
 
 /** The date and time in a time zone at an instant, in milliseconds since 1970. */
