@@ -17,7 +17,7 @@ export function isTimeZone(name: string): boolean {
 /** By the name in lowercase, because asking `Intl` is slow. */
 const zoneIds = new Map<string, string>();
 
-/** What the names from Unix System V with a clock change stand for, as in the IANA database's former file `systemv`. */
+/** The zones for the names from Unix System V that have a clock change, as in the IANA database's former file `systemv`. */
 const systemVZones: Readonly<Record<string, string>> = {
   "SystemV/AST4ADT": "America/Halifax",
   "SystemV/EST5EDT": "America/New_York",
