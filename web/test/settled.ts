@@ -3,6 +3,8 @@ import type { Page, Request } from "playwright-core";
 import { follow, nowhere } from "./navigation/follow.ts";
 
 const quietMs = 100;
+/** Chromium sometimes reports no idle time until it draws the next frame, and a page at rest never draws one. */
+const idleMsMax = 5_000;
 
 /**
  * Opens `path` and waits until the page has its title, shows no placeholders, and has been idle for a moment without any
@@ -38,8 +40,9 @@ export async function settledAfter(page: Page, navigate: () => Promise<unknown>)
       before = asked;
       await page.waitForFunction(() => document.querySelector(".skeleton") === null);
       await page.evaluate(
-        (ms) => new Promise<void>((done) => setTimeout(() => requestIdleCallback(() => done()), ms)),
-        quietMs,
+        ({ ms, timeout }) =>
+          new Promise<void>((done) => setTimeout(() => requestIdleCallback(() => done(), { timeout }), ms)),
+        { ms: quietMs, timeout: idleMsMax },
       );
     }
   } finally {
