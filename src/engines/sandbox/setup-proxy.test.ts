@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { openSetupProxy } from "./setup-proxy.ts";
 
 test("the proxy only reaches allowed addresses, and survives what either end sends", async (t) => {
@@ -35,4 +36,29 @@ test("the proxy only reaches allowed addresses, and survives what either end sen
     ])
       statuses.push(await statusOf(start));
   assert.deepEqual(statuses, ["200", "closed", "200", "403", "403", "403"]);
+});
+
+test("a slow client gets the whole download, although the server has already closed the connection", async (t) => {
+  const download = Buffer.alloc(500_000, "#");
+  const remote = createServer((socket) =>
+    socket.once("data", () => socket.write("HTTP/1.1 200 OK\r\n\r\n", () => socket.end(download))),
+  );
+  await once(remote.listen(0, "127.0.0.1"), "listening");
+  t.after(() => void remote.close());
+  const host = `127.0.0.1:${(remote.address() as AddressInfo).port}`;
+  await using proxy = await openSetupProxy(() => true);
+  async function bytesOf(request: string): Promise<number> {
+    const socket = connect(join(proxy.folder, "proxy"));
+    socket.write(request);
+    let received = "";
+    for await (const chunk of socket) {
+      received += chunk;
+      await sleep(5);
+    }
+    return received.length - received.indexOf("#");
+  }
+  const requests = [`CONNECT ${host} HTTP/1.1\r\n\r\nGET /`, `GET http://${host}/ HTTP/1.0\r\n\r\n`];
+  // Whether the end is still in the proxy's buffer depends on timing, so each kind of request is made several times.
+  const sizes = await Promise.all(requests.flatMap((request) => Array(8).fill(request)).map(bytesOf));
+  assert.deepEqual(new Set(sizes), new Set([download.length]));
 });

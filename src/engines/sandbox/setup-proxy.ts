@@ -84,7 +84,8 @@ export async function openSetupProxy(
   async function tunnel({ url }: IncomingMessage, client: Duplex, head: Buffer): Promise<void> {
     const target = await targetOf(URL.parse(`https://${url}`), 443);
     if (target === null) return void client.end(`HTTP/1.1 403 Forbidden\r\n\r\n${refusal}`);
-    const remote = connect({ ...target, signal: closing.signal }).on("error", () => {});
+    // Without `allowHalfOpen`, a server that has sent everything would close both directions, and a slow client would lose the end.
+    const remote = connect({ ...target, allowHalfOpen: true, signal: closing.signal }).on("error", () => {});
     await once(remote, "connect");
     client.write("HTTP/1.1 200 OK\r\n\r\n");
     remote.write(head);
