@@ -61,6 +61,19 @@ test("a node that has not heard of any file, or was not given one, looks again s
   assert((await holders(blob.sha256)).includes("c"));
 });
 
+test("a node rests between two runs after a slow fetch, so that it can stop while it still has files to copy", async (t) => {
+  const { at, put, hold, holders } = await setUp(t);
+  const { store, services } = at("c");
+  const blobs = [await put("a", "one"), await put("a", "two")];
+  for (const blob of blobs) await hold(blob, "test:1", 0);
+  // On this clock, every fetch takes a second.
+  let elapsedMs = 0;
+  const clock = Object.assign(new ManualClock(), { monotonic: () => (elapsedMs += 1_000) });
+  const { run } = keepFilesSchedule({ store, blobs: services.blobs, clock });
+  assert.deepEqual([await run(0), await run(0), await run(0)], [1_000, 1_000, false]);
+  for (const { sha256 } of blobs) assert((await holders(sha256)).includes("c"));
+});
+
 test("a file that rotted at one node is mended from another on the next round", async (t) => {
   const { at, put, hold, logged } = await setUp(t);
   const blob = await put("a", "a worksheet");

@@ -48,13 +48,12 @@ export function keepFilesSchedule({
         const from = clock.monotonic();
         isComplete = (await look(blobs, sha256)) && isComplete;
         const tookMs = clock.monotonic() - from;
-        if (tookMs > fetchMsMin) await new Promise<void>((resolve) => void clock.after(tookMs, resolve));
+        after = sha256;
+        // The rest comes between two runs, because a node that is told to stop waits for the current run.
+        if (tookMs > fetchMsMin) return tookMs;
       }
-      if (rows.length === keepFilesMax) {
-        after = rows.at(-1)?.sha256 ?? "";
-        return true;
-      }
-      const isDone = isComplete && (after !== "" || rows.length > 0);
+      if (rows.length === keepFilesMax) return true;
+      const isDone = isComplete && after !== "";
       after = "";
       isComplete = true;
       return isDone ? false : keepFilesSoonMs;
