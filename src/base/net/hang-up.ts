@@ -12,8 +12,15 @@ export function rememberSocket(session: Http2Session): void {
   session.once("connect", (_session: Http2Session, socket: Socket) => sockets.set(session, socket));
 }
 
-/** Destroys the session and its socket. "close" follows immediately. Data that can be sent without waiting still is. */
+/**
+ * Destroys the session and its socket, without waiting for the other side. Data that can be sent without waiting still is.
+ *
+ * This happens after the current callback, because Node emits a stream's "close" from inside nghttp2. Destroying the session there
+ * can make nghttp2 free that stream twice, which aborts the process (https://github.com/nodejs/node/issues/38964).
+ */
 export function hangUp(session: Http2Session, error?: Error): void {
-  session.destroy(error);
-  setImmediate(() => sockets.get(session)?.destroy(error));
+  setImmediate(() => {
+    session.destroy(error);
+    setImmediate(() => sockets.get(session)?.destroy(error));
+  });
 }

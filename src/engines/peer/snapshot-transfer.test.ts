@@ -105,10 +105,12 @@ test("after a break it goes on from what had arrived, and does not start over", 
   assert.deepEqual([first, second >= 1_000_000, inbox.offsets.length], [0, true, 2]);
 });
 
-test("one that gets nowhere is given up, with the receiver's reason", async (t) => {
+test("one that gets nowhere is given up after three tries, with the receiver's reason", async (t) => {
   const inbox = new Inbox();
   const reason = "this machine's disk is full";
+  let tries = 0;
   inbox.handler.receiveSnapshot = async () => {
+    tries++;
     throw new Error(reason);
   };
   const { a } = await startPair(t, inbox);
@@ -116,6 +118,7 @@ test("one that gets nowhere is given up, with the receiver's reason", async (t) 
     a.transport.sendSnapshot(offer, fileOf(readFrom)),
     (error) => error instanceof Unavailable && error.message.endsWith(reason),
   );
+  assert.equal(tries, 3, "no try is wasted on the connection that the one before it closed");
 });
 
 test("a source that cannot be read fails the transfer, and the link stays up", async (t) => {

@@ -65,6 +65,8 @@ export async function sendSnapshot(
         } catch (error) {
           // A call that was refused halfway stays half open unless we close it.
           hangUp(session);
+          // Until the session is destroyed, the next try would use it again.
+          if (!session.destroyed) await new Promise((resolve) => session.once("close", resolve));
           throw error;
         } finally {
           source.destroy();
