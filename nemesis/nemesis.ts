@@ -95,6 +95,10 @@ export async function nemesis(options: NemesisOptions): Promise<RunResult> {
       memoryPeakBytes: Math.max(...all.map(({ memoryPeakBytes }) => memoryPeakBytes)),
       diskNote: options.diskNote,
     };
+  } catch (error) {
+    // Without a result there is no report, and a node that has crashed may be the reason.
+    for (const end of cluster.nodes.flatMap(({ unexpectedEnds }) => unexpectedEnds)) print(end);
+    throw error;
   } finally {
     await cluster.close();
     for (const disk of smallDisks) unmount(disk);

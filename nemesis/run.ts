@@ -52,6 +52,7 @@ async function run(diskNote = ""): Promise<number> {
     const folder = fs.mkdtempSync(join(os.tmpdir(), "lyceum-nemesis-"));
     console.log(`\n## ${nodes} nodes, ${minutes} minutes, seed ${seed + place}, in ${folder}`);
     const database = values.postgres ? await serverForTests() : null;
+    let hasPassed = false;
     try {
       const result = await nemesis({
         folder,
@@ -67,9 +68,10 @@ async function run(diskNote = ""): Promise<number> {
       for (const line of said) console.log(`  ${line}`);
       lines.push(`## ${nodes} nodes`, "", ...said.map((line) => `- ${line}`), "");
       broken += faultsOf(result).length;
+      hasPassed = faultsOf(result).length === 0;
     } finally {
       await database?.stop();
-      if (values.keep === true || broken > 0) console.log(`  the data and the logs stay in ${folder}`);
+      if (values.keep === true || !hasPassed) console.log(`  the data and the logs stay in ${folder}`);
       else fs.rmSync(folder, { recursive: true, force: true });
     }
   }
