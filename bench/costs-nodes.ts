@@ -40,7 +40,7 @@ export async function bench({ sample, print }: BenchOptions): Promise<void> {
       for (const count of counts) {
         while (nodes.length < count) {
           const node: ChildNode = nodes.length === 0 ? side.node : await addNode(nodes.length + 1);
-          await warmUp({ node, users: waiting.splice(0, warmUpUsers) }, warmUpUsers, Infinity);
+          await warmUp(node, waiting.splice(0, warmUpUsers));
           nodes.push(node);
         }
         const [onNodes = 0, inDatabase = 0] =

@@ -5,9 +5,11 @@
 import { readFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { ChildNode } from "#app/cluster/local/child-node.ts";
+import { batchesOf } from "#base/batches.ts";
 import { serverForTests } from "#engines/store/testing/postgres-server.ts";
 import { cpuMsOfTree, median } from "./cluster/figures.ts";
 import { type ActionName, actions, questionCount, type User } from "./crowd/actions.ts";
+import { counted } from "./crowd/lists.ts";
 import { queryOnce, type Side, untilIdle, withSides } from "./crowd/nodes.ts";
 import { Users } from "./crowd/users.ts";
 import { metric } from "./game/school.ts";
@@ -36,16 +38,15 @@ export async function bench(options: BenchOptions): Promise<void> {
 
 async function measure(options: BenchOptions, serverUrl: string | null): Promise<void> {
   const { sample, rounds, print } = options;
-  const [visitors, quizTakers, warmUpMs] = sample ? [30, 20, 0] : [300, 500, 25_000];
+  const [visitors, quizTakers] = sample ? [30, 20] : [300, 500];
+  // The size of a round mustn't depend on speed, because an action costs more on a node that has served fewer people.
+  const size = Math.floor(visitors / (rounds + 1));
   await withSides({ ...options, users: visitors + quizTakers, processes: 1, serverUrl }, async (sides) => {
     const databasePids = serverUrl === null ? [] : [await postmasterPid(serverUrl)];
-    const runs = [];
-    for (const side of sides) {
-      const size = await warmUp(side, Math.floor(visitors / (rounds + 1)), warmUpMs);
-      runs.push({ side, size, costs: [] as number[][][] });
-    }
+    for (const { node, users } of sides) await warmUp(node, users.slice(0, size));
+    const runs = sides.map((side) => ({ side, costs: [] as number[][][] }));
     for (let round = 1; round <= rounds; round++)
-      for (const { side, size, costs } of round % 2 === 1 ? runs : runs.toReversed())
+      for (const { side, costs } of round % 2 === 1 ? runs : runs.toReversed())
         costs.push(
           await costsOf([side.node], side.users.slice(round * size, (round + 1) * size), databasePids),
         );
@@ -59,7 +60,7 @@ async function measure(options: BenchOptions, serverUrl: string | null): Promise
       print(label.padEnd(20) + cells.map((cell) => cell.padStart(20)).join(""));
     row(
       "",
-      runs.map(({ side, size }) => `${side.name}, ${size} users`),
+      runs.map(({ side }) => `${side.name}, ${size} users`),
     );
     for (const [at, label] of [...visit.map(([label]) => label), "an average action"].entries()) {
       const cell = (costs: number[][][]) =>
@@ -85,22 +86,14 @@ async function doAll(crowd: Users, action: ActionName): Promise<void> {
   if (failure !== undefined) throw new Error(failure);
 }
 
-/** Gives the node time to compile its code. Returns how many users it served, which makes a round about as long. */
-export async function warmUp(
-  { node, users }: Pick<Side, "node" | "users">,
-  usersMax: number,
-  durationMs: number,
-): Promise<number> {
-  const endsAt = performance.now() + durationMs;
-  let count = 0;
-  do {
+/** Has these users visit the node, a few at a time, so that it compiles its code before anything is measured. */
+export async function warmUp(node: ChildNode, users: readonly User[]): Promise<void> {
+  for (const group of batchesOf(users, warmUpGroup)) {
     const crowd = new Users();
-    await crowd.add(node.url, users.slice(count, count + warmUpGroup));
+    await crowd.add(node.url, group);
     for (const [, action] of visit) await doAll(crowd, action);
     await crowd.keep(0);
-    count += warmUpGroup;
-  } while (performance.now() < endsAt && count + warmUpGroup <= usersMax);
-  return count;
+  }
 }
 
 /** For each step of a visit, and then for the average action: milliseconds on the nodes, and in the database. */
@@ -162,7 +155,8 @@ async function conflictsInQuiz({ node }: Side, users: readonly User[]): Promise<
   await node.stop();
   return (
     `${users.length} students took a quiz in ${Math.round((performance.now() - began) / 1_000)} s: ${conflicts} serialization failures ` +
-    `in ${commands} commands (${((100 * conflicts) / commands).toFixed(1)}%), ${refused.length} refused, ${failures.length} gave up`
+    `in ${commands} commands (${((100 * conflicts) / commands).toFixed(1)}%), ${refused.length} refused, ${failures.length} gave up` +
+    (failures.length > 0 ? ` (${counted(failures)})` : "")
   );
 }
 

@@ -12,6 +12,7 @@ import type { ChildNode } from "#app/cluster/local/child-node.ts";
 import { openChannel } from "#app/processes/channel.ts";
 import { cpuMsOfTree, memoryOf, quantile, timeAt } from "./cluster/figures.ts";
 import type { User } from "./crowd/actions.ts";
+import { counted } from "./crowd/lists.ts";
 import { withSides } from "./crowd/nodes.ts";
 import { openSeededSchool, SchoolRefused } from "./crowd/seeded.ts";
 import { loopbackAddresses, type Tally, type Users } from "./crowd/users.ts";
@@ -196,10 +197,6 @@ async function startCrowd({ url, usersMax, addresses }: Target) {
       for (const child of children) child.kill("SIGKILL");
     },
   };
-}
-
-function counted(names: readonly string[]): string {
-  return [...Map.groupBy(names, (name) => name)].map(([name, { length }]) => `${length} ${name}`).join(", ");
 }
 
 /** One row for each step, in order. The bars of p99 are logarithmic: each five marks are a factor of ten. */

@@ -1,4 +1,4 @@
-/** Reads long lists from a school, and works through them. */
+/** Reads long lists from a school, works through them, and sums them up. */
 import type { JsonObject } from "#base/json.ts";
 
 export type Caller = <Output>(operation: string, input: JsonObject) => Promise<Output>;
@@ -29,4 +29,9 @@ export async function allItems<Item>(call: Caller, operation: string, input: Jso
     if (page.nextCursor === null) return items;
     cursor = page.nextCursor;
   }
+}
+
+/** Each different text once, with how often it occurs: "3 home, 1 course". */
+export function counted(names: readonly string[]): string {
+  return [...Map.groupBy(names, (name) => name)].map(([name, { length }]) => `${length} ${name}`).join(", ");
 }
