@@ -67,8 +67,8 @@ async function run(diskNote = ""): Promise<number> {
       const said = linesOf(result);
       for (const line of said) console.log(`  ${line}`);
       lines.push(`## ${nodes} nodes`, "", ...said.map((line) => `- ${line}`), "");
-      broken += faultsOf(result).length;
       hasPassed = faultsOf(result).length === 0;
+      if (!hasPassed) broken++;
     } finally {
       await database?.stop();
       if (values.keep === true || !hasPassed) console.log(`  the data and the logs stay in ${folder}`);
