@@ -12,13 +12,11 @@ ARG NODE_EXTRA_CA_CERTS
 WORKDIR /source
 # The libraries come first, so that changing the code doesn't download them again.
 COPY package.json package-lock.json .npmrc ./
-COPY bin bin
+COPY bin/empty-package bin/empty-package
 RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY . .
 RUN npm run release \
  && npm install --global --prefix /opt/lyceum --ignore-scripts --no-audit --no-fund ./dist/lyceum-*.tgz
-# The base image has the official build of Node, and the package doesn't need its own.
-RUN rm -r /opt/lyceum/lib/node_modules/lyceum/node_modules/node-linux-*
 
 FROM base
 LABEL org.opencontainers.image.title="Lyceum" \
@@ -40,6 +38,5 @@ VOLUME /data
 # The web app and HTTP, gRPC, and the other nodes of a Raft cluster.
 EXPOSE 8080 50051 50061
 HEALTHCHECK --interval=15s --timeout=10s --start-period=2m CMD ["node", "/opt/lyceum/health-check.mjs"]
-# The launcher replaces itself with the server, which therefore gets SIGTERM and finishes its requests.
 ENTRYPOINT ["lyceum"]
 CMD ["serve"]

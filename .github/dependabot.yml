@@ -16,11 +16,6 @@ updates:
       # Version 3 can't share a process with those that acme-client and the library for passkeys bring (certificate-libraries.test.ts).
       - dependency-name: "@peculiar/x509"
         update-types: [version-update:semver-major]
-      # All systems move to the next major version of Node together, by hand.
-      - dependency-name: "node-*-x64"
-        update-types: [version-update:semver-major]
-      - dependency-name: "node-*-arm64"
-        update-types: [version-update:semver-major]
   - package-ecosystem: github-actions
     directory: /
     schedule:

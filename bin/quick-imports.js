@@ -20,7 +20,11 @@ registerHooks({
 
 if (process.permission !== undefined) registerHooks({ load: loadStripped });
 
-/** The same text for imports that must lead to the same file. Null if that isn't certain. */
+/**
+ * The same text for imports that must lead to the same file. Null if that isn't certain.
+ * @param {string} specifier
+ * @param {import("node:module").ResolveHookContext} context
+ */
 function keyOf(specifier, { parentURL, conditions }) {
   if (!parentURL?.startsWith("file:") || !conditions.includes("import")) return null;
   if (specifier.startsWith(".")) return new URL(specifier, parentURL).href;

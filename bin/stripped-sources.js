@@ -7,10 +7,16 @@ import { stripTypeScriptTypes } from "node:module";
 /** Those processes may read `node_modules`. */
 const folder = new URL("../node_modules/.cache/lyceum-stripped/", import.meta.url);
 
-/** Named by the content, so a file that has changed since the installation is never replaced by its old version. */
+/**
+ * Named by the content, so a file that has changed since the installation is never replaced by its old version.
+ * @param {string | Buffer} source
+ */
 const strippedUrlOf = (source) => new URL(`${hash("sha256", source)}.js`, folder);
 
-/** Saves these files without their types. If the folder is read-only, the processes strip them themselves. */
+/**
+ * Saves these files without their types. If the folder is read-only, the processes strip them themselves.
+ * @param {readonly string[]} paths
+ */
 export function saveStripped(paths) {
   try {
     mkdirSync(folder, { recursive: true });
@@ -23,11 +29,12 @@ export function saveStripped(paths) {
       renameSync(unfinished, strippedUrlOf(source));
     }
   } catch (error) {
-    if (!["EACCES", "EPERM", "EROFS", "ENOSPC"].includes(error.code)) throw error;
+    const code = error instanceof Error && "code" in error ? String(error.code) : "";
+    if (!["EACCES", "EPERM", "EROFS", "ENOSPC"].includes(code)) throw error;
   }
 }
 
-/** A `load` hook for `registerHooks`. */
+/** @type {import("node:module").LoadHookSync} */
 export function loadStripped(url, context, load) {
   if (!url.startsWith("file:") || !url.endsWith(".ts")) return load(url, context);
   const stripped = strippedUrlOf(readFileSync(new URL(url)));

@@ -1,5 +1,5 @@
 /**
- * Measures the grading of typed answers: `npx node eval/math-answers.ts FILE`. The file is a JSON list of `Case`, typed by
+ * Measures the grading of typed answers: `node eval/math-answers.ts FILE`. The file is a JSON list of `Case`, typed by
  * someone who doesn't know the grammar. Mathematics is graded as in a quiz, and a quantity as in Study.
  */
 import { readFileSync } from "node:fs";

@@ -1,5 +1,5 @@
 /**
- * Measures how sheets are cut into problems: `npx node eval/problem-sheets.ts FOLDER`. The folder has a `truth.json`, written by
+ * Measures how sheets are cut into problems: `node eval/problem-sheets.ts FOLDER`. The folder has a `truth.json`, written by
  * someone who read the files: for each sheet its `problems` and `solutions` files, and how each problem and solution begins.
  */
 import { readFileSync } from "node:fs";

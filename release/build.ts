@@ -29,9 +29,13 @@ const copied = [
   "README.md",
   "SECURITY.md",
   "THIRD-PARTY-NOTICES.md",
+  "bin/compile-cache.js",
+  "bin/lyceum.js",
   "bin/memory-settings.js",
-  "bin/pinned-node.js",
   "bin/quick-imports.js",
+  "bin/require-node.js",
+  "bin/setup.js",
+  "bin/stop-with-npm.js",
   "bin/stripped-sources.js",
   "deploy/systemd",
   "docs",
@@ -54,7 +58,7 @@ export async function buildRelease(folder: string, print: (line: string) => void
   await rm(folder, { recursive: true, force: true });
 
   await builtWeb(print);
-  const sources = await compileSources(root, "bin/lyceum.js", out);
+  const sources = await compileSources(root, "bin/start.js", out);
   await copyAssets(root, out);
   for (const path of copied) await cp(join(root, path), join(out, path), { recursive: true });
 
@@ -90,7 +94,7 @@ export async function buildRelease(folder: string, print: (line: string) => void
 }
 
 function manifestOf(project: Manifest, libraries: readonly Library[]): object {
-  const { name, version, description, license, type, engines, imports } = project;
+  const { name, version, description, license, type, engines, bin, imports } = project;
   const versionsOf = (some: readonly Library[]) =>
     Object.fromEntries(some.map((each) => [each.name, each.version]));
   const direct = libraries.filter(
@@ -105,7 +109,7 @@ function manifestOf(project: Manifest, libraries: readonly Library[]): object {
     type,
     engines,
     imports,
-    bin: { lyceum: "bin/lyceum.js" },
+    bin,
     dependencies: versionsOf(direct),
     bundleDependencies: direct.map((each) => each.name),
     optionalDependencies: versionsOf(libraries.filter(({ isNative }) => isNative)),

@@ -31,7 +31,7 @@ export interface Library {
   readonly isNative: boolean;
 }
 
-/** Builds for processors that Lyceum's Node doesn't run on. The first would be installed on x64 too. */
+/** Builds for processors that Lyceum doesn't support. The first would be installed on x64 too. */
 const otherProcessors = ["@node-llama-cpp/linux-armv7l", "@node-llama-cpp/linux-riscv64"];
 /** Licenses that let us distribute a library with Lyceum, as SPDX identifiers. */
 const allowedLicenses =
@@ -111,14 +111,8 @@ export async function bundle(
   const manifestPath = join(out, path, "package.json");
   // Installing a release runs no one's scripts. The release lists the native packages itself.
   const manifest = JSON.parse(await readFile(manifestPath, "utf8")) as Record<string, unknown>;
-  // npm would download a library again if the links to its commands are missing, and warn about the system's Node.
-  const {
-    scripts: _scripts,
-    bin: _bin,
-    engines: _engines,
-    optionalDependencies: optional = {},
-    ...rest
-  } = manifest;
+  // npm would download a library again if the links to its commands are missing.
+  const { scripts: _scripts, bin: _bin, optionalDependencies: optional = {}, ...rest } = manifest;
   const optionalDependencies = Object.fromEntries(
     Object.entries(optional as Versions).filter(([name]) => bundled.has(name)),
   );

@@ -27,7 +27,6 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
         with:
-          # The oldest that the README promises. Lyceum brings its own.
           node-version: 26
           cache: npm
       - run: .github/prepare-proofs.sh

@@ -12,7 +12,7 @@ export const password = "seven quiet otters";
 
 export interface RunningSchool {
   readonly url: string;
-  /** The resident memory of each process in MB, starting with the launcher. */
+  /** The resident memory of each process in MB, starting with the first. */
   megabytes(): readonly number[];
   stop(): Promise<void>;
 }
@@ -42,7 +42,7 @@ export async function startSchool(checkout: string, data: string): Promise<Runni
     if (existsSync(join(data, "demo-unfinished"))) await untilDemoReady(url);
     return {
       url,
-      megabytes: () => megabytesFrom(present(child.pid, "the launcher's id")),
+      megabytes: () => megabytesFrom(present(child.pid, "the process's id")),
       async stop() {
         child.stdout.resume();
         child.kill();

@@ -1,7 +1,7 @@
 /** `npm run check`: everything that can be known without running Lyceum. It reports all problems in one go. */
 import { failuresOf, runSteps, type Step } from "./steps.ts";
 
-const node = "node bin/node.js";
+const node = "node --import=./bin/setup.js";
 
 /** The most common failures come first. */
 export const checks: readonly Step[] = [

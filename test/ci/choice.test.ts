@@ -116,7 +116,7 @@ test("a change in a slice's tables also moves and restores a school", () => {
 test("a change in the dependencies, in the runner or in an unknown place runs everything", () => {
   for (const file of [
     "package-lock.json",
-    "bin/node.js",
+    "bin/setup.js",
     ".ci/run",
     "test/runner/run.ts",
     "new/folder.ts",

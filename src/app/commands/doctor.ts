@@ -188,12 +188,7 @@ async function checkupFindings(dataFolder: string): Promise<readonly Finding[]> 
 }
 
 function nodeFinding(): Finding {
-  return Number.parseInt(process.versions.node, 10) >= 26
-    ? { level: "ok", message: `Node ${process.versions.node} on ${process.platform} ${process.arch}.` }
-    : {
-        level: "error",
-        message: `Node ${process.versions.node} is too old. Start Lyceum with bin/lyceum.js, which uses the right version.`,
-      };
+  return { level: "ok", message: `Node ${process.versions.node} on ${process.platform} ${process.arch}.` };
 }
 
 async function keyFinding(config: Config, path: string, isSchool: boolean): Promise<Finding> {

@@ -11,7 +11,7 @@ import { bareEnvironment } from "../testing/environment.ts";
 import { type Outcome, runInScript } from "../testing/run-cli.ts";
 import { adminEmail, openTestNode, password, type TestNode } from "../testing/test-node.ts";
 
-const launcher = join(import.meta.dirname, "../../../bin/lyceum.js");
+const program = join(import.meta.dirname, "../../../bin/lyceum.js");
 const pdf = samplePdf(12, 1_800_000);
 
 let opened: TestNode;
@@ -46,7 +46,7 @@ function launch(who: string, words: readonly string[]): Promise<Outcome> {
     const environment = { ...bareEnvironment, ...environmentOf(who) };
     const child = execFile(
       process.execPath,
-      [launcher, ...words],
+      [program, ...words],
       { cwd: home, env: environment },
       (error, out, err) => {
         const status = error === null ? 0 : typeof error.code === "number" ? error.code : -1;
@@ -198,7 +198,7 @@ test("from the school's set-up to the grade that the student sees", { timeout: 1
   assert.equal((await lyceum("mira", ["who-am-i"])).status, 77);
 });
 
-test("the launcher passes the exit status on and says what there is", async () => {
+test("the command passes the exit status on and says what there is", async () => {
   assert.equal((await launch("nobody", ["nonsense"])).status, 64);
   assert.match((await launch("nobody", ["--help"])).out, /backup[\s\S]*doctor/);
   assert.match(

@@ -11,11 +11,11 @@ import { after, before, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { bareEnvironment } from "../testing/environment.ts";
 
-const launcher = join(import.meta.dirname, "../../../bin/lyceum.js");
-const direct = [process.execPath, launcher];
-/** Without `execve`, as on Windows, the launcher stays as the server's parent. */
-const withoutExecve = [process.execPath, "--import=data:text/javascript,delete process.execve", launcher];
-const throughNpm = ["npm", "exec", "--no", "--", "node", launcher];
+const lyceum = join(import.meta.dirname, "../../../bin/lyceum.js");
+const direct = [process.execPath, lyceum];
+/** Without `execve`, as on Windows, the server runs in the command's own process. */
+const withoutExecve = [process.execPath, "--import=data:text/javascript,delete process.execve", lyceum];
+const throughNpm = ["npm", "exec", "--no", "--", "node", lyceum];
 const limit = { timeout: 120_000 };
 
 interface Served {
@@ -68,7 +68,7 @@ before(async () => {
 });
 after(() => rm(folder, { recursive: true, force: true }));
 
-test("systemctl stop reaches launcher and server, and both let requests end", limit, async () => {
+test("a signal that arrives twice still lets requests end", limit, async () => {
   const { starter, server, port, logged, log } = await serve(folder, withoutExecve);
   const letGo = await slowRequest(port);
   process.kill(server, "SIGTERM");
@@ -84,7 +84,7 @@ test("systemctl stop reaches launcher and server, and both let requests end", li
 
 test("a second signal from an impatient person stops the server at once", limit, async () => {
   const { starter, server, port, logged, log } = await serve(folder, direct);
-  assert.equal(server, starter.pid, "the server has replaced the launcher");
+  assert.equal(server, starter.pid, "no other process stays");
   await slowRequest(port);
   starter.kill("SIGTERM");
   await logged('"stopping"');
@@ -93,13 +93,9 @@ test("a second signal from an impatient person stops the server at once", limit,
   assert.match(await log, /stopped immediately/);
 });
 
-for (const [name, command] of [
-  ["the launcher", withoutExecve],
-  ["npm", throughNpm],
-] as const)
-  for (const signal of ["SIGTERM", "SIGKILL"] as const)
-    test(`${signal} to ${name} stops the server`, limit, async () => {
-      const { starter, log } = await serve(folder, command);
-      starter.kill(signal);
-      assert.match(await log, /"stopped"/);
-    });
+for (const signal of ["SIGTERM", "SIGKILL"] as const)
+  test(`${signal} to npm stops the server`, limit, async () => {
+    const { starter, log } = await serve(folder, throughNpm);
+    starter.kill(signal);
+    assert.match(await log, /"stopped"/);
+  });

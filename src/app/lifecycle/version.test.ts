@@ -25,7 +25,7 @@ test("every change to the program changes its fingerprint, and installing or tes
 });
 
 test("lyceum --version names the build", () => {
-  const launcher = join(import.meta.dirname, "../../../bin/lyceum.js");
-  const said = execFileSync(process.execPath, [launcher, "--version"], { encoding: "utf8" });
+  const lyceum = join(import.meta.dirname, "../../../bin/lyceum.js");
+  const said = execFileSync(process.execPath, [lyceum, "--version"], { encoding: "utf8" });
   assert.equal(said.trim(), buildVersion());
 });

@@ -145,15 +145,8 @@ export function environmentName(name: string): string {
 
 const settingKeys = Object.keys(settings) as SettingKey[];
 const names: readonly string[] = settingKeys.map((key) => settings[key].name);
-/** Other valid variables: those of the command line, the settings file, and the launcher. */
-const otherNames = [
-  "LYCEUM_URL",
-  "LYCEUM_TOKEN",
-  "LYCEUM_PROFILE",
-  "LYCEUM_CA",
-  "LYCEUM_CONFIG",
-  "LYCEUM_LAUNCHER_PID",
-];
+/** Other valid variables: those of the command line and the settings file. */
+const otherNames = ["LYCEUM_URL", "LYCEUM_TOKEN", "LYCEUM_PROFILE", "LYCEUM_CA", "LYCEUM_CONFIG"];
 
 interface Input {
   readonly text: string;

@@ -45,7 +45,7 @@ export async function readBehindNginx({ a, b, c }: Nodes): Promise<string[]> {
       assert.deepEqual(statuses, ["200", "200", "200"]);
     },
   });
-  const client = `NODE_EXTRA_CA_CERTS=~/cert.pem timeout 60 node ${program}/bin/node.js ${program}/test/proofs/documents/live-client.ts`;
+  const client = `NODE_EXTRA_CA_CERTS=~/cert.pem timeout 60 node ${program}/test/proofs/documents/live-client.ts`;
   const live = await check("docs/operate/live.md", {
     "the example gets an announcement through nginx, by WebSocket and by server-sent events": () =>
       done(shell, `${client} ${school} ${token}`),

@@ -15,7 +15,7 @@ export const typedPassword = `${password}\n`;
 /** Sets the password of the demo school, because `npm start` would create a random one. */
 export async function openTerminal(machine: Machine): Promise<Shell> {
   const shell = await machine.login();
-  const alias = `alias lyceum=${program}/node_modules/.bin/lyceum`;
+  const alias = `alias lyceum=${program}/bin/lyceum.js`;
   await shell.run(`cd ${program}; export LYCEUM_DEMO_PASSWORD='${password}'; ${alias}`);
   return shell;
 }

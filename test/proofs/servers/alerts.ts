@@ -26,7 +26,7 @@ import { type Monitoring, monitoringPrograms, startMonitoring } from "./monitori
 
 export const hasSample = false;
 
-const launcher = join(import.meta.dirname, "../../../bin/lyceum.js");
+const lyceum = join(import.meta.dirname, "../../../bin/lyceum.js");
 const waitMsMax = 8 * minuteMs;
 /** Alertmanager calls every 60 to 90 seconds. */
 const heartbeatGapMsMax = 100_000;
@@ -150,7 +150,7 @@ async function moveToSmallDisk(cleanUp: AsyncDisposableStack, node: ChildNode): 
   const [program = "", ...options] = words;
   const server = startChildServer({
     name: node.name,
-    command: [program, ...options, "sh", "-c", script, "sh", node.folder.path, process.execPath, launcher],
+    command: [program, ...options, "sh", "-c", script, "sh", node.folder.path, process.execPath, lyceum],
     logFile: `${node.folder.path}.log`,
     spawnOptions: { env: bareEnvironment },
     isReady: () => answers(`${node.url}/readyz`),

@@ -22,14 +22,14 @@ import type { ProofOptions } from "../run.ts";
 
 export const hasSample = false;
 
-const launcher = join(import.meta.dirname, "../../../bin/lyceum.js");
+const lyceum = join(import.meta.dirname, "../../../bin/lyceum.js");
 
 export async function prove({ print }: ProofOptions): Promise<void> {
   await using servers = await openServers();
   const url = await startCitus(servers);
   const data = join(servers.folder, "node");
   await using school = await openSchoolNode({ data, "database-url": url }, await builtWeb(print));
-  const command = [launcher, "database", "distribute", "--data", data, "--database-url", url];
+  const command = [lyceum, "database", "distribute", "--data", data, "--database-url", url];
   const distribute = async () => (await promisify(execFile)(process.execPath, command)).stderr;
   print((await distribute()).trim().split("\n").at(-1) ?? "");
   assert.equal((await distribute()).match(/already distributed/g)?.length, distributionOf(slices).size);

@@ -44,8 +44,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
     const files = globSync("**", { cwd: program }).filter((file) => file !== "lyceum.tgz");
     const megabytes = (some: readonly string[]) =>
       Math.round(some.reduce((sum, file) => sum + statSync(join(program, file)).size, 0) / 1e6);
-    const ofNode = files.filter((file) => /node_modules.node-(bin-)?(linux|darwin|win)-/.test(file));
-    print(`installed: ${megabytes(files) - megabytes(ofNode)} MB, and ${megabytes(ofNode)} MB of Node`);
+    print(`installed: ${megabytes(files)} MB`);
 
     const first = await start(program, home);
     print(`the first start, until its port is open: ${first.seconds} s`);
@@ -63,10 +62,8 @@ export async function prove({ print }: ProofOptions): Promise<void> {
 /** Runs `lyceum start` as a user who can't write to the program's folder. */
 async function start(program: string, home: string) {
   const began = performance.now();
-  const node =
-    globSync("node_modules/node-*/bin/node{,.exe}", { cwd: program })[0] ?? "no Node was installed";
-  const launcher = join(program, "node_modules", "lyceum", "bin", "lyceum.js");
-  const child = spawn(join(program, node), [launcher, "start", "--http-port", "0", "--grpc-port", "0"], {
+  const lyceum = join(program, "node_modules", "lyceum", "bin", "lyceum.js");
+  const child = spawn(process.execPath, [lyceum, "start", "--http-port", "0", "--grpc-port", "0"], {
     ...ordinaryUser,
     cwd: home,
     env: { PATH: process.env.PATH, HOME: home, LYCEUM_DEMO_PASSWORD: password },

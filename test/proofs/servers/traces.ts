@@ -25,7 +25,7 @@ import { startOpenSearch } from "./monitoring/opensearch.ts";
 
 export const hasSample = false;
 
-const launcher = join(import.meta.dirname, "../../../bin/lyceum.js");
+const lyceum = join(import.meta.dirname, "../../../bin/lyceum.js");
 
 interface LogLine {
   readonly msg: string;
@@ -118,7 +118,7 @@ async function startTutoringServer(
   ];
   const server = startChildServer({
     name: "the tutoring server",
-    command: [process.execPath, launcher, "serve", ...flags],
+    command: [process.execPath, lyceum, "serve", ...flags],
     logFile: join(folder, "tutor.log"),
     spawnOptions: { cwd: folder, env: { ...bareEnvironment, ...tracing, ...token } },
     isReady: () => isListening(port),

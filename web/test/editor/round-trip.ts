@@ -1,4 +1,4 @@
-/** Checks that the editor changes nothing in a folder of Markdown files: `npx node web/test/editor/round-trip.ts FOLDER`. */
+/** Checks that the editor changes nothing in a folder of Markdown files: `node web/test/editor/round-trip.ts FOLDER`. */
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { EditorState } from "prosemirror-state";

@@ -5,7 +5,7 @@ import { dataPathsOf } from "../../settings/data-paths.ts";
 import { answers, type ChildServer, startChildServer } from "./child-server.ts";
 import type { NodeFolder } from "./node-folder.ts";
 
-/** Nodes are started through the launcher, so that they have the same memory settings as anywhere else. */
+/** Nodes are started with the command `lyceum`, so that they have the same memory settings as anywhere else. */
 const ownProgram = join(import.meta.dirname, "../../../../bin/lyceum.js");
 
 export interface ChildNode extends ChildServer {
