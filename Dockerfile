@@ -12,7 +12,7 @@ ARG NODE_EXTRA_CA_CERTS
 WORKDIR /source
 # The libraries come first, so that changing the code doesn't download them again.
 COPY package.json package-lock.json .npmrc ./
-COPY bin/empty-package bin/empty-package
+COPY tools tools
 RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY . .
 RUN npm run release \

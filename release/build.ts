@@ -4,9 +4,10 @@
  */
 import { execFileSync } from "node:child_process";
 import { hash } from "node:crypto";
+import { existsSync } from "node:fs";
 import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { fingerprintOf } from "#app/version.ts";
+import { fingerprintOf, version } from "#app/version.ts";
 import { builtWeb } from "#app/web-build.ts";
 import { assert } from "#base/assert.ts";
 import {
@@ -45,17 +46,34 @@ const copied = [
 ];
 
 type Manifest = Record<string, unknown> & {
-  readonly version: string;
   readonly dependencies: Readonly<Record<string, string>>;
 };
 
 /** Builds the release in `folder`, which is emptied first. Returns the path of the package. */
 export async function buildRelease(folder: string, print: (line: string) => void): Promise<string> {
+  await rm(folder, { recursive: true, force: true });
+  await writePackage(join(folder, "package"), { bundlesNativeCode: false }, print);
+  const name = `lyceum-${version}.tgz`;
+  // Without this variable, the tar of macOS adds a file of attributes for each file.
+  execFileSync("tar", ["-czf", name, "package"], {
+    cwd: folder,
+    env: { ...process.env, COPYFILE_DISABLE: "1" },
+  });
+  const bytes = await readFile(join(folder, name));
+  await writeFile(join(folder, `${name}.sha256`), `${hash("sha256", bytes)}  ${name}\n`);
+  print(`${Math.round(bytes.length / 1e6)} MB packed`);
+  return join(folder, name);
+}
+
+/** Writes the files of the package. With `bundlesNativeCode`, it only works on systems like this one. */
+export async function writePackage(
+  out: string,
+  { bundlesNativeCode }: { readonly bundlesNativeCode: boolean },
+  print: (line: string) => void,
+): Promise<void> {
   const readJson = async (name: string) => JSON.parse(await readFile(join(root, name), "utf8")) as unknown;
   const project = (await readJson("package.json")) as Manifest;
   const { packages } = (await readJson("package-lock.json")) as { packages: Record<string, LockEntry> };
-  const out = join(folder, "package");
-  await rm(folder, { recursive: true, force: true });
 
   await builtWeb(print);
   const sources = await compileSources(root, "bin/start.js", out);
@@ -68,33 +86,24 @@ export async function buildRelease(folder: string, print: (line: string) => void
     refused.length === 0,
     `We may not distribute ${refused.map((each) => `${each.name} (${each.license})`).join(", ")}`,
   );
-  const portable = libraries.filter(({ isNative }) => !isNative);
-  const names = new Set(portable.map(({ name }) => name));
-  for (const library of portable) await bundle(root, library, names, out);
+  const bundled = libraries.filter(
+    ({ isNative, path }) => !isNative || (bundlesNativeCode && existsSync(join(root, path))),
+  );
+  const names = new Set(bundled.map(({ name }) => name));
+  for (const library of bundled) await bundle(root, library, names, out);
   await writeFile(join(out, "licenses.md"), await noticesOf(root, libraries));
-  await writeFile(join(out, "package.json"), `${JSON.stringify(manifestOf(project, libraries), null, 2)}\n`);
+  const manifest = manifestOf(project, bundlesNativeCode ? libraries.filter(({ isNative }) => !isNative) : libraries);
+  await writeFile(join(out, "package.json"), `${JSON.stringify(manifest, null, 2)}\n`);
   // For `npm install` in the unpacked package, which admins run as root.
   await writeFile(
     join(out, ".npmrc"),
     "ignore-scripts=true\naudit=false\nfund=false\nupdate-notifier=false\n",
   );
-
-  const name = `lyceum-${project.version}.tgz`;
-  // Without this variable, the tar of macOS adds a file of attributes for each file.
-  execFileSync("tar", ["-czf", name, "package"], {
-    cwd: folder,
-    env: { ...process.env, COPYFILE_DISABLE: "1" },
-  });
-  const bytes = await readFile(join(folder, name));
-  await writeFile(join(folder, `${name}.sha256`), `${hash("sha256", bytes)}  ${name}\n`);
-  print(
-    `${sources.length} files of code and ${portable.length} libraries, ${Math.round(bytes.length / 1e6)} MB packed`,
-  );
-  return join(folder, name);
+  print(`${sources.length} files of code and ${bundled.length} libraries`);
 }
 
 function manifestOf(project: Manifest, libraries: readonly Library[]): object {
-  const { name, version, description, license, type, engines, bin, imports } = project;
+  const { name, description, license, type, engines, bin, imports } = project;
   const versionsOf = (some: readonly Library[]) =>
     Object.fromEntries(some.map((each) => [each.name, each.version]));
   const direct = libraries.filter(

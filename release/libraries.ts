@@ -1,11 +1,12 @@
 /**
  * The libraries of a release. They are bundled, so a school runs exactly the versions that were tested. It also keeps out
- * what we override with an empty package: npm ignores a dependency's overrides, and would fetch a gigabyte for GPUs.
+ * what we replace with the packages in `tools/empty`: npm would fetch a gigabyte for GPUs.
  * Only native code is left for npm to install, because it differs by system.
  */
 import { cpSync, existsSync } from "node:fs";
 import { readdir, readFile, writeFile } from "node:fs/promises";
-import { join, sep } from "node:path";
+import { join } from "node:path";
+import { isForRelease } from "./unused-files.ts";
 
 type Versions = Readonly<Record<string, string>>;
 
@@ -31,8 +32,8 @@ export interface Library {
   readonly isNative: boolean;
 }
 
-/** Builds for processors that Lyceum doesn't support. The first would be installed on x64 too. */
-const otherProcessors = ["@node-llama-cpp/linux-armv7l", "@node-llama-cpp/linux-riscv64"];
+/** Builds for processors that Lyceum doesn't support. */
+const otherProcessors = ["@node-llama-cpp/linux-riscv64"];
 /** Licenses that let us distribute a library with Lyceum, as SPDX identifiers. */
 const allowedLicenses =
   /^(0BSD|Apache-2\.0|BlueOak-1\.0\.0|BSD(-[23]-Clause)?|ISC|PSF-2\.0|MIT(-0)?|MPL-2\.0|OFL-1\.1|Unlicense|Zlib)$/;
@@ -40,19 +41,6 @@ const allowedLicenses =
 const replaceable = /^(@img\/sharp-|libheif-js$)/;
 /** Packages that only name their license in their README. */
 const undeclaredLicenses: Versions = { "combine-errors": "MIT" };
-/** Large files that the server never loads. */
-const unused = [
-  /\.([cm]?js\.map|d\.[cm]?ts(\.map)?)$/,
-  // The source of llama.cpp, for building it.
-  /\/node-llama-cpp\/llama\/gitRelease\.bundle$/,
-  // We load the build in `legacy`.
-  /\/pdfjs-dist\/(build|web)$/,
-  // Its sources, and its builds for browsers.
-  /\/@cantoo\/pdf-lib\/(dist|src|ts3\.4)$/,
-  // The same programs in one file each, for browsers.
-  /\/tesseract\.js-core\/.*\.wasm\.js$/,
-  /\/@tesseract\.js-data\/\w+\/4\.0\.0$/,
-];
 
 /** Everything that the project's `dependencies` need at run time, from the packages of a lock file. */
 export function productionLibraries(packages: Readonly<Record<string, LockEntry>>): Library[] {
@@ -104,9 +92,7 @@ export async function bundle(
   bundled: ReadonlySet<string>,
   out: string,
 ): Promise<void> {
-  const isUsed = (file: string) =>
-    file !== join(root, path, "node_modules") &&
-    !unused.some((pattern) => pattern.test(file.replaceAll(sep, "/")));
+  const isUsed = (file: string) => file !== join(root, path, "node_modules") && isForRelease(file);
   cpSync(join(root, path), join(out, path), { recursive: true, filter: isUsed });
   const manifestPath = join(out, path, "package.json");
   // Installing a release runs no one's scripts. The release lists the native packages itself.

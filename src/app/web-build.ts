@@ -129,8 +129,9 @@ async function compressAll(folder: string): Promise<void> {
 async function compress(file: string): Promise<void> {
   const { size } = await stat(file);
   if (size < compressBytesMin) return;
+  // Quality 9 takes seven times as long, for files that are less than 1% smaller.
   const brotli = createBrotliCompress({
-    params: { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_SIZE_HINT]: size },
+    params: { [constants.BROTLI_PARAM_QUALITY]: 7, [constants.BROTLI_PARAM_SIZE_HINT]: size },
   });
   await pipeline(createReadStream(file), brotli, createWriteStream(`${file}.br`));
   await pipeline(createReadStream(file), createGzip({ level: 9 }), createWriteStream(`${file}.gz`));

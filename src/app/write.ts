@@ -26,10 +26,10 @@ export const protoFolder = join(root, "proto");
  * The path of buf's script, which is run with Node, because on Windows the command that npm installs for it can't be started as a
  * program.
  */
-export const buf = join(root, "node_modules/@bufbuild/buf/bin/buf");
+const buf = join(root, "node_modules/@bufbuild/buf/bin/buf");
 
 /** The contract of the last release, compiled by `buf`. */
-export const releasedImage = join(protoFolder, "released.binpb");
+const releasedImage = join(protoFolder, "released.binpb");
 
 /** The contents of every generated file, by path. Null for files to delete. */
 async function wantedFiles(): Promise<Map<string, string | null>> {

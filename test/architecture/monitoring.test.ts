@@ -4,7 +4,6 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { bucketsFor } from "#engines/telemetry/measurements.ts";
-import { dashboardFile, dashboards } from "../../deploy/monitoring/grafana/dashboards.ts";
 import { dashboardQueries, rules } from "../proofs/servers/monitoring/files.ts";
 import { filesUnder, root } from "./imports.ts";
 
@@ -64,14 +63,5 @@ test("each alert has a runbook, and each runbook an alert", () => {
     assert.equal(
       annotations?.runbook_url,
       `{{ $externalLabels.lyceum_docs }}/operate/alerts.md#${alert?.toLowerCase()}`,
-    );
-});
-
-test("the JSON of the dashboards is up to date", () => {
-  for (const [name, dashboard] of Object.entries(dashboards))
-    assert.deepEqual(
-      JSON.parse(readFileSync(dashboardFile(name), "utf8")),
-      JSON.parse(JSON.stringify(dashboard)),
-      "Run: npm run write",
     );
 });

@@ -7,8 +7,9 @@ import { isAllowed, productionLibraries } from "../../release/libraries.ts";
 
 const root = join(import.meta.dirname, "../..");
 
+const { packages } = JSON.parse(readFileSync(join(root, "package-lock.json"), "utf8"));
+
 test("every library of a release may be distributed, and is installed if it's bundled", () => {
-  const { packages } = JSON.parse(readFileSync(join(root, "package-lock.json"), "utf8"));
   for (const { name, path, license, isNative } of productionLibraries(packages)) {
     assert.ok(isAllowed(license, name), `${name} has the license ${license}.`);
     assert.ok(
@@ -16,4 +17,15 @@ test("every library of a release may be distributed, and is installed if it's bu
       `npm doesn't install ${name}, so it can't be bundled.`,
     );
   }
+});
+
+test("no library brings what an empty package stands in for", () => {
+  const { devDependencies } = packages[""];
+  const replaced = Object.keys(devDependencies).filter((name) => devDependencies[name].startsWith("file:"));
+  assert(replaced.includes("@node-llama-cpp/linux-x64-cuda"));
+  assert.deepEqual(
+    Object.keys(packages).filter((path) => replaced.some((name) => path.endsWith(`/node_modules/${name}`))),
+    [],
+    "Give its package in tools/empty a version that the library accepts.",
+  );
 });

@@ -1,5 +1,5 @@
 /** Lyceum's dashboards. `npm run write` runs this file, which saves them as JSON in `dashboards/`. */
-import { writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { chart, dashboard, school, tiles } from "./panels.ts";
 
@@ -170,13 +170,12 @@ const models = dashboard("models", {
   ],
 });
 
-export const dashboards = { overview, nodes, models };
-
-/** Where a dashboard's JSON is. */
-export function dashboardFile(name: string): string {
-  return join(import.meta.dirname, "dashboards", `${name}.json`);
+for (const [name, content] of Object.entries({ overview, nodes, models })) {
+  const file = join(import.meta.dirname, "dashboards", `${name}.json`);
+  if (!process.argv.includes("--check")) writeFileSync(file, `${JSON.stringify(content, null, 2)}\n`);
+  // The formatter changes the file's layout.
+  else if (JSON.stringify(JSON.parse(readFileSync(file, "utf8"))) !== JSON.stringify(content)) {
+    process.stderr.write(`${file} is stale; run npm run write\n`);
+    process.exitCode = 1;
+  }
 }
-
-if (import.meta.main)
-  for (const [name, content] of Object.entries(dashboards))
-    writeFileSync(dashboardFile(name), `${JSON.stringify(content, null, 2)}\n`);

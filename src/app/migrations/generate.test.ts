@@ -24,6 +24,6 @@ test("the command adds each migration to the file, and asks before it deletes da
   assert.match(generate("id: text", "no-color"), /would delete kites.color/);
   assert.equal(written(), first);
   assert.equal(generate("id: text", "no-color", "--drop"), "added");
-  assert.match(written(), /0001-initial.*0002-no-color.*dropColumn: "color"/s);
+  assert.match(written(), /0001-initial.*0002-no-color.*"dropColumn":"color"/s);
   assert.match(generate("id: text", "again"), /already match/);
 });

@@ -1,5 +1,4 @@
 /** `npm run migration -- SLICE NAME` adds what has changed in a slice's `tables.ts` to its `migrations.ts`. */
-import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -46,13 +45,8 @@ function append(file: string, name: string, changes: readonly SchemaChange[]): v
   const before = existsSync(file) ? readFileSync(file, "utf8") : emptyFile;
   const added = `migration("${name}", [\n${changes.map((change) => JSON.stringify(change)).join(",\n")}])`;
   const openList = before.slice(0, before.lastIndexOf("];")).trimEnd();
-  const input = `${openList}${openList.endsWith(")") ? "," : ""}\n${added}];\n`;
-  const format = [
-    join(root, "node_modules/@biomejs/biome/bin/biome"),
-    "format",
-    "--stdin-file-path=migrations.ts",
-  ];
-  writeFileSync(file, execFileSync(process.execPath, format, { cwd: root, input }));
+  // The script formats it afterwards.
+  writeFileSync(file, `${openList}${openList.endsWith(")") ? "," : ""}\n${added}];\n`);
 }
 
 /** Adds the next migration in `folder`. Returns why it didn't, or an empty list. */

@@ -13,7 +13,7 @@ const buf = join(root, "node_modules/@bufbuild/buf/bin/buf");
 const biome = join(root, "node_modules/@biomejs/biome/bin/biome");
 
 /** The generated code in our format, with the path of each file. */
-export function generatedFiles(): { file: string; text: string }[] {
+function generatedFiles(): { file: string; text: string }[] {
   const folder = mkdtempSync(join(tmpdir(), "lyceum-peer-proto-"));
   try {
     const template = join(root, "proto/lyceum/peer/buf.gen.yaml");
