@@ -92,7 +92,10 @@ export async function writePackage(
   const names = new Set(bundled.map(({ name }) => name));
   for (const library of bundled) await bundle(root, library, names, out);
   await writeFile(join(out, "licenses.md"), await noticesOf(root, libraries));
-  const manifest = manifestOf(project, bundlesNativeCode ? libraries.filter(({ isNative }) => !isNative) : libraries);
+  const manifest = manifestOf(
+    project,
+    bundlesNativeCode ? libraries.filter(({ isNative }) => !isNative) : libraries,
+  );
   await writeFile(join(out, "package.json"), `${JSON.stringify(manifest, null, 2)}\n`);
   // For `npm install` in the unpacked package, which admins run as root.
   await writeFile(

@@ -16,8 +16,11 @@ function isInstalled([name, version]: readonly [string, string]): boolean {
 if (!Object.entries(tools.devDependencies).every(isInstalled)) {
   console.error("Installing the development tools (once)…");
   // Standard output belongs to the command that needs them.
-  execSync("npm install --workspaces --include-workspace-root --ignore-scripts --no-save --no-audit --no-fund", {
-    cwd: root,
-    stdio: ["ignore", process.stderr, process.stderr],
-  });
+  execSync(
+    "npm install --workspaces --include-workspace-root --ignore-scripts --no-save --no-audit --no-fund",
+    {
+      cwd: root,
+      stdio: ["ignore", process.stderr, process.stderr],
+    },
+  );
 }

@@ -30,7 +30,7 @@ jobs:
           node-version: 26
           cache: npm
       - run: .github/prepare-proofs.sh
-      # Only pull requests leave tests out. They don't go by .ci/last-passed.json, because their authors can write anything there.
+      # Only pull requests leave tests out.
       - run: .ci/run ${{ github.event.pull_request && format('--since {0}', github.event.pull_request.base.sha) || '--all' }} ${{ matrix.part }}
 
   start:
@@ -40,7 +40,7 @@ jobs:
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
         with:

@@ -7,6 +7,7 @@ const { LYCEUM_DOMAIN, LYCEUM_GRPC_PORT = "50051", LYCEUM_TLS_CERT, LYCEUM_ROLES
 const { LYCEUM_HTTP_PORT = LYCEUM_DOMAIN ? "443" : "8080" } = process.env;
 const host = "127.0.0.1";
 
+/** @param {string} reason */
 function fail(reason) {
   console.log(reason);
   process.exit(1);

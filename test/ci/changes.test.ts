@@ -4,59 +4,57 @@ import { mkdirSync, mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { present } from "#base/assert.ts";
-import { changedSince, exactCommit, lastPassed, recordFile, recordPassed } from "./changes.ts";
+import { baseOf, changedSince } from "./changes.ts";
 
-/** A repository with one commit, which is deleted after the test. */
-function repositoryFor(t: TestContext) {
+/** A fresh clone of a repository with one commit on one day, and two on the next. It's deleted after the test. */
+function cloneFor(t: TestContext, ...cloneOptions: string[]) {
   const parent = mkdtempDisposableSync(join(tmpdir(), "lyceum-changes-"));
   t.after(() => parent.remove());
-  const folder = join(parent.path, "original");
-  mkdirSync(join(folder, ".ci"), { recursive: true });
+  let folder = join(parent.path, "original");
+  mkdirSync(folder);
   // Without the developer's settings, and without the variables that a Git hook has.
-  const options = { cwd: folder, env: { PATH: process.env.PATH }, stdio: "pipe" } as const;
+  const env = { PATH: process.env.PATH, GIT_COMMITTER_DATE: "" };
+  const author = ["-c", "user.name=Test", "-c", "user.email=test@example.org"];
   const git = (...words: string[]) =>
-    execFileSync("git", ["-c", "user.name=Test", "-c", "user.email=test@example.org", ...words], options);
-  function commit(...files: string[]): void {
-    for (const file of files) writeFileSync(join(folder, file), "export {};");
+    execFileSync("git", [...author, ...words], { cwd: folder, env, stdio: "pipe" });
+  function commit(file: string, at: string): void {
+    writeFileSync(join(folder, file), "export {};");
+    env.GIT_COMMITTER_DATE = `2030-01-${at}:00Z`;
     git("add", ".");
     git("commit", "-m", "a change");
   }
-  git("init");
-  commit("old.ts");
-  return { folder, git, commit };
+  git("init", "--initial-branch=main");
+  commit("old.ts", "01T10:00");
+  commit("morning.ts", "02T10:00");
+  commit("noon.ts", "02T12:00");
+  git("clone", ...cloneOptions, `file://${folder}`, "../clone");
+  folder = join(parent.path, "clone");
+  return { folder, git, commit, changed: () => changedSince(baseOf(folder) ?? "", folder) };
 }
 
-test("moved and new files count as changed, and nothing is known about a commit that Git doesn't have", (t) => {
-  const { folder, git } = repositoryFor(t);
-  assert.deepEqual(changedSince("HEAD", folder), []);
+test("in a fresh clone of main, the latest run of commits is what has changed", (t) => {
+  assert.deepEqual(cloneFor(t).changed(), ["morning.ts", "noon.ts"]);
+});
+
+test("on a branch, only its own commits count, also once it's pushed", (t) => {
+  const { git, commit, changed } = cloneFor(t);
+  git("switch", "--create", "mine");
+  commit("first.ts", "02T13:00");
+  commit("second.ts", "09T13:00");
+  assert.deepEqual(changed(), ["first.ts", "second.ts"]);
+  git("push", "--set-upstream", "origin", "mine");
+  assert.deepEqual(changed(), ["first.ts", "second.ts"]);
+});
+
+test("files that are moved or new count before they are committed", (t) => {
+  const { folder, git, changed } = cloneFor(t);
   git("mv", "old.ts", "moved.ts");
   writeFileSync(join(folder, "new.ts"), "");
-  assert.deepEqual(changedSince("HEAD", folder), ["moved.ts", "old.ts", "new.ts"]);
-  assert.equal(exactCommit(folder), null);
+  assert.deepEqual(changed(), ["moved.ts", "old.ts", "new.ts"]);
+});
+
+test("nothing is known in a shallow clone, or about a commit that Git doesn't have", (t) => {
+  const { folder } = cloneFor(t, "--depth=1");
+  assert.equal(baseOf(folder), null);
   for (const unknown of ["", "none", "0".repeat(40)]) assert.equal(changedSince(unknown, folder), null);
-});
-
-test("a fresh clone knows what has changed since the recorded run, also in the commit of the record", (t) => {
-  const { folder, git, commit } = repositoryFor(t);
-  assert.equal(lastPassed(folder), null);
-  const passed = { commit: present(exactCommit(folder), "the work tree is clean"), turn: 3 };
-  recordPassed(passed, folder);
-  commit("with-the-record.ts");
-  commit("later.ts");
-  const clone = join(folder, "../clone");
-  git("clone", folder, clone);
-  assert.deepEqual(lastPassed(clone), passed);
-  assert.deepEqual(changedSince(passed.commit, clone), ["later.ts", "with-the-record.ts"]);
-});
-
-test("if the recorded commit was squashed away, or the record is damaged, the record before it counts", (t) => {
-  const { folder, commit } = repositoryFor(t);
-  const passed = { commit: present(exactCommit(folder), "the work tree is clean"), turn: 0 };
-  recordPassed(passed, folder);
-  commit();
-  recordPassed({ commit: "1".repeat(40), turn: 1 }, folder);
-  commit();
-  writeFileSync(join(folder, recordFile), "<<<<<<< HEAD");
-  assert.deepEqual(lastPassed(folder), passed);
 });

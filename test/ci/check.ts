@@ -4,7 +4,7 @@ import { failuresOf, runSteps, type Step } from "./steps.ts";
 const node = "node --import=./bin/setup.js";
 
 /** The most common failures come first. */
-export const checks: readonly Step[] = [
+const checks: readonly Step[] = [
   { name: "format-and-lint", command: "npx biome check ." },
   { name: "server-types", command: "npx tsc --checkers 1" },
   { name: "web-types", command: "npx tsc -p web --checkers 1" },
@@ -20,10 +20,8 @@ export const checks: readonly Step[] = [
 ];
 
 /** Each check of types needs several gigabytes, so more than two at a time could exhaust a laptop. */
-export const checksAtOnce = 2;
+const checksAtOnce = 2;
 
-if (import.meta.main) {
-  const failures = failuresOf(await runSteps(checks, checksAtOnce));
-  for (const failure of failures) console.log(failure);
-  if (failures.length > 0) process.exitCode = 1;
-}
+const failures = failuresOf(await runSteps(checks, { concurrency: checksAtOnce }));
+for (const failure of failures) console.log(failure);
+if (failures.length > 0) process.exitCode = 1;

@@ -5,8 +5,8 @@ import { test } from "node:test";
 import { reachableFrom, root } from "../architecture/imports.ts";
 import { proofFiles } from "../proofs/test-files/proof-files.ts";
 import { testFiles } from "../runner/tiers.ts";
-import { choiceFor, everything, isClusterProof } from "./choice.ts";
-import { phasesFor } from "./plan.ts";
+import { choiceFor, choicesFor, everything, isClusterProof } from "./choice.ts";
+import { slowPhasesFor } from "./plan.ts";
 import { copiesEveryTable, foldersOfProofs, platformInBrowser, reachedSlices } from "./subjects.ts";
 
 /** All that runs for a change besides `check` and the fast tier: files of tests, and names of proofs. */
@@ -142,15 +142,28 @@ test("the simulator runs for all the code that it imports", () => {
   assert.deepEqual([...samples.filter((file) => !choiceFor([file], 0).simulator)], []);
 });
 
-test("checks come first, and a tier that has nothing to run isn't started, because it would run all its tests", () => {
-  const steps = phasesFor(choiceFor(["web/test/people.test.ts"], 0), 1).flatMap((parts) =>
-    parts.flatMap((part) => part.steps),
-  );
-  assert.equal(steps[0]?.name, "format-and-lint");
-  assert.deepEqual(
-    steps.slice(-2).map(({ command }) => command),
-    ["npm test -- --enforce-budget", "npm run test:all -- --tier browser web/test/people.test.ts"],
-  );
+const commandsFor = (...files: string[]) =>
+  slowPhasesFor(choicesFor(files, 0), { seed: 1, inPieces: true })
+    .flat()
+    .flatMap(({ steps }) => steps.map(({ command }) => command));
+
+test("a tier that has nothing to run isn't started, because it would run all its tests", () => {
+  assert.deepEqual(commandsFor("web/test/people.test.ts"), [
+    "npm run test:all -- --tier browser web/test/people.test.ts",
+  ]);
+});
+
+test("what is closest to the change runs first, and everything else once, in pieces", () => {
+  const commands = commandsFor("package.json", "web/src/features/forum/routes.ts", "web/test/people.test.ts");
+  const placeOf = (test: string) => commands.findIndex((command) => command.includes(test));
+  assert.equal(commands[0], "npm run test:all -- --tier browser web/test/people.test.ts");
+  assert(placeOf("web/test/discuss/forum.test.ts") < placeOf("src/slices/forum/operations.test.ts"));
+  for (const [tier, tests] of Object.entries(everything.tests)) {
+    const pieces = commands.flatMap((command) => command.split(`--tier ${tier} `)[1] ?? []);
+    assert.deepEqual(pieces.flatMap((piece) => piece.split(" ")).sort(), tests.toSorted(), tier);
+  }
+  assert(commands.filter((command) => command.includes("--tier browser")).length > 3);
+  assert.equal(commands.filter((command) => command.includes(" prove ")).length, everything.proofs.length);
 });
 
 test("the subjects name tests, proofs and slices that exist, so that a renaming can't turn one off", () => {

@@ -69,7 +69,7 @@ export const everything: Choice = {
 
 /**
  * Chooses what these changed files can break. Paths are relative to the root, with forward slashes, and may be those of
- * deleted files. `turn` counts up from run to run, and decides which of the remaining proofs run.
+ * deleted files. `turn` decides which of the remaining proofs run.
  */
 export function choiceFor(changed: readonly string[], turn: number): Choice {
   if (changed.some(canBreakEverything)) return everything;
@@ -125,6 +125,17 @@ export function choiceFor(changed: readonly string[], turn: number): Choice {
   };
 }
 
+/**
+ * Ever wider choices, so that what is closest to the change runs first: the tests that have changed, then what the changed
+ * slices and pages can break, then the rest of the server and the web app. The last one is `choiceFor` all files.
+ */
+export function choicesFor(changed: readonly string[], turn: number): Choice[] {
+  const known = changed.filter((file) => !canBreakEverything(file));
+  const isNarrow = (file: string) => isTestCode(file) || ["slice", "pages"].includes(areaOf(file) ?? "");
+  const tests = known.filter((file) => file.endsWith(".test.ts"));
+  return [tests, known.filter(isNarrow), known, changed].map((files) => choiceFor(files, turn));
+}
+
 /** Whether a change in this file chooses everything: it starts the tests, or it's in none of the `areas`. */
 export function canBreakEverything(file: string): boolean {
   return isTestCode(file) ? runsEveryTest.test(file) : areaOf(file) === undefined;
@@ -148,8 +159,8 @@ function testsWhere(isChosen: (tier: SlowTier, test: string) => boolean): Choice
   };
 }
 
-/** The proofs take turns in the order of their names, so each runs within a fixed number of turns. */
-export function proofsInTurn(turn: number): string[] {
+/** The proofs take turns in the order of their names. */
+function proofsInTurn(turn: number): string[] {
   const names = everything.proofs.filter((name) => !isClusterProof(name));
   return names.filter(
     (_, at) => Math.floor(at / proofsPerTurn) === turn % Math.ceil(names.length / proofsPerTurn),

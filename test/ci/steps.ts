@@ -23,19 +23,29 @@ export interface Outcome extends Step {
 export const repeatLabel = "To repeat it alone: ";
 const lastLinesMax = 20;
 
+export interface RunOptions {
+  readonly concurrency?: number;
+  /** Asked before each step. One that may not start has no outcome. */
+  readonly mayStart?: () => boolean;
+  readonly print?: (line: string) => void;
+}
+
 /** Runs the steps in order, up to `concurrency` at a time. The outcomes are in the order of the steps. */
 export async function runSteps(
   steps: readonly Step[],
-  concurrency: number,
-  print: (line: string) => void = console.log,
+  { concurrency = 1, mayStart = () => true, print = console.log }: RunOptions = {},
 ): Promise<Outcome[]> {
-  const outcomes: Outcome[] = [];
-  const queue = steps.entries();
+  const outcomes: Promise<Outcome>[] = [];
+  const queue = steps.values();
   const work = async () => {
-    for (const [at, step] of queue) outcomes[at] = await runStep(step, print);
+    for (const step of queue) {
+      if (!mayStart()) return;
+      outcomes.push(runStep(step, print));
+      await outcomes.at(-1);
+    }
   };
   await Promise.all(Array.from({ length: concurrency }, work));
-  return outcomes;
+  return Promise.all(outcomes);
 }
 
 async function runStep(step: Step, print: (line: string) => void): Promise<Outcome> {
@@ -88,6 +98,17 @@ export function failuresOf(outcomes: readonly Outcome[]): string[] {
         ...(repeats.length > 0 ? repeats : [command]).map((each) => repeatLabel + each),
       ].join("\n"),
     );
+}
+
+/** Adds up the counts that the steps of tests end with. Any other step counts as one test. */
+export function countsOf(outcomes: readonly Outcome[]): string {
+  let [passed, failed] = [0, 0];
+  for (const { hasPassed, lastLines } of outcomes) {
+    const counts = lastLines.map((line) => /^(\d+) passed, (\d+) failed/.exec(line)).findLast(Boolean);
+    passed += Number(counts?.[1] ?? hasPassed);
+    if (!hasPassed) failed += Math.max(1, Number(counts?.[2] ?? 0));
+  }
+  return `${passed} passed, ${failed} failed`;
 }
 
 /** Minutes and seconds, such as 2:05. */

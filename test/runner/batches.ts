@@ -33,15 +33,18 @@ const longForm = /\(long\)$/;
 
 /**
  * Splits sorted files into batches of neighbors, which load the same code. They get smaller toward the end, so that all
- * processes finish at about the same time.
+ * processes finish at about the same time. A few files still make `countMin` batches, so that no core is idle.
  */
-export function inBatches({ files, postgres, filesMin = usualFilesMin }: Selection): Selection[] {
+export function inBatches(
+  { files, postgres, filesMin = usualFilesMin }: Selection,
+  countMin: number,
+): Selection[] {
   const left = [...files];
   const isBrowser = files.every(usesBrowser);
   const batches: Selection[] = [];
   while (left.length > 0) {
     const size = isBrowser ? browserFilesMax : Math.max(filesMin, Math.ceil(left.length / 3));
-    batches.push({ files: left.splice(0, size), postgres });
+    batches.push({ files: left.splice(0, Math.min(size, Math.ceil(files.length / countMin))), postgres });
   }
   return batches;
 }

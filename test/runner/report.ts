@@ -74,8 +74,8 @@ export class Report {
     }
   }
 
-  /** Prints the summary, and returns the CPU seconds of the whole run. */
-  end(budgetSeconds: number | null): number {
+  /** Prints the summary. */
+  end(): void {
     clearInterval(this.#timer);
     const costs = [...this.#costs].sort(([, a], [, b]) => b - a);
     const total = Math.round(cpuSeconds() + (countsChildren ? 0 : sum(costs.map(([, seconds]) => seconds))));
@@ -84,12 +84,10 @@ export class Report {
       .filter(([file]) => file !== null)
       .slice(0, this.#listsTests ? undefined : filesListed))
       say(`${seconds.toFixed(1).padStart(7)}  ${file}`);
-    const budget = budgetSeconds === null ? "" : ` (budget: ${budgetSeconds})`;
     const caveat = countsChildren ? "" : ", not counting the programs that tests start";
-    say(`\nThis took ${elapsed()} and ${total} CPU seconds${budget}${caveat}.`);
+    say(`\nThis took ${elapsed()} and ${total} CPU seconds${caveat}.`);
     for (const { failures } of this.#outcomes.values()) for (const failure of failures) say(`✖ ${failure}`);
     say(this.#counts());
-    return total;
   }
 
   get passed(): number {

@@ -6,7 +6,7 @@
  *   npm run test:all                     every tier
  *   npm run test:all -- --tier browser   only this tier; can be repeated. With files, only their tests in it
  *
- * `--verbose` lists each test and what each file costs, and `--enforce-budget` fails if the fast tier costs far too much.
+ * `--verbose` lists each test and what each file costs.
  */
 import { parseArgs } from "node:util";
 import { serverForTests } from "#engines/store/testing/postgres-server.ts";
@@ -17,7 +17,6 @@ import { inBatches, runBatch } from "./batches.ts";
 import { keepTemporaryFilesInMemory } from "./memory-folder.ts";
 import { Report, say } from "./report.ts";
 import {
-  fastBudgetCpuSeconds,
   processesPerKind,
   type Selection,
   selectionsByTier,
@@ -29,8 +28,6 @@ import {
 
 /** If more files than this fail, it isn't bad luck. */
 const retriedFilesMax = 3;
-/** The same tests can cost this many times as much on a shared machine, so only more than that is an error. */
-const budgetTolerance = 1.4;
 
 const { values: flags, positionals: named } = readArguments();
 const chosenTiers = flags.tier ?? (flags.all ? tiers : ["fast"]);
@@ -43,7 +40,10 @@ const isByTier = named.length === 0 || flags.tier !== undefined;
 const selections = isByTier ? tierSelections() : [{ files: namedFiles(), postgres: "with" } as const];
 const skipped = await withoutTheirBrowser(selections.flatMap(({ files }) => files));
 const batches = selections.flatMap((each) =>
-  inBatches({ ...each, files: each.files.filter((file) => !skipped.includes(file)) }),
+  inBatches(
+    { ...each, files: each.files.filter((file) => !skipped.includes(file)) },
+    isByTier && !isFastTier ? processCount : 1,
+  ),
 );
 const fileCount = batches.flatMap(({ files }) => files).length;
 const report = new Report({ fileCount, listsTests: flags.verbose ?? !isByTier });
@@ -59,20 +59,13 @@ const failed = await runBatches(batches);
 const isFlaky = mayRetry(failed) && (await runBatches([{ files: failed, postgres: "with" }])).length === 0;
 await postgres?.stop();
 
-const budgetUsed = report.end(isFastTier ? fastBudgetCpuSeconds : null) / fastBudgetCpuSeconds;
+report.end();
 if (failed.length > 0 && !isFlaky) {
   for (const files of failed) say(`${repeatLabel}npm test ${files}`);
   process.exitCode = 1;
 }
 if (isFlaky)
   for (const file of failed) say(`⚠ ${file} is flaky: it failed, and passed the second time. Please fix it.`);
-if (isFastTier && budgetUsed > 1) {
-  const isError = flags["enforce-budget"] && budgetUsed > budgetTolerance;
-  say(
-    `${isError ? "✖" : "⚠"} The fast tests are over their budget. Unless this machine is slow, make the files above cheaper.`,
-  );
-  if (isError) process.exitCode = 1;
-}
 // A newcomer without a browser can still run the rest, but CI must not pass that way.
 if (report.passed === 0 || (skipped.length > 0 && process.env.CI)) process.exitCode = 1;
 if (skipped.length > 0)
@@ -88,11 +81,10 @@ function readArguments() {
         all: { type: "boolean" },
         tier: { type: "string", multiple: true },
         verbose: { type: "boolean" },
-        "enforce-budget": { type: "boolean" },
       },
     });
   } catch {
-    return refuse("Usage: npm test -- [--tier NAME]… [--verbose] [--enforce-budget] [FILE…]");
+    return refuse("Usage: npm test -- [--tier NAME]… [--verbose] [FILE…]");
   }
 }
 

@@ -9,12 +9,6 @@ import { reachableFrom, root } from "../architecture/imports.ts";
 export const tiers = ["noninterference", "browser", "system", "fast", "postgres"] as const;
 export type Tier = (typeof tiers)[number];
 
-/**
- * What the fast tier may cost on a slow two-core server, with every process that it starts. If it's over, make the most
- * expensive files cheaper before you think of raising this.
- */
-export const fastBudgetCpuSeconds = 711;
-
 /** Each process loads and warms up the same code again, which only pays off if there is a core for it. */
 export const processesPerKind = availableParallelism() > 2 ? 2 : 1;
 

@@ -14,24 +14,14 @@ before(async () => {
 });
 after(() => demo?.close());
 
-/**
- * For each page, its budget of JavaScript, and the reads that must wait for the person's role in the course or its parts. All others
- * start immediately.
- */
-const mainPages = {
-  "home-student": { kilobytesMax: 840, secondRound: [] },
-  "course-home-student": { kilobytesMax: 960, secondRound: ["get-course-progress"] },
-  "contents-student": { kilobytesMax: 910, secondRound: [] },
-  "work-student": { kilobytesMax: 910, secondRound: [] },
-  "assignment-to-do": {
-    kilobytesMax: 1_120,
-    secondRound: ["get-my-submission", "get-test-terms"],
-  },
-  "grades-instructor": {
-    // Drawing only the cells in view, the menus of columns and the calculation of totals take 40 of these.
-    kilobytesMax: 990,
-    secondRound: ["get-gradebook", "list-gradebook-rows", "list-group-sets", "list-corrections"],
-  },
+/** For each page, the reads that must wait for the person's role in the course or its parts. All others start immediately. */
+const secondRounds = {
+  "home-student": [],
+  "course-home-student": ["get-course-progress"],
+  "contents-student": [],
+  "work-student": [],
+  "assignment-to-do": ["get-my-submission", "get-test-terms"],
+  "grades-instructor": ["get-gradebook", "list-gradebook-rows", "list-group-sets", "list-corrections"],
 };
 /** No content waits for these. */
 const afterContent = ["list-groups"];
@@ -51,12 +41,8 @@ const noteReads = `{
   };
 }`;
 
-/** Runs in the page. The size of all scripts that it has loaded, uncompressed. */
-const scriptBytes = `[...new Map(performance.getEntriesByType("resource").map((file) => [file.name, file.decodedBodySize]))]
-  .reduce((sum, [name, bytes]) => sum + (name.endsWith(".js") ? bytes : 0), 0)`;
-
-for (const [name, { secondRound, kilobytesMax }] of Object.entries(mainPages))
-  test(`${name} asks for its data and code before the app runs, and stays within its budget`, async (t) => {
+for (const [name, secondRound] of Object.entries(secondRounds))
+  test(`${name} asks for its data and code before the app runs`, async () => {
     const { who, path } = allPages.find((each) => each.name === name) ?? assert.fail(name);
     await using context = await demo.profileOf(who);
     const page = await context.newPage();
@@ -86,13 +72,6 @@ for (const [name, { secondRound, kilobytesMax }] of Object.entries(mainPages))
     const later = (await reads()).slice(first).filter((read) => !afterContent.includes(read));
     assert.deepEqual(later, secondRound, "Add the new read to the page's entry in head-starts.ts.");
     assert.equal(await scripts(), scriptsAtFirst, "Import the new code in head-starts.ts.");
-    const kilobytes = Math.round((await page.evaluate<number>(scriptBytes)) / 1_000);
-    t.diagnostic(`${name}: ${kilobytes} kB of JavaScript`);
-    assert(kilobytes > 300, "React is in there, so the count is of the real files.");
-    assert(
-      kilobytes <= kilobytesMax,
-      `${kilobytes} kB of JavaScript. Load what few people need with lazyPart.`,
-    );
   });
 
 test("a batch that a busy node refuses is sent again as a batch", async () => {

@@ -1,18 +1,21 @@
 /**
- * The release installs in an empty folder and runs the demo school there. It then uses everything that is loaded late or
- * runs in another thread or process, because that is where a file can be missing. Needs npm's registry and `tar`.
+ * The release and a git URL both install in an empty folder, and run the demo school there. It then uses everything that is
+ * loaded late or runs in another thread or process, because that is where a file can be missing. Needs npm's registry, Git and `tar`.
  */
 
 import assert from "node:assert/strict";
-import { execSync, spawn } from "node:child_process";
+import { execFileSync, execSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { globSync, statSync } from "node:fs";
-import { chmod, copyFile, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { chmod, mkdir, mkdtempDisposable, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { pathToFileURL } from "node:url";
 import { untilDemoReady } from "#app/testing/until-demo-ready.ts";
+import { present } from "#base/assert.ts";
 import { buildRelease } from "../../../release/build.ts";
+import { root } from "../../architecture/imports.ts";
 import type { ProofOptions } from "../run.ts";
 import { demoJourney } from "./release/demo-journey.ts";
 
@@ -23,46 +26,75 @@ const password = "only for this proof";
 const ordinaryUser = process.getuid?.() === 0 ? { uid: 65534, gid: 65534 } : {};
 
 export async function prove({ print }: ProofOptions): Promise<void> {
-  const parent = await mkdtemp(join(tmpdir(), "lyceum-release-"));
-  try {
-    const [program, home] = [join(parent, "program"), join(parent, "home")];
-    await Promise.all([mkdir(program), mkdir(home)]);
-    await Promise.all([chmod(parent, 0o755), chmod(home, 0o777)]);
-    await copyFile(await buildRelease(join(parent, "dist"), print), join(program, "lyceum.tgz"));
-    await writeFile(join(program, "package.json"), "{}");
-    // Without the settings that `npm run` passes on.
-    const env = Object.fromEntries(
-      Object.entries(process.env).filter(
-        ([name]) => !/^npm_(config_(include|local_prefix)|package)/.test(name),
-      ),
-    );
-    execSync("npm install --ignore-scripts --no-audit --no-fund ./lyceum.tgz", {
-      cwd: program,
-      env,
-      stdio: "inherit",
-    });
-    const files = globSync("**", { cwd: program }).filter((file) => file !== "lyceum.tgz");
-    const megabytes = (some: readonly string[]) =>
-      Math.round(some.reduce((sum, file) => sum + statSync(join(program, file)).size, 0) / 1e6);
-    print(`installed: ${megabytes(files)} MB`);
-
-    const first = await start(program, home);
-    print(`the first start, until its port is open: ${first.seconds} s`);
-    await untilDemoReady(first.url)
-      .then(() => demoJourney({ url: first.url, password, print }))
-      .finally(first.stop);
-    const second = await start(program, home);
-    print(`the second start: ${second.seconds} s`);
-    await second.stop();
-  } finally {
-    await rm(parent, { recursive: true, force: true });
+  await using parent = await mkdtempDisposable(join(tmpdir(), "lyceum-release-"));
+  await chmod(parent.path, 0o755);
+  const tarball = await buildRelease(join(parent.path, "dist"), print);
+  const gitUrl = commitWorkTree(join(parent.path, "repository"));
+  for (const [name, words] of [
+    ["the release", `--ignore-scripts "${tarball}"`],
+    ["a git URL", `--allow-git=all "${gitUrl}"`],
+    ["a git URL, globally", `--global --prefix . --allow-git=all "${gitUrl}"`],
+  ] as const) {
+    await using folder = await mkdtempDisposable(join(parent.path, "install-"));
+    await installAndUse(folder.path, words, (line) => print(`${name}: ${line}`));
   }
+}
+
+/** Makes a repository of this checkout, with what isn't committed yet. Returns its URL. */
+function commitWorkTree(folder: string): string {
+  execFileSync("git", ["init", "--quiet", "--bare", folder]);
+  const git = (...words: string[]) =>
+    execFileSync("git", ["--git-dir", folder, "--work-tree", ".", ...words], { cwd: root });
+  git("add", "--all");
+  git(
+    "-c",
+    "user.name=Proof",
+    "-c",
+    "user.email=proof@example.org",
+    "commit",
+    "--quiet",
+    "--no-gpg-sign",
+    "-m",
+    "Lyceum",
+  );
+  return `git+${pathToFileURL(folder)}`;
+}
+
+async function installAndUse(folder: string, words: string, print: ProofOptions["print"]): Promise<void> {
+  const [program, home] = [join(folder, "program"), join(folder, "home")];
+  await Promise.all([mkdir(program), mkdir(home)]);
+  await Promise.all([chmod(folder, 0o755), chmod(home, 0o777)]);
+  await writeFile(join(program, "package.json"), "{}");
+  // Without the settings that `npm run` passes on.
+  const env = Object.fromEntries(
+    Object.entries(process.env).filter(
+      ([name]) => !/^npm_(config_(include|local_prefix)|package)/.test(name),
+    ),
+  );
+  execSync(`npm install --no-audit --no-fund ${words}`, { cwd: program, env, stdio: "inherit" });
+  const files = globSync("**", { cwd: program });
+  const bytes = files.reduce((sum, file) => sum + statSync(join(program, file)).size, 0);
+  print(`${Math.round(bytes / 1e6)} MB installed`);
+  assert.deepEqual(
+    files.filter((file) => /@node-llama-cpp.*(cuda|vulkan)/.test(file)),
+    [],
+  );
+
+  const first = await start(program, home);
+  print(`the first start, until its port is open: ${first.seconds} s`);
+  await untilDemoReady(first.url)
+    .then(() => demoJourney({ url: first.url, password, print }))
+    .finally(first.stop);
+  const second = await start(program, home);
+  print(`the second start: ${second.seconds} s`);
+  await second.stop();
 }
 
 /** Runs `lyceum start` as a user who can't write to the program's folder. */
 async function start(program: string, home: string) {
   const began = performance.now();
-  const lyceum = join(program, "node_modules", "lyceum", "bin", "lyceum.js");
+  const [command] = globSync("{,lib/}node_modules/lyceum/bin/lyceum.js", { cwd: program });
+  const lyceum = join(program, present(command, "npm has installed the command"));
   const child = spawn(process.execPath, [lyceum, "start", "--http-port", "0", "--grpc-port", "0"], {
     ...ordinaryUser,
     cwd: home,
