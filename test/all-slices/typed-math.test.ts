@@ -1,6 +1,7 @@
-/** What happens to typed mathematics between saving and the gradebook, and to scores from version 0.4. */
+/** What happens to typed mathematics between saving and the gradebook, and to keys that wait for a review. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Kysely } from "kysely";
 import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
@@ -14,6 +15,8 @@ import type { QuestionBankTables } from "#slices/question-bank/tables.ts";
 import { buildAttempt, buildItem, buildQuiz } from "#slices/quizzes/fixtures.ts";
 import type { QuizzesTables } from "#slices/quizzes/tables.ts";
 
+type Tables = QuizzesTables & QuestionBankTables & ProblemsTables;
+
 const decay = { type: "math", text: "How much is left?", answers: [{ text: "N0*e^(-k*t)" }] };
 const right = { text: "N0/e^(k t)" };
 const unclear = { text: "N0 * (" };
@@ -24,6 +27,8 @@ eachCourse("typed mathematics", others, (built) => {
     built().test.must<OutputOf<Name>>(built().people[as].token, name, input as JsonObject);
   const settle = () => built().test.kernel.settle();
   const pointsOf = async (attemptId: string) => (await call("quizzes.reviewAttempt", { attemptId })).points;
+  const write = (change: (db: Kysely<Tables>) => Promise<void>) =>
+    built().test.kernel.store.write(({ database }) => change(tablesOf<Tables>(database)));
   async function newQuiz(settings: JsonObject = {}) {
     const { itemId } = await buildItem(built(), decay);
     return { itemId, quizId: await buildQuiz(built(), [{ itemId }], settings) };
@@ -118,9 +123,8 @@ eachCourse("typed mathematics", others, (built) => {
     );
   });
 
-  test("scores from 0.4 stay until the instructor regrades, and a person's grade stays after that", async () => {
-    const { courseId } = built().course;
-    const { itemId, content } = await buildItem(built(), decay);
+  test("scores stay until an unedited key is regraded, and a person's grade stays after that", async () => {
+    const { itemId } = await buildItem(built(), decay);
     const current = await buildItem(built(), {
       type: "numeric",
       text: "Which current?",
@@ -135,63 +139,113 @@ eachCourse("typed mathematics", others, (built) => {
       attempts.push(await buildAttempt(built(), quizId, { as, responses: [right, { text: "7 A" }] }));
     const { answerId } = await call("quizzes.getAnswerToGrade", { quizId, itemId });
     await call("quizzes.gradeAnswer", { answerId, version: 0, points: 2 });
-    const listed = () => call("quizzes.listRereadings", { courseId });
-    assert.deepEqual(await listed(), { keys: [], quizzes: [] });
-
-    const { problemId, partId } = await buildProblem(built().test, courseId, built().people.instructor.id);
-    await built().test.kernel.store.write(async ({ database }) => {
-      const db = tablesOf<QuizzesTables & QuestionBankTables & ProblemsTables>(database);
-      await db
-        .updateTable("item_versions")
-        .set({ content: { ...content, variables: undefined } })
-        .where("item_id", "=", itemId)
-        .execute();
-      const { parts } = await db.selectFrom("problems").select("parts").executeTakeFirstOrThrow();
-      await db
-        .updateTable("problems")
-        .set({ parts: parts.map((part) => ({ ...part, answer: "x^0.5", reader: undefined })) })
-        .execute();
-      for (const attemptId of attempts)
-        for (const [position, text] of ["0", "400 mA"].entries())
-          await db
-            .updateTable("quiz_answers")
-            .set({
-              response: { text, optionIds: [], parts: [], fileIds: [] },
-              key_scores: {
-                saved: { fraction: 1 - position, parts: [], feedback: "" },
-                checked: null,
-                tries: [],
-              },
-            })
-            .where("attempt_id", "=", attemptId)
-            .where("position", "=", position)
-            .execute();
+    // As another reader scored them: 0 is right, and 400 mA is wrong.
+    await write(async (db) => {
+      await db.updateTable("items").set({ needs_key_review: true }).where("id", "=", itemId).execute();
+      for (const [position, text] of ["0", "400 mA"].entries())
+        await db
+          .updateTable("quiz_answers")
+          .set({
+            response: { text, optionIds: [], parts: [], fileIds: [] },
+            key_scores: {
+              saved: { fraction: 1 - position, parts: [], feedback: "" },
+              checked: null,
+              tries: [],
+            },
+          })
+          .where("attempt_id", "in", attempts)
+          .where("position", "=", position)
+          .execute();
     });
-    const { keys, quizzes } = await listed();
-    assert.deepEqual([keys.map(({ key }) => key), quizzes.length], [["N0*e^(-k*t)", "x^0.5"], 1]);
-    assert.partialDeepStrictEqual(await call("quizzes.previewRereading", { quizId }), {
-      raised: 1,
+    async function regrade(id: string) {
+      await call("quizzes.regradeItem", { quizId, itemId: id, action: "current_key", itemVersion: 1 });
+      await settle();
+      return Promise.all(attempts.map(pointsOf));
+    }
+
+    await call("question-bank.confirmKeys", { courseId: built().course.courseId, ids: [itemId] });
+    await call("quizzes.regradeItem", {
+      quizId,
+      itemId: current.itemId,
+      action: "full_credit",
+      itemVersion: 1,
+    });
+    await settle();
+    assert.deepEqual(await Promise.all(attempts.map(pointsOf)), [3, 3]);
+    assert.deepEqual(await regrade(current.itemId), [3, 3]);
+
+    const input = { quizId, itemId, action: "current_key" } as const;
+    assert.partialDeepStrictEqual(await call("quizzes.previewRegrade", input), {
+      raised: 0,
       lowered: 1,
+      gradedByHand: 1,
+      reworded: 0,
     });
     await assert.rejects(
-      built().test.must(built().people.instructor.token, "quizzes.rereadAnswers", {
-        quizId,
+      built().test.must(built().people.instructor.token, "quizzes.regradeItem", {
+        ...input,
+        itemVersion: 1,
         seenGradeChanges: "",
       }),
       { code: "grades_would_change" },
     );
-    await settle();
-    assert.deepEqual(await Promise.all(attempts.map(pointsOf)), [2, 2]);
+    assert.deepEqual(await regrade(itemId), [3, 1]);
+  });
 
-    await call("quizzes.rereadAnswers", { quizId });
-    await settle();
-    assert.deepEqual(await Promise.all(attempts.map(pointsOf)), [3, 1]);
-    await call("question-bank.updateItem", {
-      itemId,
-      version: 1,
-      content: { ...content, variables: undefined },
+  test("keys to review are listed with their readings, also in a copy, until they are saved or confirmed", async () => {
+    const { courseId } = built().course;
+    const steps = {
+      type: "steps",
+      text: "Solve it.",
+      gaps: ["4", "x^0.5"].map((text, at) => ({
+        id: `s${at}`,
+        kind: "math",
+        prompt: "Next?",
+        answers: [{ text }],
+      })),
+    };
+    const ids: string[] = [];
+    for (const content of [decay, steps, { ...decay, answers: [{ text: "2t^2 - 1" }] }])
+      ids.push((await buildItem(built(), content)).itemId);
+    const [decayId = "", stepsId = ""] = ids;
+    const { problemId, partId } = await buildProblem(built().test, courseId, built().people.instructor.id);
+    const list = (more = {}) => call("question-bank.listKeysToReview", { courseId, ...more });
+    const listedIds = async () => (await list()).items.map(({ id }) => id);
+    assert.deepEqual(await listedIds(), []);
+
+    await write(async (db) => {
+      await db.updateTable("items").set({ needs_key_review: true }).where("id", "in", ids).execute();
+      const { parts } = await db.selectFrom("problems").select("parts").executeTakeFirstOrThrow();
+      const answers = ["x^0.5", "8", "entropy", "0.4 A", ""];
+      await db
+        .updateTable("problems")
+        .set({
+          needs_key_review: true,
+          parts: parts.flatMap((part) =>
+            answers.map((answer, at) => ({ ...part, partId: partId + at, answer })),
+          ),
+        })
+        .execute();
     });
-    assert.deepEqual(await listed(), { keys: keys.slice(1), quizzes: [] });
+    const { items } = await list();
+    const root = { key: "x^0.5", reading: "x^{0.5}" };
+    assert.match(items[0]?.keys[0]?.reading ?? "", /N_\{0\}/);
+    assert.deepEqual(
+      items.slice(1).map(({ keys }) => keys),
+      [[{ key: "4", reading: "4" }, root], [root]],
+    );
+    const { nextCursor } = await list({ limit: 1 });
+    assert.deepEqual((await list({ cursor: nextCursor })).items, items.slice(1));
+
+    const copied = await call("question-bank.copyItems", {
+      courseId,
+      fromCourseId: courseId,
+      itemIds: [decayId],
+    });
+    await call("question-bank.updateItem", { itemId: decayId, version: 1 });
+    assert.deepEqual(await listedIds(), [stepsId, ...copied.itemIds, problemId]);
+    await call("question-bank.confirmKeys", { courseId, ids: [stepsId, problemId] });
+    assert.deepEqual(await listedIds(), copied.itemIds);
 
     const answer = (typed: string) =>
       call("problems.answerPart", { courseId, problemId, partId, answer: typed, language: "de" }, "student");

@@ -8,12 +8,15 @@ import { test } from "node:test";
 import type { JsonValue } from "#base/json.ts";
 import { keptFolder, openSchool, storedNames, unpack } from "./kept-school.ts";
 
+/** A migration finishes the work of these, and deletes their rows. */
+const converted = ["job quizzes.rereadAnswers"];
+
 for (const file of readdirSync(keptFolder))
   test(`a school of ${basename(file, ".zip")} loses no job, event or setting`, async (t) => {
     const folder = await mkdtemp(join(tmpdir(), "lyceum-upgrade-"));
     t.after(() => rm(folder, { recursive: true, force: true }));
     const { names, answers } = await unpack(join(keptFolder, file), folder);
-    const known = storedNames();
+    const known = [...storedNames(), ...converted];
     const lost = names.filter((name) => !known.includes(name));
     assert.deepEqual(lost, [], "schools have stored these names: keep them");
 

@@ -1,6 +1,5 @@
 /** How problems take part in mastery, in the tutor and in the life of a course. */
 
-import { sql } from "kysely";
 import { learningEvidence } from "#contributions/evidence.ts";
 import { lastActive } from "#contributions/last-active.ts";
 import { practiceProblems } from "#contributions/practice.ts";
@@ -10,7 +9,6 @@ import { gather } from "#kernel/contributions/point.ts";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { on } from "#kernel/declare/event.ts";
 import { closedAmong, loadCourseAccess, takesPart } from "#slices/courses/api.ts";
-import { earlierKeys } from "#slices/question-bank/api.ts";
 import { problemPartFinished, problemsChanged } from "./events.ts";
 import { sheetFiles } from "./sheets/files.ts";
 import {
@@ -101,28 +99,6 @@ export const problemsForTutor = practiceProblems({
     return problems.map(({ id, sheet, label, text }) => ({ id, sheetTitle: sheet.title, label, text }));
   },
   path: ({ courseId, id }) => `/courses/${courseId}/practice/problems/${id}`,
-});
-
-/** The problems' answer keys that Lyceum 0.4 saved. Confirming a sheet again takes its keys off this list. */
-export const earlierProblemKeys = earlierKeys(async (database, courseId) => {
-  const rows = await tablesOf<ProblemsTables>(database)
-    .selectFrom("problems")
-    .innerJoin("problem_sheets", "problem_sheets.id", "problems.sheet_id")
-    .select(["sheet_id", "title", "label", "parts"])
-    .where("problems.course_id", "=", courseId)
-    .where("removed_at", "is", null)
-    .where(sql<string>`"parts"`, "not like", '%"reader":%')
-    .orderBy("problems.id")
-    .execute();
-  return rows.flatMap(({ sheet_id, title, label, parts }) =>
-    parts
-      .filter(({ answer }) => answer !== "")
-      .map((each) => ({
-        path: `/courses/${courseId}/problems/${sheet_id}`,
-        title: `${title}, ${label} ${each.label}`.trim(),
-        key: each.answer,
-      })),
-  );
 });
 
 const part = coursePartFor<ProblemsTables>();

@@ -43,7 +43,7 @@ export async function buildProblem(
       .insertInto("problems")
       .values({
         ...{ id: problemId, course_id: courseId, sheet_id: sheetId, mark_id: 1, position: 0, label: "1" },
-        ...{ text, statement: text, part_count: 1, picture_texts: null },
+        ...{ text, statement: text, part_count: 1, picture_texts: null, needs_key_review: false },
         parts: [{ ...part, steps: ["Double three times."], solutionText: "Double three times." }],
       })
       .execute();

@@ -89,4 +89,12 @@ export const migrations = [
   migration("problems/0006-removed-marks", [
     { addColumn: "removed_marks", to: "problem_sheets", as: "json" },
   ]),
+  migration("problems/0007-keys-to-review", [
+    { addColumn: "needs_key_review", to: "problems", as: "flag not null default 0" },
+    // 0.4 read mathematics differently. 0.5 marked the parts that it saved with `reader`.
+    {
+      moveRows: `update problems set needs_key_review = 1
+        where parts not like '%"reader":%' and replace(parts, '"answer":""', '') like '%"answer":"%'`,
+    },
+  ]),
 ];

@@ -4,18 +4,13 @@ import type { Slice } from "#kernel/declare/slice.ts";
 import { askCoach, getCoach, noteCoaching } from "./coach/ask-coach.ts";
 import { coachingForTutor } from "./coach/coached-parts.ts";
 import { coachTrial } from "./coach/trial.ts";
-import {
-  earlierProblemKeys,
-  lastSolved,
-  problemEvidence,
-  problemsForTutor,
-  problemsLife,
-} from "./contributions.ts";
+import { lastSolved, problemEvidence, problemsForTutor, problemsLife } from "./contributions.ts";
 import { migrations } from "./migrations.ts";
 import { getSheetModel, startSheetModel, stopSheetModel } from "./model/ask-model.ts";
 import { readWithModel } from "./model/model-job.ts";
 import { addSheetFromMaterial, uploadSheet } from "./sheets/add-sheet.ts";
 import { getSheet, getSheetStrips, listSheets } from "./sheets/get-sheet.ts";
+import { problemKeysToReview } from "./sheets/keys-to-review.ts";
 import { sheetsOfWork } from "./sheets/portable-sheets.ts";
 import { proposeMarks } from "./sheets/propose-marks.ts";
 import { saveSheet, setSheetRemoved } from "./sheets/save-sheet.ts";
@@ -95,6 +90,6 @@ export const problemsSlice = {
     coachTrial,
     coachingForTutor,
     sheetsOfWork,
-    earlierProblemKeys,
+    problemKeysToReview,
   ],
 } as const satisfies Slice;

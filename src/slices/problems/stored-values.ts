@@ -10,8 +10,6 @@ export const Part = z.object({
   statement: z.string(),
   hint: z.string(),
   answer: z.string(),
-  /** Missing if Lyceum 0.4 saved the answer. It read mathematics differently. */
-  reader: z.literal(2).optional(),
   /** The instructor's solution. */
   steps: z.array(z.string()),
   /** The problem and its solution as they were read, for a model. */
@@ -36,7 +34,7 @@ export const PartWork = z.object({
   partId: z.int(),
   /** Oldest first. Empty for work on paper. */
   answers: z.array(z.string()),
-  /** How each of them was read, in TeX. Empty if it wasn't read as mathematics, or by Lyceum 0.4. */
+  /** How each of them was read, in TeX. Missing or empty if it wasn't read as mathematics. */
   readings: z.array(z.string()).optional(),
   isStuck: z.boolean(),
   hasTried: z.boolean(),

@@ -83,6 +83,8 @@ export const problemsTables = declareTables({
       part_count: integer,
       /** The text alternatives of the pictures that have one. A student only gets a text together with its picture. */
       picture_texts: json(z.array(PictureText)).orNull,
+      /** Whether an instructor has yet to see how its final answers are read. */
+      needs_key_review: flag.withDefault(false),
     },
     key: ["id"],
     indexes: { problems_by_sheet: ["course_id", "sheet_id"] },

@@ -14,6 +14,7 @@ export {
   staffKeys,
   usesOfItems,
 } from "./bank/keys.ts";
+export { keysOutsideBank } from "./bank/keys-to-review.ts";
 export { currentItems, excerptsInBank, itemsInPool, itemVersions, listedItems } from "./bank/look-ups.ts";
 export { itemsInPools, type PoolItems, poolHasAny } from "./bank/pools.ts";
 export { excerptOf } from "./bank/rows.ts";
@@ -48,5 +49,4 @@ export { lacksKey } from "./item/score.ts";
 export { show } from "./item/show.ts";
 export { chanceOf, type Variant, variantOf } from "./item/variant.ts";
 export { optionWarnings } from "./item/warnings.ts";
-export { ChangedKey, changedKeysIn, earlierKeys, typedItemIds } from "./rereading/changed-keys.ts";
 export { ItemImage, ItemPool, itemIdField, type ListedItem, type StoredItem } from "./schema.ts";

@@ -138,4 +138,14 @@ export const migrations = [
       key: ["import_id", "position"],
     },
   ]),
+  migration("question-bank/0002-keys-to-review", [
+    { addColumn: "needs_key_review", to: "items", as: "flag not null default 0" },
+    // 0.4 read mathematics differently. Keys that were saved since then have a list of variables.
+    {
+      moveRows: `update items set needs_key_review = 1
+        where type in ('math', 'steps') and exists (
+          select 1 from item_versions
+          where item_id = items.id and item_versions.version = items.version and content not like '%"variables":%')`,
+    },
+  ]),
 ];

@@ -11,6 +11,7 @@ import { getItem } from "./bank/get-item.ts";
 import { getItemImages } from "./bank/get-item-images.ts";
 import { dropUnusedImages } from "./bank/images.ts";
 import { questionsOfWork } from "./bank/keys.ts";
+import { confirmKeys, listKeysToReview } from "./bank/keys-to-review.ts";
 import { listItemVersions } from "./bank/list-item-versions.ts";
 import { listItems } from "./bank/list-items.ts";
 import { organizeItems } from "./bank/organize-items.ts";
@@ -74,6 +75,8 @@ export const questionBankSlice = {
     addItemImage,
     getItemImages,
     tryItem,
+    listKeysToReview,
+    confirmKeys,
     readQuestions,
     draftQuestions,
     generateItems,

@@ -1,7 +1,7 @@
 /** The tables of the question-bank slice. */
 
 import { fileColumns } from "#kernel/attachments/file-columns.ts";
-import { integer, json, text } from "#kernel/declare/column.ts";
+import { flag, integer, json, text } from "#kernel/declare/column.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
 import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
@@ -33,6 +33,8 @@ export const questionBankTables = declareTables({
       updated_at: integer,
       /** The folded title, text and answers. */
       search_key: text,
+      /** Whether its author has yet to see how its mathematical keys are read. See `bank/keys-to-review.ts`. */
+      needs_key_review: flag.withDefault(false),
     },
     key: ["id"],
     indexes: {

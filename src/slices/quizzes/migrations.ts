@@ -308,4 +308,22 @@ export const migrations = [
   migration("quizzes/0008-hold-keys", [
     { addColumn: "holds_keys", to: "quizzes", as: "flag not null default 0" },
   ]),
+  migration("quizzes/0009-reread-by-regrading", [
+    // Reading a quiz again becomes a regrade of each typed question. Version 1 is no newer than any answer's key, so each keeps its own.
+    {
+      moveRows: `insert into jobs (id, name, input, state, attempt, due_at, fence, reason, created_at, finished_at, queue)
+        select distinct substr(jobs.id, 1, 24) || substr(items.id, 25), 'quizzes.regradeItem',
+          '{"itemId":"' || items.id || '","version":1,' || substr(jobs.input, 2),
+          case when jobs.state = 'running' then 'waiting' else jobs.state end,
+          0, jobs.due_at, 0, jobs.reason, jobs.created_at, jobs.finished_at, jobs.queue
+        from jobs
+        join quizzes on jobs.input like '%"quizId":"' || quizzes.id || '"%'
+        join quiz_answers on quiz_answers.quiz_id = quizzes.id
+        join items on items.id = quiz_answers.item_id
+        where jobs.name = 'quizzes.rereadAnswers' and jobs.state <> 'done'
+          and items.type in ('math', 'steps', 'numeric', 'gap_text')
+        on conflict do nothing`,
+    },
+    { moveRows: "delete from jobs where name = 'quizzes.rereadAnswers'" },
+  ]),
 ];

@@ -55,8 +55,6 @@ import { setQuizParts } from "./quiz/set-quiz-parts.ts";
 import { updateQuiz } from "./quiz/update-quiz.ts";
 import { declineAnswerRegrade, reopenAnswerRegrade } from "./regrade-requests/answer-request.ts";
 import { requestAnswerRegrade } from "./regrade-requests/request-answer-regrade.ts";
-import { listRereadings } from "./rereading/list-rereadings.ts";
-import { previewRereading, rereadAnswers, rereadJob } from "./rereading/reread-answers.ts";
 import { claimAnswer } from "./results/answers-to-grade.ts";
 import { exportResults } from "./results/export-results.ts";
 import { getAnswerToGrade } from "./results/get-answer-to-grade.ts";
@@ -107,9 +105,6 @@ export const quizzesSlice = {
     gradeAnswer,
     previewRegrade,
     regradeItem,
-    listRereadings,
-    previewRereading,
-    rereadAnswers,
     getQuizStatistics,
     gradeEqualAnswers,
     requestAnswerRegrade,
@@ -217,7 +212,7 @@ export const quizzesSlice = {
   rooms: [presenceRoom],
   endpoints: examEndpoints,
   schedules: [submitOverdue],
-  jobs: [regradeJob, reopenJob, scoreAttemptJob, rereadJob],
+  jobs: [regradeJob, reopenJob, scoreAttemptJob],
   contributes: [
     ...quizWebhooks,
     quizFeedback,

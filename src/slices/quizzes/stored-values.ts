@@ -11,7 +11,5 @@ export const KeyScores = z.object({
   tries: z.array(z.number().nullable()).readonly(),
   /** Set while the saved response has mathematics that hasn't been scored. */
   isUnscored: z.literal(true).optional(),
-  /** Missing if Lyceum 0.4 gave any of these scores. It read numbers and mathematics differently. */
-  reader: z.literal(2).optional(),
 });
 export type KeyScores = z.output<typeof KeyScores>;

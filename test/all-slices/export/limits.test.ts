@@ -119,10 +119,15 @@ test("a teaching assistant gets only the rows of discussions, because others hav
   );
 });
 
-test("a key that can't be read is refused, and one from 0.4 that now means something else is listed", async () => {
+test("a key that can't be read is refused, and one without its variables is listed for review", async () => {
   assert.equal((await lineOf("x+1")).outcome, "refused");
-  const { keys } = await teach<{ keys: unknown[] }>("quizzes.listRereadings", { courseId: targetId });
-  assert.equal(keys.length, 1);
+  const { items } = await teach<{ items: { title: string }[] }>("question-bank.listKeysToReview", {
+    courseId: targetId,
+  });
+  assert.deepEqual(
+    items.map(({ title }) => title),
+    ["N0*t"],
+  );
 });
 
 test("a link within the course doesn't lead to the old school", () => {

@@ -19,6 +19,8 @@ export async function bankInputs(
     getItem: { itemId },
     listItems: { courseId },
     getBank: { courseId },
+    listKeysToReview: { courseId },
+    confirmKeys: { courseId, ids: [itemId] },
     organizeItems: { courseId, itemIds: [itemId], addTags: ["cells"] },
     copyItems: { courseId, fromCourseId: courseId, itemIds: [itemId] },
     listItemVersions: { itemId },

@@ -87,9 +87,6 @@ export async function quizInputs(
     reopenAnswerRegrade: { regradeRequestId, version: 2 },
     previewRegrade,
     regradeItem: { ...previewRegrade, itemVersion: 1 },
-    listRereadings: { courseId },
-    previewRereading: { quizId },
-    rereadAnswers: { quizId },
     getQuizStatistics: { quizId },
   };
 }

@@ -52,7 +52,6 @@ export const gradeCommands: ReadonlySet<string> = new Set([
   "quizzes.deleteQuiz",
   "quizzes.regradeItem",
   "quizzes.removeAccommodation",
-  "quizzes.rereadAnswers",
   "quizzes.setAccommodation",
   "quizzes.setQuizParts",
   "quizzes.updateQuiz",

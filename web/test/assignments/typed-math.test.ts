@@ -3,6 +3,8 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { Page } from "playwright-core";
 import type { OutputOf } from "../../../src/app/client-types.ts";
+import { tablesOf } from "../../../src/engines/store/port.ts";
+import type { QuestionBankTables } from "../../../src/slices/question-bank/tables.ts";
 import { say } from "../app-text.ts";
 import { findings } from "../axe.ts";
 import { type Demo, openDemo } from "../demo.ts";
@@ -58,6 +60,37 @@ test("the instructor, the student and the grader all see how mathematics is read
     assert.match((await readings(ines).textContent()) ?? "", /^1250/);
     assert.equal(await ines.getByText(say("input.wrong")).count(), 0);
   }
+});
+
+test("an instructor takes keys off the list to review by saving or confirming them", async () => {
+  const { courseId } = demo;
+  const keys = { Decay: "N0*e^(-k*t)", Root: "x^0.5", Half: "1/2x" };
+  for (const [title, text] of Object.entries(keys)) {
+    const content = { type: "math", text: "Use N0, k, t or x.", answers: [{ text }] };
+    await demo.call("ines", "question-bank.createItem", { courseId, title, content });
+  }
+  await demo.kernel.store.write(async ({ database }) => {
+    await tablesOf<QuestionBankTables>(database)
+      .updateTable("items")
+      .set({ needs_key_review: true })
+      .where("title", "in", Object.keys(keys))
+      .execute();
+  });
+  const ines = await demo.openAs("ines", `/courses/${courseId}/work`);
+  const open = button(ines, say("bank.review.open"));
+  const rows = ines.getByRole("dialog").locator("tbody tr");
+  await open.click();
+  await rows.filter({ hasText: keys.Root }).locator("math").waitFor();
+  await requireAccessible(ines);
+  await rows.getByRole("link", { name: "Decay" }).click();
+  await button(ines, say("bank.save")).click();
+  await open.click();
+  await soon(async () => assert.equal(await rows.count(), 2));
+  await button(ines, say("bank.review.confirmOne", { title: "Root" })).click();
+  await soon(async () => assert.equal(await rows.count(), 1));
+  await button(ines, say("bank.review.confirmAll")).click();
+  await ines.getByRole("dialog").waitFor({ state: "detached" });
+  assert.equal(await open.count(), 0);
 });
 
 async function editKey(page: Page) {

@@ -107,7 +107,6 @@ export function cutProblems(
           statement: markdownOf(asked.map(runOf)),
           hint: own.hint,
           answer: own.answer,
-          reader: 2,
           steps: stepsOf(
             solution.map((span) => ({ span, ...runOf(span) })),
             files,

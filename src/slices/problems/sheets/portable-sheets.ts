@@ -99,6 +99,8 @@ export const portableProblems: PortablePart<ProblemsTables, ProblemRow, ProblemR
     statement: z.string(),
     parts: z.array(Part).min(1).max(partsMax),
     picture_texts: z.array(PictureText).nullable().default(null),
+    // Unless the file says that its keys were checked, an instructor checks them.
+    needs_key_review: z.boolean().default(true),
   }).extend({ module_id: z.string(), activity_id: z.string().nullable().default(null) }),
   max: problemsMax,
   owners: ["problem_sheet"],

@@ -189,7 +189,7 @@ export const cutSheet = job<Order, { problems: CutProblem[] } | Failed, { files:
       const id = earlier.find((row) => row.mark_id === problem.mark_id)?.id ?? newId();
       await tx
         .insertInto("problems")
-        .values({ ...problem, ...ofSheet(sheet), id, position })
+        .values({ ...problem, ...ofSheet(sheet), id, position, needs_key_review: false })
         .execute();
     }
     await dropPicturesExcept(step, sheet, "cuts", pictureIdsIn(result.problems));

@@ -33,7 +33,6 @@ export function contentToStore(
 ): ItemContent {
   if (!isMathChecked || !hasMath(content)) refuseFor(problemsOf(content));
   const stored = withStoredIds(tidied(content), previous, newId);
-  // Always store a list of variables, even an empty one, because a missing list marks a key that was written for Lyceum 0.4.
   return hasMath(stored) ? { ...stored, variables: stored.variables ?? [] } : stored;
 }
 
@@ -50,7 +49,7 @@ export async function addItems(
   }: {
     readonly courseId: string;
     readonly by: string;
-    readonly items: readonly NewItem[];
+    readonly items: readonly (NewItem & { readonly needsKeyReview?: boolean })[];
     /** Ids that were chosen in advance, in the order of the items. */
     readonly ids?: readonly string[];
     /** Stored items have been checked already, which can take long. */
@@ -78,6 +77,7 @@ export async function addItems(
       id: chosenIds[ids.length] ?? newId(),
       course_id: courseId,
       archived_at: null,
+      needs_key_review: item.needsKeyReview === true,
       version: 1,
       updated_by: by,
       updated_at: now,

@@ -45,11 +45,12 @@ export const copyItems = operation({
         images.reduce((sum, { file }) => sum + file.bytes, 0),
       );
     for (const { file } of images) await addImage(context, courseId, file);
-    const items = sources.map((item) =>
-      courseId === fromCourseId && item.title !== item.excerpt
-        ? { ...item, title: `Copy of ${item.title}`.slice(0, itemTitleLengthMax) }
-        : item,
-    );
+    const items = sources.map((item, at) => ({
+      ...item,
+      ...(courseId === fromCourseId &&
+        item.title !== item.excerpt && { title: `Copy of ${item.title}`.slice(0, itemTitleLengthMax) }),
+      needsKeyReview: rows[at]?.needs_key_review === true,
+    }));
     return { itemIds: await addItems(context, { courseId, by: changedBy(actor), items, areCopies: true }) };
   },
 });

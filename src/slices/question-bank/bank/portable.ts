@@ -28,11 +28,10 @@ export const portableQuestions = portableKindFor<QuestionBankTables>()({
     await addItems(step, {
       courseId,
       by: changedBy(actor),
-      items: [item],
+      // A file without a list of variables doesn't say how its keys are meant, so an instructor checks them.
+      items: [{ ...item, needsKeyReview: hasMath(item.content) && item.content.variables === undefined }],
       ids: [id],
       isMathChecked: true,
-      // A key from an export of 0.4 stays as it is, so that the instructor is told if it now means something else.
-      areCopies: hasMath(item.content) && item.content.variables === undefined,
     });
   },
   /** Questions are archived and never deleted, because answers can refer to them. */
@@ -47,10 +46,17 @@ export const portableQuestions = portableKindFor<QuestionBankTables>()({
   existing: (db, courseId) => poolQuery(db, courseId, wholeBank).select("id").execute(),
   async list(db, courseId) {
     const versions = await itemsInPool(db, courseId, wholeBank);
+    const rows = await poolQuery(db, courseId, wholeBank)
+      .select("id")
+      .where("needs_key_review", "=", true)
+      .execute();
+    const toReview = new Set(rows.map(({ id }) => id));
     const listed: PortableItem[] = [];
     while (versions.length > 0)
       for (const item of await itemVersions(db, versions.splice(0, readAtOnce))) {
-        const { itemId, content, title, category, tags, difficulty, points } = item;
+        const { itemId, title, category, tags, difficulty, points } = item;
+        const variables = toReview.has(itemId) ? undefined : (item.content.variables ?? []);
+        const content = hasMath(item.content) ? { ...item.content, variables } : item.content;
         listed.push({
           ...emptyPortableItem,
           id: itemId,

@@ -31,7 +31,7 @@ export async function saveItem(
   const item = change({ ...current, title: row.title });
   const { content } = item;
   const { warnings } = context.facts;
-  const columns = columnsOf(item);
+  const columns = { ...columnsOf(item), needs_key_review: false };
   context.emit(itemsChanged, { courseId: row.course_id });
   if (isDeepStrictEqual(content, current.content)) {
     await tx.updateTable("items").set(columns).where("id", "=", row.id).execute();

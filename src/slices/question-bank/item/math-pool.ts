@@ -68,6 +68,11 @@ export async function warningsInPool(content: ItemContent): Promise<string[]> {
   return hasMath(content) ? ((await inMathPool("itemWarnings", content)) ?? []) : itemWarnings(content);
 }
 
+/** How each mathematical key is read, in TeX, with one draw of the random values. Empty if that takes too long. */
+export async function keyReadingsInPool(content: ItemContent): Promise<string[]> {
+  return (await inMathPool("keyReadingsOf", content, 1))?.keys.map(({ reading }) => reading) ?? [];
+}
+
 /** All that the editor shows about an item, its keys and a tried answer. */
 export async function trialInPool(tried: Parameters<typeof trialOf>[0]): Promise<ReturnType<typeof trialOf>> {
   if (!hasMath(tried.content)) return trialOf(tried);

@@ -1,5 +1,6 @@
 /** The thread that reads and compares mathematics. Call it through `math-pool.ts`. */
 import { serveThread } from "#base/workers/thread.ts";
+import { keyReadingsOf } from "./key-readings.ts";
 import { matchResult } from "./match-result.ts";
 import { problemsOf } from "./problems.ts";
 import { score } from "./score.ts";
@@ -15,6 +16,7 @@ const functions = {
   matchResult,
   problemsOf,
   itemWarnings,
+  keyReadingsOf,
   trialOf,
 };
 export type MathFunctions = typeof functions;

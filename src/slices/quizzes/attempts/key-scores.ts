@@ -31,12 +31,8 @@ export function hasTriesToGrade({ key_scores }: Pick<QuizAnswersTable, "key_scor
 /** The column `key_scores` for an answer with a new response. */
 export function scoresAfterSaving(answer: QuizAnswersTable, content: ItemContent): KeyScores {
   const { response } = answer;
-  const { checked, tries, reader } = keyScoresOf(answer);
-  const kept = {
-    checked,
-    tries,
-    ...((reader !== undefined || tries.length === 0) && { reader: 2 as const }),
-  };
+  const { checked, tries } = keyScoresOf(answer);
+  const kept = { checked, tries };
   if (response !== null && hasMath(content)) return { ...kept, saved: undecidedScore, isUnscored: true };
   return { ...kept, saved: response && scoreWithoutMath(variantOf(content, answer.seed), response) };
 }
@@ -60,7 +56,6 @@ export async function scoresByKey(answer: QuizAnswersTable, content: ItemContent
     saved: response && (await scoreInPool(variant, response)),
     checked: tries.at(-1) ?? null,
     tries: tries.map(({ fraction }) => fraction),
-    reader: 2,
   };
 }
 

@@ -1,4 +1,4 @@
-/** What a change to the answers of a quiz will do to students' grades, so that the instructor can be asked first. */
+/** What a change to one question of a quiz will do to students' grades, so that the instructor can be asked first. */
 
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { batchesOf } from "#base/batches.ts";
@@ -17,8 +17,7 @@ type Columns = Partial<QuizAnswersTable> | null;
 interface QuestionChange {
   /** With the corrections that it will have. */
   readonly quiz: QuizzesTable;
-  /** The question that changes. If it's missing, all questions do. */
-  readonly itemId?: string;
+  readonly itemId: string;
   /** The new columns of an answer to the question. Null if it stays as it is. */
   columnsOf(answer: QuizAnswersTable, attempt: QuizAttemptsTable): Columns | Promise<Columns>;
 }
@@ -29,7 +28,7 @@ async function attemptAfter(
   attempt: QuizAttemptsTable,
   answers: readonly QuizAnswersTable[],
 ): Promise<QuizAttemptsTable> {
-  const isAffected = (row: QuizAnswersTable) => itemId === undefined || row.item_id === itemId;
+  const isAffected = (row: QuizAnswersTable) => row.item_id === itemId;
   const changed: QuizAnswersTable[] = [];
   for (const row of answers)
     changed.push(isAffected(row) ? { ...row, ...(await columnsOf(row, attempt)) } : row);

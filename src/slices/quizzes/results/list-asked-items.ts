@@ -5,7 +5,6 @@ import { isAmong, isLimited, sectionFilterField, visibleStudents } from "#slices
 import { ItemType, listedItems } from "#slices/question-bank/api.ts";
 import { isStaffOfQuiz } from "../policy.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
-import { rereadJob } from "../rereading/reread-answers.ts";
 import { Correction, quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { askedItemIds, editedItemIds, submittedAnswers } from "./answers.ts";
@@ -76,6 +75,6 @@ export const listAskedItems = operation({
     const urgency = ({ toGrade, isEdited, correction }: z.output<typeof AskedItem>) =>
       toGrade > 0 ? 2 : Number(isEdited && correction === null);
     items.sort((one, other) => urgency(other) - urgency(one));
-    return { ...pageOfList(items, input), job: await jobAbout(db, [regradeJob, rereadJob], quiz.id) };
+    return { ...pageOfList(items, input), job: await jobAbout(db, [regradeJob], quiz.id) };
   },
 });

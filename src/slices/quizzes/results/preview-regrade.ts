@@ -7,7 +7,7 @@ import { operation } from "../tables.ts";
 import { requireAsked } from "./answers.ts";
 import { forecastAttempts } from "./forecast.ts";
 import { PreviewedGrades, previewedGrades } from "./previewed-grades.ts";
-import { correctionsAfter, RegradeInput, regradedColumns, seenVersions } from "./regrade.ts";
+import { correctionsAfter, RegradeInput, regraderFor, seenVersions } from "./regrade.ts";
 
 const RegradePreview = PreviewedGrades.extend({
   itemVersion: z.int().meta({ description: "Send this when you regrade." }),
@@ -35,6 +35,7 @@ export const previewRegrade = operation({
     const newer = await read((db) => requireAsked(db, quiz, input.itemId));
     const students = await read((db) => studentIdsOf(db, quiz.course_id));
     const seenBy = seenVersions(read);
+    const regraded = regraderFor(read, newer, seenBy);
     const counts = { gradedByHand: 0, unfit: 0, open: 0, reworded: 0 };
     const forecasts = await forecastAttempts(read, {
       quiz: { ...quiz, corrections: correctionsAfter(quiz, input) },
@@ -43,11 +44,11 @@ export const previewRegrade = operation({
         if (!students.has(answer.student_id)) return null;
         if (answer.manual_hundredths !== null) counts.gradedByHand++;
         if (attempt.submitted_at === null) counts.open++;
-        if (input.action !== "current_key" || keyVersionOf(answer) >= newer.version) return null;
-        const seen = await seenBy(answer);
-        const columns = await regradedColumns(answer, seen, newer);
+        if (input.action !== "current_key") return null;
+        const columns = await regraded(answer);
         if (columns === null) counts.unfit++;
-        else if (seen.text !== newer.content.text) counts.reworded++;
+        else if (keyVersionOf(answer) < newer.version && (await seenBy(answer)).text !== newer.content.text)
+          counts.reworded++;
         return columns;
       },
     });

@@ -5,18 +5,17 @@ import { lanes } from "#kernel/declare/job.ts";
 import { gradesInForecast } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { itemVersions } from "#slices/question-bank/api.ts";
-import { keyVersionOf } from "../attempts/attempts.ts";
 import { managesQuiz, quizRows } from "../policy.ts";
 import { job, operation, type QuizzesTables } from "../tables.ts";
 import { requireAsked } from "./answers.ts";
 import { forecastGrades } from "./forecast.ts";
-import { correctionsAfter, RegradeInput, regradedColumns, seenVersions } from "./regrade.ts";
+import { correctionsAfter, RegradeInput, regraderFor } from "./regrade.ts";
 import { rescoreAnswers } from "./rescore.ts";
 
 /** Full credit and dropping also apply to later attempts. Grades that people gave are never deleted. */
 export const regradeItem = operation({
   name: "quizzes.regradeItem",
-  summary: "Regrades a question in all attempts: by its corrected key, with full credit, or by dropping it.",
+  summary: "Regrades a question in all attempts: by its current key, with full credit, or by dropping it.",
   kind: "command",
   input: RegradeInput.extend({ itemVersion: z.int().min(1).meta({ description: "From the preview." }) }),
   output: z.object({ jobId: z.string() }),
@@ -25,14 +24,10 @@ export const regradeItem = operation({
   async prepare({ input, found: { row: quiz }, read }) {
     const { itemId, action } = input;
     const newer = await read((db) => requireAsked(db, quiz, itemId));
-    const seenBy = seenVersions(read);
     return forecastGrades(read, {
       quiz: { ...quiz, corrections: correctionsAfter(quiz, input) },
       itemId,
-      columnsOf: async (answer) =>
-        action === "current_key" && keyVersionOf(answer) < newer.version
-          ? regradedColumns(answer, await seenBy(answer), newer)
-          : null,
+      columnsOf: action === "current_key" ? regraderFor(read, newer) : () => null,
     });
   },
   changesGrades: ({ found, facts }) => gradesInForecast(found.courseId, facts),
@@ -68,14 +63,10 @@ export const regradeJob = job({
       version === null || answers.length === 0
         ? []
         : await read((db) => itemVersions(db, [{ itemId, version }]));
-    const seenBy = seenVersions(read);
+    const regraded = newer === undefined ? async () => null : regraderFor(read, newer);
     for (const [done, { id }] of answers.entries()) {
       progress(done / answers.length, `${done} of ${answers.length} attempts`);
-      await rescoreAnswers({ read, write }, [{ id }], async (answer) =>
-        newer !== undefined && keyVersionOf(answer) < newer.version
-          ? regradedColumns(answer, await seenBy(answer), newer)
-          : null,
-      );
+      await rescoreAnswers({ read, write }, [{ id }], regraded);
     }
     return { attempts: answers.length };
   },

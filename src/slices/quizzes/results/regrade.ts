@@ -8,7 +8,8 @@ import {
   type StoredItem,
   withCorrectedKey,
 } from "#slices/question-bank/api.ts";
-import { scoresByKey } from "../attempts/key-scores.ts";
+import { contentOf, keyVersionOf } from "../attempts/attempts.ts";
+import { type NewScores, scoresByKey } from "../attempts/key-scores.ts";
 import { correctionsOf } from "../quiz/quizzes.ts";
 import { Correction, quizIdField } from "../schema.ts";
 import type { QuizAnswersTable, QuizzesTable, QuizzesTables } from "../tables.ts";
@@ -19,7 +20,7 @@ export const RegradeInput = z.strictObject({
   itemId: itemIdField,
   action: z.enum(["current_key", ...Correction.options]).meta({
     id: "RegradeAction",
-    description: `\`current_key\`: scores by the question's newest version, and undoes the other two. ${Correction.description}`,
+    description: `\`current_key\`: scores all answers again by the question's newest version, and undoes the other two. ${Correction.description}`,
   }),
 });
 
@@ -31,22 +32,29 @@ export function correctionsAfter(quiz: QuizzesTable, { itemId, action }: z.outpu
   return Object.fromEntries(corrections);
 }
 
+type Read = Steps<QuizzesTables>["read"];
+
 /**
- * The columns of an answer after a newer key has scored it, or null if that key doesn't fit what the student saw and
- * chose. Their question and response stay as they are, so this also works while the attempt is open.
+ * Returns a function that gives the columns of an answer after the key of `item` has scored it, or null if that key doesn't fit
+ * what the student saw and chose. Their question and response stay as they are, so this also works while the attempt is open.
+ * An answer that already has this key or a newer one is scored again by its own. Use it outside a transaction.
  */
-export async function regradedColumns(answer: QuizAnswersTable, seen: ItemContent, newer: StoredItem) {
-  const versions = { seen, newer: newer.content, seed: answer.seed };
-  const responses = [...answer.tries, answer.response].filter((response) => response !== null);
-  const content = fitsCorrectedKey(versions, responses) ? withCorrectedKey(versions) : null;
-  return content && { key_version: newer.version, key_scores: await scoresByKey(answer, content) };
+export function regraderFor(read: Read, item: StoredItem, seenBy = seenVersions(read)) {
+  return async (answer: QuizAnswersTable): Promise<NewScores["columns"] | null> => {
+    if (keyVersionOf(answer) >= item.version)
+      return { key_scores: await scoresByKey(answer, await read((db) => contentOf(db, answer))) };
+    const versions = { seen: await seenBy(answer), newer: item.content, seed: answer.seed };
+    const responses = [...answer.tries, answer.response].filter((response) => response !== null);
+    const content = fitsCorrectedKey(versions, responses) ? withCorrectedKey(versions) : null;
+    return content && { key_version: item.version, key_scores: await scoresByKey(answer, content) };
+  };
 }
 
 /**
  * Returns a function that loads the version of the question that an answer was given to, reading each version only once.
  * Use it outside a transaction.
  */
-export function seenVersions(read: Steps<QuizzesTables>["read"]) {
+export function seenVersions(read: Read) {
   const known = new Map<string, ItemContent>();
   return async (answer: QuizAnswersTable): Promise<ItemContent> => {
     const name = `${answer.item_id}/${answer.item_version}`;

@@ -9,9 +9,6 @@ export const feature: Feature = {
     quiz: { order: 20, icon: "check", fills: async () => (await load()).newQuiz() },
     exam: { order: 21, icon: "lock", fills: async () => (await load()).newExam() },
   },
-  workNotices: {
-    rereadings: { load: async () => (await import("./results/list-rereadings.tsx")).Rereadings },
-  },
   things: {
     quiz: {
       icon: "check",

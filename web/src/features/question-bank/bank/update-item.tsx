@@ -90,16 +90,11 @@ function Editing({
       : router.history.push(`/courses/${courseId}/question-bank`);
 
   async function save(edited: NewItem, seen: number) {
-    // Saving an answer key from Lyceum 0.4, even unchanged, confirms the way that it's interpreted now.
-    const { type, variables } = item.content;
-    const confirmed = (type === "math" || type === "steps") &&
-      variables === undefined && { content: edited.content };
     try {
       await update.run({
         itemId,
         version: Math.max(seen, overruled),
         ...changedFields(edited, begun),
-        ...confirmed,
       });
     } catch (error) {
       if (!(error instanceof CallError) || error.code !== "stale_version") throw error;

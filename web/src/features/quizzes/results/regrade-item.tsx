@@ -93,6 +93,7 @@ function Preview({ item: { itemId }, onClose }: Props & { readonly onClose: () =
                   : text("regrade.changes", { count: raised + lowered, raised, lowered })
               }
             >
+              {changes.some(({ after }) => after === null) && <p>{text("regrade.toGrade")}</p>}
               {pending > 0 && <p>{text("regrade.pending", { count: pending })}</p>}
               {unfit > 0 && <p>{text("regrade.unfit", { count: unfit })}</p>}
               {reworded > 0 && <p>{text("regrade.reworded", { count: reworded })}</p>}
@@ -127,7 +128,7 @@ function Preview({ item: { itemId }, onClose }: Props & { readonly onClose: () =
 }
 
 /** Each student's grade before and after a regrade. */
-export function ChangedGrades({
+function ChangedGrades({
   changes,
 }: {
   readonly changes: readonly ReadOutput<"quizzes.previewRegrade">["items"][number][];
