@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { after, afterEach, before, test } from "node:test";
-import { strToU8, zipSync } from "fflate";
 import type { Page } from "playwright-core";
 import { say } from "../app-text.ts";
 import { findings } from "../axe.ts";
 import { uploadAs } from "../content/upload.ts";
+import { zipOf } from "../content/zip-of.ts";
 import { type Demo, openDemo } from "../demo.ts";
 import { soon } from "../soon.ts";
 
@@ -20,10 +20,10 @@ after(() => demo?.close());
 
 const first = "def mean(values):\n    total = sum(values)\n    return total / 2\n";
 const second = first.replace("/ 2", "/ len(values)");
-const project = zipSync({
-  "lena/main.py": strToU8(second),
-  "lena/lena_notes.py": strToU8("pass\n"),
-  "lena/env/pyvenv.cfg": strToU8("home = /usr/bin\n"),
+const project = await zipOf({
+  "lena/main.py": second,
+  "lena/lena_notes.py": "pass\n",
+  "lena/env/pyvenv.cfg": "home = /usr/bin\n",
 });
 
 /** An assignment for which Lena has submitted two loose files, and then a ZIP file. */
@@ -45,7 +45,7 @@ async function submittedTwice(isAnonymous = false) {
       version: mine.draft.version,
     });
   };
-  await submit({ "main.py": strToU8(first), "lena_notes.py": strToU8("pass\n") });
+  await submit({ "main.py": Buffer.from(first), "lena_notes.py": Buffer.from("pass\n") });
   const receipt = await submit({ "lena.zip": project });
   return { ...receipt, assignmentId, path: `/courses/${demo.courseId}/assignments/${assignmentId}` };
 }
@@ -66,10 +66,20 @@ test("a grader compares attempts, writes a note and deducts by keyboard, and the
     title: "No check",
     points: 2,
   });
-  // As 0.4 stored it: by its offset in the ZIP's names and texts.
-  const shape = { kind: "comment", page: 1, coordinates: [], offset: "main.py".length, quote: "def mean" };
-  const old = { submissionId, annotationId: randomUUID(), sha256, shape, comment: "A good name" };
-  await demo.call("ines", "assignments.saveAnnotation", old);
+  // Notes without lines. The first quote is in one place, and the second in two.
+  for (const [quote, comment] of [
+    ["def mean", "A good name"],
+    ["total", "Say what it sums"],
+  ] as const) {
+    const shape = { kind: "comment", page: 1, coordinates: [], offset: 7, quote };
+    await demo.call("ines", "assignments.saveAnnotation", {
+      submissionId,
+      annotationId: randomUUID(),
+      sha256,
+      shape,
+      comment,
+    });
+  }
   const ines = await demo.openAs("ines", `${path}/grade`);
   await ines.locator(".cm-line span", { hasText: "def" }).waitFor();
   await treeOf(ines)
@@ -114,13 +124,14 @@ test("a grader compares attempts, writes a note and deducts by keyboard, and the
   await demo.call("ines", "assignments.releaseGrades", { assignmentId });
 
   const lena = await demo.openAs("lena", path, { width: 390, height: 844 });
-  const toNotes = lena.getByRole("link", { name: say("grade.notes", { count: 2 }) });
+  const toNotes = lena.getByRole("link", { name: say("grade.notes", { count: 3 }) });
   await toNotes.waitFor();
   assert.equal(await lena.getByText(say("grade.noFeedback")).count(), 0);
   await toNotes.click();
   await lena.locator(".line-note", { hasText: say("code.lines", { first: 2, last: 3 }) }).waitFor();
   await soon(() => assertUnder(lena, "an empty list fails here", "len(values)"));
   await soon(() => assertUnder(lena, "A good name", "def mean"));
+  await lena.locator(".line-note", { hasText: "Say what it sums" }).getByText(say("code.noLine")).waitFor();
   await lena.getByText(say("code.compare", { attempt: 1 })).click();
   await lena.locator(".cm-deletedLine", { hasText: "total / 2" }).waitFor();
   assert.equal(await lena.getByRole("button", { name: say("notes.add") }).count(), 0);

@@ -1,11 +1,11 @@
 /** A course from a ZIP, in a real browser. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { zipSync } from "fflate";
 import { people } from "../../../src/app/demo/school.ts";
 import { say } from "../app-text.ts";
 import { findings } from "../axe.ts";
 import { type Demo, openDemo } from "../demo.ts";
+import { zipOf } from "./zip-of.ts";
 
 let demo: Demo;
 before(async () => {
@@ -14,8 +14,8 @@ before(async () => {
 after(() => demo?.close());
 
 const names = ["Syllabus.md", "Week 10/notes.md", "Week 2/notes.md", "Week 2/key.md", "Week 2/cells.py"];
-const buffer = Buffer.from(
-  zipSync(Object.fromEntries(names.map((name) => [`Bio/${name}`, Buffer.from(`# Fun facts\n\n${name}\n`)]))),
+const buffer = await zipOf(
+  Object.fromEntries(names.map((name) => [`Bio/${name}`, `# Fun facts\n\n${name}\n`])),
 );
 const zip = { name: "term.zip", mimeType: "application/zip", buffer };
 

@@ -46,11 +46,12 @@ export function AnnotatedCode(props: AnnotatedCodeProps) {
   const [place, setPlace] = useState<Place | null>(null);
   const sourceLines = useMemo(() => code.text.split("\n"), [code.text]);
   const within = (line: number) => Math.min(line, sourceLines.length);
-  const notes = props.notes.flatMap(({ annotation, lines }) =>
-    lines === null
-      ? []
-      : { annotation, lines: { ...lines, first: within(lines.first), last: within(lines.last) } },
-  );
+  // A note without lines comes after the last one.
+  const notes = props.notes.map(({ annotation, lines }) => ({
+    annotation,
+    lines: lines && { ...lines, first: within(lines.first), last: within(lines.last) },
+    line: within(lines?.last ?? Infinity),
+  }));
   const noteOf = (id: string | null | undefined) => notes.find((note) => note.annotation.annotationId === id);
   const edited = noteOf(editedId);
 
@@ -74,7 +75,7 @@ export function AnnotatedCode(props: AnnotatedCodeProps) {
   }
 
   function add(range: LineRange, extendsOpenNote = false) {
-    if (!extendsOpenNote || edited === undefined)
+    if (!extendsOpenNote || !edited?.lines)
       return edit(edits.create(file.paper.sha256, shapeOf(range)), range.last);
     const first = Math.min(range.first, edited.lines.first);
     const last = Math.max(range.last, edited.lines.last);
@@ -88,8 +89,8 @@ export function AnnotatedCode(props: AnnotatedCodeProps) {
   const goTo = useEffectEvent((id: string | undefined) => {
     const note = noteOf(id);
     if (id === undefined || note === undefined) return;
-    if (mayAnnotate && changes.some((each) => each.annotation === note.annotation)) edit(id, note.lines.last);
-    else setPlace({ line: note.lines.last, focus: `[data-note="${id}"]` });
+    if (mayAnnotate && changes.some((each) => each.annotation === note.annotation)) edit(id, note.line);
+    else setPlace({ line: note.line, focus: `[data-note="${id}"]` });
   });
   useEffect(() => goTo(sought?.noteId), [sought]);
 
@@ -104,7 +105,7 @@ export function AnnotatedCode(props: AnnotatedCodeProps) {
         .map(({ key, ...part }) => ({ key, line: part.line, content: <BetweenCells {...part} /> })),
     [code.notebook],
   );
-  const noteBlocks = notes.map(({ annotation, lines }) => {
+  const noteBlocks = notes.map(({ annotation, lines, line }) => {
     const id = annotation.annotationId;
     const remove = () => {
       edits.remove(annotation);
@@ -117,12 +118,12 @@ export function AnnotatedCode(props: AnnotatedCodeProps) {
         annotation={annotation}
         lines={lines}
         refusal={changes.find((each) => each.annotation.annotationId === id)?.problem?.message}
-        onEdit={mayAnnotate && edits.isOwn(annotation) ? () => edit(id, lines.last) : null}
+        onEdit={mayAnnotate && edits.isOwn(annotation) ? () => edit(id, line) : null}
         onRemove={mayAnnotate && edits.mayRemove(annotation) ? remove : null}
         editor={id === editedId ? { comment: annotation.comment, onComment, onDone: () => edit(null) } : null}
       />
     );
-    return { key: id, line: lines.last, content };
+    return { key: id, line, content };
   });
 
   return (
@@ -148,7 +149,9 @@ export function AnnotatedCode(props: AnnotatedCodeProps) {
         language={code.notebook?.language ?? null}
         code={code.text}
         original={original}
-        marked={notes.map(({ annotation, lines }) => ({ ...lines, comment: annotation.comment }))}
+        marked={notes.flatMap(({ annotation, lines }) =>
+          lines ? { ...lines, comment: annotation.comment } : [],
+        )}
         blocks={[...parts, ...noteBlocks]}
         place={place}
         onLines={mayAnnotate ? add : null}

@@ -1,9 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { strToU8, zipSync } from "fflate";
 import { earlierVersions, pathHider, shownPaths } from "./file-paths.ts";
 import { readNotebook } from "./notebook.ts";
-import { linesInArchive, linesInNotebook, linesInText } from "./offset-notes.ts";
+import { findQuote } from "./quoted-lines.ts";
 
 test("a zipped folder has the paths of loose files, and says what is left out with what", () => {
   const names = ["hw\\main.py", "hw/e/pyvenv.cfg", "hw/e/bin/pip", "hw/.git/HEAD", "__MACOSX/hw/._main.py"];
@@ -30,32 +29,33 @@ test("a moved file is compared with its earlier version, unless several have its
   });
 });
 
-test("notes from 0.4 are on their lines, in a file and in a ZIP", async () => {
-  const inText = linesInText("x = 1\nx = 1\ny = 2\nz = 3\n");
-  assert.deepEqual(inText({ kind: "comment", offset: 6, quote: "x = 1\ny" }), {
-    entry: 0,
-    first: 2,
-    last: 2,
-  });
-  assert.deepEqual(inText({ kind: "highlight", offset: 6, quote: "x = 1\ny = 2\n" }), {
-    entry: 0,
-    first: 2,
-    last: 3,
-  });
-  const files = {
-    "hw/.env": "KEY",
-    "hw/a.py": "pass\r\npass\r\n",
-    "hw/a.pyc": "\0",
-    "hw/b.py": "pass\r\npass\r\n",
-  };
-  const inArchive = await linesInArchive(
-    zipSync(Object.fromEntries(Object.entries(files).map(([path, source]) => [path, strToU8(source)]))),
-  );
-  const offset = "a.pypass\r\npass\r\nb.pypass\r\n".length;
-  assert.deepEqual(inArchive({ kind: "highlight", offset, quote: "pass" }), { entry: 3, first: 2, last: 2 });
+const code = (entry: number | null, text: string) => ({ entry, text, notebook: null });
+
+test("a note without lines is at the nearest place with its quote in a loose file", () => {
+  const linesOf = (kind: string, offset: number, quote: string) =>
+    findQuote([code(null, "x = 1\nx = 1\ny = 2\nz = 3\n")], { kind, offset, quote }).lines;
+  assert.deepEqual(linesOf("comment", 6, "x = 1\ny"), { entry: 0, first: 2, last: 2 });
+  assert.deepEqual(linesOf("highlight", 6, "x = 1\ny = 2\n"), { entry: 0, first: 2, last: 3 });
+  assert.deepEqual(linesOf("highlight", 7, "x"), { entry: 0, first: 2, last: 2 });
+  assert.deepEqual(linesOf("comment", 12, ""), { entry: 0, first: 3, last: 3 });
 });
 
-test("a notebook is its code with prose and outputs between, and notes from 0.4 find their cells", () => {
+test("in a ZIP, a note only gets lines if its quote is in one place", () => {
+  const files = [code(1, "import os\r\npass\r\n"), code(3, "pass\r\nn = 1\r\nn = 1\r\nreturn total\r\n")];
+  const find = (quote: string) => findQuote(files, { kind: "comment", offset: 0, quote });
+  const last = { entry: 3, lines: { entry: 3, first: 4, last: 4 } };
+  assert.deepEqual(find("return"), last);
+  assert.deepEqual(find("return total\r\nc.pyimport sys"), last);
+  assert.deepEqual(find("n = 1"), { entry: 3, lines: null });
+  for (const quote of ["pass", "return tomorrow", ""])
+    assert.deepEqual(find(quote), { entry: 1, lines: null });
+  assert.deepEqual(findQuote([], { kind: "comment", offset: 0, quote: "pass" }), {
+    entry: null,
+    lines: null,
+  });
+});
+
+test("a notebook is its code with prose and outputs between, and quotes find their cells", () => {
   const cells = [
     { cell_type: "markdown", source: ["# The **mean** of a list"] },
     {
@@ -72,9 +72,9 @@ test("a notebook is its code with prose and outputs between, and notes from 0.4 
     notebook.parts.map(({ kind, line }) => `${kind} ${line}`),
     ["markdown 1", "code 3", "output 4"],
   );
-  const lineOf = (offset: number, quote: string) =>
-    linesInNotebook(source, notebook)({ kind: "comment", offset, quote }).first;
-  assert.equal(lineOf(source.length + "The mean of a list".length, "total = 6\nprint"), 3);
-  assert.equal(lineOf(source.indexOf("print"), 'print(\\"mean\\"'), 4);
+  const lineOf = (quote: string) =>
+    findQuote([{ entry: null, text: notebook.text, notebook }], { kind: "comment", offset: 0, quote }).lines
+      ?.first;
+  assert.deepEqual(["total = 6\nprint", 'print("mean"', " of a list", "mean 2.0"].map(lineOf), [3, 4, 1, 4]);
   assert.equal(readNotebook("{ not JSON"), null);
 });

@@ -84,7 +84,7 @@ function AttemptCode(props: AttemptCodeProps) {
   const earlierAttempt = props.attempts.findLast((each) => each < attempt);
   const [compares, setCompares] = useRemembered("compares-attempts");
   const { comparison, failed } = useComparison(props, compares === "yes" ? earlierAttempt : undefined);
-  const { notes, byOffset } = usePlacedNotes(target, files, annotations);
+  const { notes, searched } = usePlacedNotes(files, annotations);
   // After a reload, the grader continues with the note that wasn't sent yet.
   const [opened, setOpened] = useState<{ readonly key: string; readonly noteId?: string } | null>(() => {
     const unsent = notes.findLast(({ annotation }) => changes.some((each) => each.annotation === annotation));
@@ -99,7 +99,7 @@ function AttemptCode(props: AttemptCodeProps) {
     likelyStart(files);
   const paper = file?.paper ?? files[0]?.paper;
   const change = file && comparison?.changes.get(file.key);
-  const problem = failed ?? byOffset;
+  const problem = failed ?? searched;
 
   function open(place: typeof opened) {
     setOpened(place);

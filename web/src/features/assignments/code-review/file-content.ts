@@ -6,8 +6,6 @@ import { type Notebook, readNotebook } from "./notebook.ts";
 
 export interface Code {
   readonly kind: "code";
-  /** The file's text. For a notebook, that's JSON. */
-  readonly source: string;
   /** The lines that are shown, and that notes count. */
   readonly text: string;
   readonly notebook: Notebook | null;
@@ -40,5 +38,5 @@ export async function readContent(file: AttemptFile): Promise<Content> {
   const { text: source } = await decodeWithDetector(bytes, async () => (await import("chardet")).analyse);
   if (!isLoose && (source.includes("\0") || source.startsWith("%PDF-"))) return { kind: "binary" };
   const notebook = isNotebook ? readNotebook(source) : null;
-  return { kind: "code", source, text: notebook?.text ?? source, notebook, isCut: file.bytes > bytesMax };
+  return { kind: "code", text: notebook?.text ?? source, notebook, isCut: file.bytes > bytesMax };
 }

@@ -4,13 +4,14 @@ import { inOneLine } from "../../../ui/list-text.ts";
 import { text } from "../../../ui/text.ts";
 import { type Annotation, pairs } from "../annotations/annotation.ts";
 import { CommentEditor, type CommentEditorProps } from "../annotations/annotation-list.tsx";
-import type { Lines } from "./offset-notes.ts";
 import { linesText } from "./placed-notes.ts";
+import type { Lines } from "./quoted-lines.ts";
 import "./messages.ts";
 
 interface LineNoteProps {
   readonly annotation: Annotation;
-  readonly lines: Lines;
+  /** Null for a note on the code as a whole. */
+  readonly lines: Lines | null;
   /** Why the school didn't save it. */
   readonly refusal: string | undefined;
   /** Null if this person can't edit the note. */
@@ -22,19 +23,20 @@ interface LineNoteProps {
 
 export function LineNote({ annotation, lines, refusal, onEdit, onRemove, editor }: LineNoteProps) {
   const { annotationId, author, shape, comment } = annotation;
-  const heading = inOneLine(author.name, linesText(lines));
+  const heading = inOneLine(author.name, lines === null ? text("code.noLine") : linesText(lines));
+  const labelOf = (action: "edit" | "remove") =>
+    lines === null ? text(`code.${action}NoLine`) : text(`code.${action}`, { line: lines.last });
+  const showsQuote = shape.kind === "highlight" || (lines === null && shape.quote !== "");
   return (
     <article className="line-note" data-note={annotationId} tabIndex={-1} aria-label={heading}>
       <div className="line-note-head">
         <span className="faint grow">
-          {heading} {shape.kind === "highlight" && <q dir="auto">{shape.quote}</q>}
+          {heading} {showsQuote && <q dir="auto">{shape.quote}</q>}
         </span>
         {onEdit !== null && editor === null && (
-          <IconButton icon="edit" label={text("code.edit", { line: lines.last })} onPress={onEdit} />
+          <IconButton icon="edit" label={labelOf("edit")} onPress={onEdit} />
         )}
-        {onRemove !== null && (
-          <IconButton icon="trash" label={text("code.remove", { line: lines.last })} onPress={onRemove} />
-        )}
+        {onRemove !== null && <IconButton icon="trash" label={labelOf("remove")} onPress={onRemove} />}
       </div>
       {shape.kind === "drawing" && <Stroke coordinates={shape.coordinates} />}
       {editor === null ? (
@@ -53,7 +55,7 @@ export function LineNote({ annotation, lines, refusal, onEdit, onRemove, editor 
   );
 }
 
-/** In 0.4, graders could draw over code. The stroke is now under the line where it began. */
+/** A drawing can't lie over code, whose lines wrap and move apart, so it's shown under the line where it begins. */
 function Stroke({ coordinates }: { readonly coordinates: readonly number[] }) {
   const points = pairs(coordinates);
   const [xs, ys] = [points.map(([x]) => x), points.map(([, y]) => y)];

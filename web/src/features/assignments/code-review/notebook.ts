@@ -26,7 +26,7 @@ const textOf = (value: unknown) =>
     .replaceAll(/\r\n?/g, "\n");
 
 /** Null unless `source` is JSON. */
-export function parseJson(source: string): unknown {
+function parseJson(source: string): unknown {
   try {
     return JSON.parse(source);
   } catch {
