@@ -38,7 +38,7 @@ export const Assistant = z.object({
   name: z.string(),
   host: z.string().optional().meta({
     description:
-      "Who got access: `localhost` for a program on the person's computer. Version 0.4 didn't store it.",
+      "Who got access: `localhost` for a program on the person's computer. Missing if it isn't known.",
   }),
   readsUnpublished: z.boolean(),
   readsExams: z.boolean(),

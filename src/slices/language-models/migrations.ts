@@ -132,4 +132,11 @@ export const migrations = [
     { addColumn: "context_tokens", to: "language_model_servers", as: "integer" },
     { addColumn: "context_tokens", to: "language_model_tests", as: "integer" },
   ]),
+  migration("language-models/0003-complete-rules", [
+    // Budgets that were saved before this choice existed stay fixed limits.
+    {
+      moveRows: `update language_model_rules set rules = '{"addsStudentBudgets":false,' || substr(rules, 2)
+        where rules not like '%"addsStudentBudgets":%'`,
+    },
+  ]),
 ];

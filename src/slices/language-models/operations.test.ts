@@ -17,7 +17,6 @@ import { eachCourse } from "../courses/testing.ts";
 import { modelCommands, modelsFor, modelsForJob } from "./api.ts";
 import { defaultRules, requestRetentionMs } from "./schema.ts";
 import { languageModelsSlice } from "./slice.ts";
-import type { LanguageModelsTables } from "./tables.ts";
 import { operation } from "./tables.ts";
 
 /** A feature that searches, calls the model `calls` times in parallel, and can leave after the first word. */
@@ -240,12 +239,7 @@ eachCourse(
       const { addsStudentBudgets, ...rules } = { ...defaultRules, courseBudget: 0, schoolBudget: 0 };
       await admin("updateRules", { ...rules, addsStudentBudgets });
       assert.deepEqual([await ask(), await ask({}, "classmate")], ["Yes.", "Yes."]);
-      await built().test.kernel.store.write(async ({ database }) => {
-        await tablesOf<LanguageModelsTables>(database)
-          .updateTable("language_model_rules")
-          .set({ rules })
-          .execute();
-      });
+      await admin("updateRules", { addsStudentBudgets: false });
       assert.equal(await ask(), "limit_reached");
     });
 

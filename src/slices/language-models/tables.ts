@@ -36,7 +36,7 @@ export const languageModelsTables = declareTables({
   language_model_rules: table({
     columns: {
       id: text,
-      rules: json(ModelRules.partial({ addsStudentBudgets: true })),
+      rules: json(ModelRules),
     },
     key: ["id"],
     personal: [],

@@ -11,7 +11,7 @@ export const Reading = z.object({
   questionId: z.string(),
   marked: z.array(z.int()),
   isSure: z.boolean(),
-  /** How much of the fullest box is covered with ink, from 0 to 1. Pages that 0.4 read don't have it. */
+  /** How much of the fullest box is covered with ink, from 0 to 1. Missing if it wasn't measured. */
   coverage: z.number().optional(),
 });
 export type Reading = z.output<typeof Reading>;

@@ -176,7 +176,7 @@ export const paperExamsTables = declareTables({
       printed_for: text.orNull,
       /**
        * A second id that is shown next to a student's name instead of the paper's real id, while names are hidden from graders.
-       * Null for papers from before 0.5.
+       * Without one, the real id is shown.
        */
       matching_id: text.orNull,
       /** Whether a person has said that its missing pages won't turn up. */

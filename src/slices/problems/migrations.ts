@@ -97,4 +97,12 @@ export const migrations = [
         where parts not like '%"reader":%' and replace(parts, '"answer":""', '') like '%"answer":"%'`,
     },
   ]),
+  migration("problems/0008-complete-marks", [
+    // The marks that 0.4 saved lack these fields.
+    {
+      moveRows: `update problem_sheets
+        set marks = replace(marks, '"markId":', '"offset":0,"area":null,"proposedAnswer":"","isProposed":false,"markId":')
+        where marks not like '%"offset":%'`,
+    },
+  ]),
 ];

@@ -9,7 +9,7 @@ export type PageArea = z.output<typeof PageArea>;
 
 /**
  * A line of a PDF, a band of ink without text, or a paragraph of another file. All ink of a page is in one of its strips.
- * Only PDFs have the optional fields, and not those that Lyceum 0.4 read.
+ * Only the strips of a PDF can have the optional fields. A missing one wasn't measured.
  */
 export const Strip = z
   .object({

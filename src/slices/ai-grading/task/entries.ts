@@ -32,7 +32,7 @@ export function gradeKey({ points, levels, details }: Grade): string {
   );
 }
 
-/** The keys under which a decision can have this grade. Until 0.4, one with details was known by its points. */
+/** The keys under which a decision can have this grade. A decision that only names points fits any deductions that lead to them. */
 export const keysOf = (grade: Grade) => [gradeKey(grade), ...(grade.details ? [String(grade.points)] : [])];
 
 /** The answers of a task, or those of `ids`, by label. Any other order could reveal whose they are. */

@@ -6,9 +6,7 @@ import type { LanguageModelsTables } from "../tables.ts";
 /** The school's rules, or the defaults. */
 export async function rulesOf(db: Kysely<LanguageModelsTables>): Promise<ModelRules> {
   const row = await db.selectFrom("language_model_rules").select("rules").executeTakeFirst();
-  if (row === undefined) return defaultRules;
-  // Budgets that were saved before this choice existed stay fixed limits.
-  return { ...row.rules, addsStudentBudgets: row.rules.addsStudentBudgets ?? false };
+  return row?.rules ?? defaultRules;
 }
 
 /** Whether the consent covers a server. */

@@ -13,7 +13,7 @@ export function scaledAnswer<Given extends AnswerPoints>(answer: Given, hundredt
   const earlierMax = answer.hundredths_max;
   const given = Math.min(startOf(answer), earlierMax);
   const { start, applied, exact_shares } = scaledParts(answer, [earlierMax, hundredths_max], given);
-  // Version 0.4 kept no shares. For a question of 0 points, the update has put what was given before in `unscaled`.
+  // A score out of 0 points may have no share. It then gets `unscaled`, the points that it had earlier, or else all of them.
   const unscaled = Math.min(answer.exact_shares?.unscaled ?? hundredths_max, hundredths_max);
   return {
     ...answer,

@@ -118,7 +118,7 @@ export async function resultOf(
 ): Promise<AnswerResult> {
   const response = row.response && withoutScore(row.response);
   const score = row.response?.score ?? (hasMath(variant) ? undefined : scoreWithoutMath(variant, response));
-  // An answer from Lyceum 0.4 keeps the credit that it got then.
+  // An answer keeps the credit that it got, so feedback that would contradict it is left out.
   const agrees =
     typeof score?.fraction === "number" && Math.abs(Math.max(0, score.fraction) - (row.credit ?? 0)) < 1e-6;
   const feedback = { score: agrees ? score : { fraction: row.credit, parts: [], feedback: "" }, solution };

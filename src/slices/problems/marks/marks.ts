@@ -97,10 +97,6 @@ export function proposedMark(fields: Pick<Mark, "markId" | "file" | "at" | "kind
   return Mark.parse({ isProposed: true, ...fields });
 }
 
-/** Marks that Lyceum 0.4 saved lack the newer fields. */
-export const storedMarks = ({ marks }: { readonly marks: readonly Mark[] }): Mark[] =>
-  z.array(Mark).parse(marks);
-
 /** The highest id that the sheet has ever saved. New marks come after it. */
 export const lastMarkIdOf = (sheet: { readonly last_mark_id: number; readonly marks: readonly Mark[] }) =>
   Math.max(sheet.last_mark_id, ...sheet.marks.map(({ markId }) => markId));

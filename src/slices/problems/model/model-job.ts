@@ -12,7 +12,6 @@ import {
   type Mark,
   type SheetText,
   sheetTextCharactersMax,
-  storedMarks,
   textsMax,
 } from "../marks/marks.ts";
 import { loadStrips, ofSheet, sheetFiles } from "../sheets/files.ts";
@@ -79,7 +78,7 @@ async function read(run: Run): Promise<Result> {
     {
       files,
       texts: sheet.texts ?? [],
-      marks: storedMarks(sheet),
+      marks: sheet.marks,
       removed: sheet.removed_marks ?? [],
       lastId: lastMarkIdOf(sheet),
     },

@@ -7,7 +7,7 @@ import { JobProgress, jobAbout } from "#kernel/jobs/progress.ts";
 import { workInCourse } from "#slices/activities/api.ts";
 import { courseIdField, isCourseStaff } from "#slices/courses/api.ts";
 import { moduleTitles } from "#slices/skills/api.ts";
-import { type FileRole, lastMarkIdOf, Mark, Removed, SheetText, storedMarks } from "../marks/marks.ts";
+import { type FileRole, lastMarkIdOf, Mark, Removed, SheetText } from "../marks/marks.ts";
 import { readWithModel } from "../model/model-job.ts";
 import { editsSheet } from "../policy.ts";
 import { ProblemImage, SheetState, SheetWait, sheetIdField } from "../schema.ts";
@@ -104,7 +104,7 @@ export const getSheet = operation({
       version: row.version,
       activityId: row.activity_id,
       isReleased: row.is_released,
-      marks: storedMarks(row),
+      marks: row.marks,
       removed: row.removed_marks ?? [],
       texts: row.texts ?? [],
       modelJob: row.job_token === null ? null : await jobAbout(db, [readWithModel], row.job_token),

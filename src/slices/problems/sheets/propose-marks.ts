@@ -6,7 +6,7 @@ import { invalidField } from "#kernel/declare/errors.ts";
 import { keepingConfirmed } from "../marks/confirmed.ts";
 import { type Conventions, conventionsOf } from "../marks/conventions.ts";
 import { proposeMarks as propose } from "../marks/find-marks.ts";
-import { lastMarkIdOf, Mark, marksMax, Removed, storedMarks } from "../marks/marks.ts";
+import { lastMarkIdOf, Mark, marksMax, Removed } from "../marks/marks.ts";
 import { editsSheet } from "../policy.ts";
 import { sheetIdField } from "../schema.ts";
 import { operation, type ProblemSheetsTable } from "../tables.ts";
@@ -79,7 +79,7 @@ export async function courseConventions(
   );
   const conventions: Conventions = {};
   for (const sheet of sheets.toReversed())
-    Object.assign(conventions, conventionsOf(storedMarks(sheet), await loadStrips(reading, blobs, sheet)));
+    Object.assign(conventions, conventionsOf(sheet.marks, await loadStrips(reading, blobs, sheet)));
   return conventions;
 }
 

@@ -10,7 +10,7 @@ import type { Step } from "#kernel/declare/step.ts";
 import { storeBytes } from "#kernel/files/store-bytes.ts";
 import { problemsChanged } from "../events.ts";
 import { proposeMarks } from "../marks/find-marks.ts";
-import { FileRole, lastMarkIdOf, type Mark, storedMarks } from "../marks/marks.ts";
+import { FileRole, lastMarkIdOf, type Mark } from "../marks/marks.ts";
 import type { ProblemsTables } from "../tables.ts";
 import { job } from "../tables.ts";
 import type { CutProblem } from "./cut-problems.ts";
@@ -96,7 +96,7 @@ export const readSheet = job<z.output<typeof ReadOrder>, Read | Failed, { files:
     if ("failure" in read) return read;
     await flush();
     const file = await withScannedText(cutting, read);
-    const own = role === "problems" ? [] : storedMarks(sheet).filter((mark) => mark.file === "problems");
+    const own = role === "problems" ? [] : sheet.marks.filter((mark) => mark.file === "problems");
     const files = { ...(await loadStrips(run, services.blobs, sheet)), [role]: file };
     const conventions = await courseConventions(run, services.blobs, sheet);
     const marks = proposeMarks(files, {
@@ -144,7 +144,7 @@ export const cutSheet = job<Order, { problems: CutProblem[] } | Failed, { files:
     const sheet = await run.read((db) => waitingSheet(db, input));
     if (sheet === undefined) return { failure: "" };
     const files = await loadStrips(run, services.blobs, sheet);
-    const marked = { marks: storedMarks(sheet), texts: sheet.texts ?? [] };
+    const marked = { marks: sheet.marks, texts: sheet.texts ?? [] };
     // The first pass only finds out which pictures are needed.
     const areas: Record<FileRole, Cut[]> = { problems: [], solutions: [] };
     cutProblems(marked, files, (file, area) => String(areas[file].push(area)));

@@ -26,7 +26,7 @@ export function CategoryField({ name, courseId, activityId }: CategoryFieldProps
   if (categories.length === 0 || saved.isLoading) return null;
   // The category decides how much work counts, so no one gets one without choosing it.
   const mustChoose = isWeighted && saved.data?.isGraded !== true;
-  // Work from before version 0.4 can still be without a category in a weighted course.
+  // Graded work can be without a category, also in a weighted course.
   const first = (saved.data?.isGraded ? saved.data.categoryId : null) ?? "";
   const value = chosen ?? first;
   const options = categories.map(({ categoryId, title, weight, dropLowest }) => {

@@ -22,7 +22,7 @@ export const OwnItem = z.object({
   images: z.array(z.string()),
   file: z.object({ path: z.string(), fileName: z.string() }).nullable(),
   settings: z.record(z.string(), z.json()),
-  /** Files from 0.4 and earlier have none of these three. */
+  /** A file may leave out this field and the next two. */
   rows: z.array(CarriedRow).default([]),
   /** Items are added in this order, which is that of the outline. */
   position: z.int().optional(),
