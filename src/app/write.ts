@@ -2,7 +2,8 @@
  * Writes the generated files (`npm run write`): the gRPC contract in `proto/`, the guides to settings and closed book, the
  * lists of contributions, routes and commands that change grades, and the vectors of the classifiers' examples.
  * With `--check`, it writes nothing and fails if a file is out of date. With `--release`, it also saves the contract as
- * `proto/released.binpb`. From then on, `buf breaking` refuses changes that would break its clients.
+ * `proto/released.binpb`. From then on, `buf breaking` refuses changes that would break its clients, except the
+ * removals in `proto/removed.txt`, which a release empties.
  */
 
 import { execFileSync } from "node:child_process";
@@ -30,6 +31,8 @@ const buf = join(root, "node_modules/@bufbuild/buf/bin/buf");
 
 /** The contract of the last release, compiled by `buf`. */
 const releasedImage = join(protoFolder, "released.binpb");
+
+const removedList = join(protoFolder, "removed.txt");
 
 /** The contents of every generated file, by path. Null for files to delete. */
 async function wantedFiles(): Promise<Map<string, string | null>> {
@@ -89,7 +92,9 @@ if (import.meta.main) {
     await write();
     for (const path of await updateExampleVectors({ isCheck: false }))
       process.stdout.write(`wrote ${path}\n`);
-    if (process.argv.includes("--release"))
+    if (process.argv.includes("--release")) {
       execFileSync(process.execPath, [buf, "build", protoFolder, "-o", releasedImage]);
+      writeFileSync(removedList, readFileSync(removedList, "utf8").replaceAll(/^[^#].*\n/gm, ""));
+    }
   }
 }

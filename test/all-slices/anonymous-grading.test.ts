@@ -106,8 +106,14 @@ async function openWorld(swapped: boolean): Promise<World> {
       attemptsMax: 1,
       groupSetId: ofGroups ? groupSetId : null,
     });
-    await kernel.must(teacher.token, "assignments.grantExtension", {
-      ...{ assignmentId, dueAt: kernel.clock.now() + 9 * minuteMs, extraAttempts: 1, reason: "Ill." },
+    await kernel.must(teacher.token, "activities.setExtension", {
+      ...{
+        courseId,
+        activityId: assignmentId,
+        dueAt: kernel.clock.now() + 9 * minuteMs,
+        extraAttempts: 1,
+        reason: "Ill.",
+      },
       ...(ofGroups ? { groupId: mine } : { studentId: student.id }),
     });
     // A group's pseudonym comes from its submission, so it's the same in both schools.
@@ -167,8 +173,8 @@ async function openWorld(swapped: boolean): Promise<World> {
     const disguises = await disguise(kernel, assignmentId, [...authors, friend]);
     const submissionId = await submit(authors[0] ?? student, assignmentId, "The only one.");
     // An extension has a name, so any count or preview that follows it reveals whether that student was late or missing.
-    await kernel.must(teacher.token, "assignments.grantExtension", {
-      ...{ assignmentId, studentId: student.id, dueAt: kernel.clock.now() + dayMs },
+    await kernel.must(teacher.token, "activities.setExtension", {
+      ...{ courseId, activityId: assignmentId, studentId: student.id, dueAt: kernel.clock.now() + dayMs },
     });
     const ids = {
       assignmentId,
@@ -239,7 +245,7 @@ function inputsOf({ school, scenes }: World, { name, input }: RegisteredOperatio
         .replaceAll(idIn(school, "assignments.getSubmission", "submissionId"), submissionId)
         .replaceAll(idIn(school, "assignments.openRegradeRequest", "submissionId"), submissionId)
         .replaceAll(idIn(school, "assignments.listSubmissions", "assignmentId"), ids.assignmentId)
-        .replaceAll(idIn(school, "assignments.listRegradeRequests", "assignmentId"), ids.assignmentId)
+        .replaceAll(idIn(school, "assignments.getGradingReport", "activityId"), ids.assignmentId)
         .replaceAll(
           idIn(school, "assignments.answerRegradeRequest", "regradeRequestId"),
           ids.regradeRequestId,

@@ -125,8 +125,9 @@ test("two sections give the later date, a name beats a section, and an extension
   await move("outsider", early, late);
   const named = { kind: "student", id: school.people.classmate.id, dueAt: day(1) };
   const assignmentId = await assign(also(...staggered().assignTo.assignees, named));
-  await call("instructor", "assignments.grantExtension", {
-    assignmentId,
+  await call("instructor", "activities.setExtension", {
+    courseId: school.course.courseId,
+    activityId: assignmentId,
     studentId: school.people.student.id,
     dueAt: day(3),
   });
@@ -171,7 +172,11 @@ test("answers wait for the last section and its extra time, even after a release
     ...onlyFor(sitting(early, start), sitting(late, day(7))),
     reviewSolutions: "after_submit",
   });
-  await teach("quizzes.setAccommodation", { quizId, studentId: school.people.classmate.id, timeFactor: 1.5 });
+  await teach("activities.setExtension", {
+    activityId: quizId,
+    studentId: school.people.classmate.id,
+    timeFactor: 1.5,
+  });
   await assert.rejects(buildAttempt(school, quizId, { as: "classmate" }), /isn't open yet/);
   await buildAttempt(school, quizId, { responses: [{ text: "7" }], isOpen: true });
   goTo(day(1));
@@ -507,7 +512,12 @@ test("work isn't missing for a student who gets their first group after its dead
 test("a member's dates are kept if the group's extension ran out while they were in it", async () => {
   const { groupSetId, groupId, place } = await pair("student");
   const assignmentId = await assign({ groupSetId, ...staggered() });
-  await call("instructor", "assignments.grantExtension", { assignmentId, groupId, dueAt: day(4) });
+  await call("instructor", "activities.setExtension", {
+    courseId: school.course.courseId,
+    activityId: assignmentId,
+    groupId,
+    dueAt: day(4),
+  });
   goTo(day(3));
   await place("classmate", groupId);
   goTo(day(6));
@@ -563,7 +573,12 @@ test("a graded attempt stays on time if a member leaves while a later one is wit
     attemptsMax: 3,
     resubmission: "after_release",
   });
-  await call("instructor", "assignments.grantExtension", { assignmentId, groupId, dueAt: day(9) });
+  await call("instructor", "activities.setExtension", {
+    courseId: school.course.courseId,
+    activityId: assignmentId,
+    groupId,
+    dueAt: day(9),
+  });
   goTo(day(7));
   async function send() {
     const { draft } = await call<{ draft: { version: number } }>("student", "assignments.getMySubmission", {

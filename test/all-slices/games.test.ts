@@ -208,7 +208,7 @@ eachCourse(
       const { course, people } = built();
       const { gameId } = await buildGame(built(), { settings });
       await start(gameId, "classmate");
-      await call("quizzes.setAccommodation", {
+      await call("activities.setExtension", {
         courseId: course.courseId,
         studentId: people.classmate.id,
         timeFactor: 2,

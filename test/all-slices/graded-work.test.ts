@@ -388,8 +388,12 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
     const missed = await newItem();
     const quizId = await buildQuiz(built(), [missed], { closesAt: inAnHour() });
     clock.advance(hourMs + afterClosingMs);
-    const makeUp = inCourse({ quizId, studentId: built().people.student.id, closesAt: inAnHour() });
-    await pausesAfter(missed.itemId, () => call("quizzes.setAccommodation", makeUp));
+    const makeUp = inCourse({
+      activityId: quizId,
+      studentId: built().people.student.id,
+      closesAt: inAnHour(),
+    });
+    await pausesAfter(missed.itemId, () => call("activities.setExtension", makeUp));
 
     const [drawn, tagged] = [await newItem(), await newItem()];
     const tag = (itemId: string) =>

@@ -138,9 +138,9 @@ eachCourse("interventions", others, (built) => {
       const cells = [{ columnId, studentId: people.classmate.id, version: 1, points: 8, excused: false }];
       await must("instructor", "grades.setGradeCells", { courseId, cells });
     }
-    await must("classmate", "skills.setPersonalization", { isOn: false });
+    await must("classmate", "consent.setChoice", { purpose: "personalization", isGiven: false });
     assert.deepEqual(await forecasts(), [false, false]);
-    await must("classmate", "skills.setPersonalization", { isOn: true });
+    await must("classmate", "consent.setChoice", { purpose: "personalization", isGiven: true });
     assert.deepEqual(await forecasts(), [true, true]);
   });
 

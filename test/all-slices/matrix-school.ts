@@ -241,8 +241,9 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     reason: "I see it differently.",
   });
   const { commentId = "" } = await make("assignments.saveGradingComment", instructor, { text: "Well done." });
-  const { extensionId = "" } = await make("assignments.grantExtension", instructor, {
-    assignmentId,
+  const { extensionId = "" } = await make("activities.setExtension", instructor, {
+    courseId,
+    activityId: assignmentId,
     studentId: student.id,
     extraAttempts: 1,
   });
@@ -455,10 +456,6 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       listAssignments: { courseId },
       getAssignment: { assignmentId },
       submitAssignment: { assignmentId, uploadId: "any" },
-      previewDates: { assignmentId },
-      grantExtension: { assignmentId, studentId: student.id, extraAttempts: 1 },
-      revokeExtension: { extensionId, version: 1 },
-      listExtensions: { assignmentId },
       saveDraft: { assignmentId, text: "Cells.", version: 0 },
       addDraftFile: { assignmentId, uploadId: "any" },
       removeDraftFile: { assignmentId, fileId: "any" },
@@ -491,7 +488,6 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       openRegradeRequest: { submissionId: gradedSubmissionId, reason: "I see it differently." },
       answerRegradeRequest: { regradeRequestId, version: 1, outcome: "unchanged", answer: "It stays." },
       reopenRegradeRequest: { regradeRequestId, version: 1 },
-      listRegradeRequests: { assignmentId: gradedAssignmentId },
       listDeductions: { activityId: gradedAssignmentId },
       addDeduction: { ...addDeduction, title: "Sign error" },
       previewDeduction: { deductionId, points: 1 },

@@ -82,7 +82,7 @@ eachEngine("merging two accounts", (engine) => {
     const ground = await open(t, engine);
     const { kernel, school, signIn, admin } = ground;
     const [fromId, intoId] = [idOf(school, "student"), idOf(school, "classmate")];
-    const { assignmentId = "" } = inputOf(school, "assignments.listRegradeRequests");
+    const { activityId: assignmentId = "" } = inputOf(school, "assignments.getGradingReport");
     const teacher = await signIn("grace@lindenhof.example");
     const [old, kept] = [await signIn("ada@lindenhof.example"), await signIn("xiaoming@lindenhof.example")];
     const submit = async (token: string, owner: string, text: string) =>

@@ -65,8 +65,13 @@ eachCourse("practice with the question bank", used, (built) => {
     const draw = { pool: { category: ["Week 1"] }, count: 1 };
     const quizId = await buildQuiz(built(), [{ draw }], { closesAt: inHours(1) });
     const { courseId } = built().course;
-    const extension = { courseId, quizId, studentId: built().people.classmate.id, closesAt: inHours(3) };
-    await call("quizzes.setAccommodation", extension, "instructor");
+    const extension = {
+      courseId,
+      activityId: quizId,
+      studentId: built().people.classmate.id,
+      closesAt: inHours(3),
+    };
+    await call("activities.setExtension", extension, "instructor");
     await buildAttempt(built(), quizId);
     await wait(2 * hourMs);
     assert.deepEqual(await availability(asked), ["reserved"]);
@@ -253,7 +258,10 @@ eachCourse("practice without any questions", used, (built) => {
 
   test("with personalization off, rounds and steps follow the outline, whatever was answered", async () => {
     const setPersonalization = (isOn: boolean) =>
-      built().test.must(built().people.student.token, "skills.setPersonalization", { isOn });
+      built().test.must(built().people.student.token, "consent.setChoice", {
+        purpose: "personalization",
+        isGiven: isOn,
+      });
     await setPersonalization(false);
     const { roundId } = await call("practice.startRound", {});
     const [first] = (await call("practice.getRound", { roundId })).questions;

@@ -261,7 +261,7 @@ eachCourse("rules of quizzes", others, (built) => {
     const opensAt = now();
     const exam = await newQuiz({ opensAt, closesAt: opensAt + 60 * minuteMs });
     assert.deepEqual(
-      (await call("quizzes.setAccommodation", { ...student, quizId: exam, timeFactor: 1.5 })).warnings,
+      (await call("activities.setExtension", { ...student, activityId: exam, timeFactor: 1.5 })).warnings,
       [],
     );
     assert.equal(
@@ -270,24 +270,25 @@ eachCourse("rules of quizzes", others, (built) => {
     );
     await buildAttempt(built(), exam);
     assert.match(
-      (await call("quizzes.setAccommodation", { ...student, quizId: exam, timeFactor: 2 })).warnings.join(),
+      (
+        await call("activities.setExtension", { ...student, activityId: exam, timeFactor: 2 })
+      ).warnings.join(),
       /no attempts left/,
     );
 
     const quizId = await newQuiz({ attemptsMax: null });
     for (const extra of [{ timeFactor: 1.5 }, { extraMinutes: 10 }, { extraAttempts: 1 }])
-      await assert.rejects(call("quizzes.setAccommodation", { ...student, quizId, ...extra }), /no effect/);
+      await assert.rejects(
+        call("activities.setExtension", { ...student, activityId: quizId, ...extra }),
+        /no effect/,
+      );
     await assert.rejects(call("quizzes.addTime", { quizId, minutes: 10 }), /no effect/);
-    const { accommodationId, warnings } = await call("quizzes.setAccommodation", {
+    const { extensionId, warnings } = await call("activities.setExtension", {
       ...student,
       timeFactor: 1.5,
     });
     assert.match(warnings.join(), /no effect on quizzes without a time limit/);
-    assert.match(
-      (await call("quizzes.listAccommodations", { ...inCourse(), quizId })).items[0]?.warnings.join() ?? "",
-      /no effect/,
-    );
-    await call("quizzes.removeAccommodation", { accommodationId });
+    await call("activities.removeExtension", { extensionId });
   });
 
   test("a merge leaves one attempt open, and archiving the course submits it", async () => {

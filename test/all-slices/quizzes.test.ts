@@ -74,7 +74,6 @@ eachCourse(
       await assert.rejects(call("quizzes.updateQuiz", { ...seen, published: false }), /can't unpublish/);
       await assert.rejects(call("quizzes.updateQuiz", { ...seen, asksCertainty: true }), /can't change/);
       await assert.rejects(call("quizzes.updateQuiz", { ...seen, timeLimitMinutes: 3 }), /can't shorten/);
-      await assert.rejects(call("quizzes.deleteQuiz", { quizId }), /can't delete/);
       await call("quizzes.setQuizParts", { ...seen, parts: [{ title: "Colors", slots }] });
     });
 
@@ -90,10 +89,10 @@ eachCourse(
       await take(quizId, "classmate", "Mars");
       await buildAttempt(built(), quizId, { responses: [{ text: "Mars" }], isOpen: true });
       const student = { courseId, studentId: people.student.id };
-      const { accommodationId } = await call("quizzes.setAccommodation", { ...student, timeFactor: 2 });
-      await call("quizzes.setAccommodation", { ...student, quizId, extraMinutes: 5 });
+      const { extensionId } = await call("activities.setExtension", { ...student, timeFactor: 2 });
+      await call("activities.setExtension", { ...student, activityId: quizId, extraMinutes: 5 });
       await assert.rejects(
-        call("quizzes.setAccommodation", { ...student, quizId, closesAt: start }),
+        call("activities.setExtension", { ...student, activityId: quizId, closesAt: start }),
         /later time/,
       );
       const end = start + 65 * minuteMs;
@@ -118,7 +117,7 @@ eachCourse(
       assert.equal(await gradeOf(quizId, "classmate"), null);
       clock.advance(2 * minuteMs);
       assert.equal(await gradeOf(quizId, "classmate"), 1);
-      await call("quizzes.removeAccommodation", { accommodationId });
+      await call("activities.removeExtension", { extensionId });
     });
 
     test("each method picks its attempt", async () => {
@@ -287,7 +286,7 @@ eachCourse(
         after: [{ kind: "assignment", id: quizId }],
       });
       await assert.rejects(call("materials.getPage", { materialId }, "student"));
-      await call("quizzes.deleteQuiz", { quizId });
+      await call("activities.deleteActivity", { activityId: quizId });
       await settle();
       await assert.rejects(call("materials.getPage", { materialId }, "student"), { code: "forbidden" });
     });

@@ -76,7 +76,8 @@ eachCourse("recommendations", others, (built) => {
     }
     await countItemUseNow(kernel.kernel, kernel.clock.now());
     assert.equal((await recommended())[0], "Comets: used_together");
-    const turn = (isOn: boolean) => kernel.must(classmates[0] ?? "", "skills.setPersonalization", { isOn });
+    const turn = (isOn: boolean) =>
+      kernel.must(classmates[0] ?? "", "consent.setChoice", { purpose: "personalization", isGiven: isOn });
     await turn(false);
     await countItemUseNow(kernel.kernel, kernel.clock.now());
     assert.equal((await recommended())[0], "Parallax: next");
@@ -85,14 +86,14 @@ eachCourse("recommendations", others, (built) => {
   });
 
   test("with personalization off, nothing depends on what the student did", async () => {
-    await must("student", "skills.setPersonalization", { isOn: false });
+    await must("student", "consent.setChoice", { purpose: "personalization", isGiven: false });
     assert.deepEqual(await recommended(), [
       "Shadows: next",
       "Parallax: next",
       "Comets: popular",
       "Spectra: next",
     ]);
-    await must("student", "skills.setPersonalization", { isOn: true });
+    await must("student", "consent.setChoice", { purpose: "personalization", isGiven: true });
   });
 
   test("a course can be seen and joined only as far as its instructor and the school allow", async () => {

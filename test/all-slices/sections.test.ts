@@ -120,7 +120,7 @@ test("a limited assistant grades and helps only their own students", async () =>
     const studentId = built.people[who].id;
     for (const [name, input] of Object.entries<JsonObject>({
       "assignments.gradeSubmission": { submissionId, version: 1, points: 7 },
-      "assignments.grantExtension": { assignmentId, studentId, extraAttempts: 1 },
+      "activities.setExtension": { courseId, activityId: assignmentId, studentId, extraAttempts: 1 },
       "grades.setGradeCells": {
         courseId,
         cells: [{ columnId, studentId, version: 1, points: 8, excused: false }],
@@ -204,7 +204,7 @@ test("a limited assistant only creates and changes what is just for their sectio
       assert.equal(await outcome("assistant", update, input), expected, JSON.stringify(input));
   }
   const { quizId } = await must("instructor", "quizzes.createQuiz", { courseId, title: "Quiz" });
-  assert.equal(await outcome("assistant", "quizzes.deleteQuiz", { quizId }), limited);
+  assert.equal(await outcome("assistant", "activities.deleteActivity", { activityId: quizId }), limited);
   const graded = { courseId, title: "Debate", body: "Why?", grading: { pointsMax: 5 } };
   assert.equal(await outcome("assistant", "forum.startDiscussion", graded), limited);
   assert.equal(
@@ -227,15 +227,12 @@ test("a limited assistant can't give or take the extension of a group that spans
     ...essay,
     groupSetId,
   });
-  const extension = { assignmentId: project.assignmentId, groupId, extraAttempts: 1 };
+  const extension = { courseId, activityId: project.assignmentId, groupId, extraAttempts: 1 };
   await join("student");
-  const { extensionId } = await must("assistant", "assignments.grantExtension", extension);
+  const { extensionId } = await must("assistant", "activities.setExtension", extension);
   await join("classmate");
-  for (const [name, input] of Object.entries({ grantExtension: extension, revokeExtension: { extensionId } }))
-    assert.equal(
-      await outcome("assistant", `assignments.${name}`, { ...input, version: 1 }),
-      "limited_to_sections",
-    );
+  for (const [name, input] of Object.entries({ setExtension: extension, removeExtension: { extensionId } }))
+    assert.equal(await outcome("assistant", `activities.${name}`, input), "limited_to_sections");
 });
 
 test("a limited assistant can stop the tutor's answer", async () => {

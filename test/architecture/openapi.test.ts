@@ -12,16 +12,6 @@ const document = openApiDocument(registry, registry.operations, {
   publicUrl: "http://school.test",
 });
 
-test("a deprecated operation says so, and names one that isn't", () => {
-  const deprecated = registry.operations.filter(({ isDeprecated }) => isDeprecated);
-  assert.equal(JSON.stringify(document).split('"deprecated":true').length - 1, deprecated.length);
-  for (const { name, summary } of deprecated) {
-    const successor = registry.operations.find((each) => summary.endsWith(`use ${each.name}.`));
-    assert.equal(successor?.isDeprecated, false, name);
-  }
-  assert(deprecated.some(({ name }) => name === "surveys.deleteSurvey"));
-});
-
 test("its patterns compile outside of JavaScript as well", () => {
   const patterns = patternsIn(document);
   assert(patterns.length > 10);

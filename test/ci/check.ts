@@ -13,7 +13,7 @@ const checks: readonly Step[] = [
   { name: "generated-peer-code", command: `${node} src/engines/peer/generate.ts --check` },
   { name: "generated-dashboards", command: `${node} deploy/monitoring/grafana/dashboards.ts --check` },
   { name: "grpc-contract", command: "npx buf lint proto" },
-  { name: "released-grpc-clients", command: "npx buf breaking proto --against proto/released.binpb" },
+  { name: "released-grpc-clients", command: `${node} test/architecture/released-clients.ts` },
   { name: "translations", command: "npm run -s translations -- --check" },
   { name: "emitted-events", command: `${node} test/architecture/emitted-events.ts` },
   { name: "dependencies", command: `${node} node_modules/knip/bin/knip.js --dependencies` },

@@ -15,7 +15,7 @@ import { targetsOf } from "./targets.ts";
 
 /** A student's work, groups and grades. */
 const ownReads =
-  /^(?:assignments\.(?:getAssignment|getMySubmission|getRubric)|quizzes\.(?:getQuiz|getMyAttempts|reviewAttempt)|grades\.getStudentGrades|reviews\.listMyReviews|surveys\.listSurveys|live-classes\.(?:listClasses|getMyAttendance))$/;
+  /^(?:assignments\.(?:getAssignment|getMySubmission|getRubric)|quizzes\.(?:getQuiz|getMyAttempts|reviewAttempt)|grades\.getStudentGrades|reviews\.listMyReviews|surveys\.getSurvey|live-classes\.(?:listClasses|getMyAttendance))$/;
 
 /** Shared work gets a new version when it gives the assistant's own sections more time. */
 const comparable = (answer: unknown) => JSON.stringify(answer).replaceAll(/"version":\d+/g, "");

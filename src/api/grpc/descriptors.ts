@@ -18,7 +18,6 @@ import {
   file_google_protobuf_any,
   file_google_protobuf_duration,
   file_google_protobuf_struct,
-  MethodOptionsSchema,
 } from "@bufbuild/protobuf/wkt";
 import { present } from "#base/assert.ts";
 import { type FieldNumbers, hasPresenceBit, numberIn } from "./field-numbers.ts";
@@ -64,7 +63,6 @@ export function protoFilesOf(contract: WireContract, numbers: FieldNumbers): Pro
           outputType: file.reference(method.response.name),
           clientStreaming: method.shape === "upload",
           serverStreaming: ["stream", "download", "archive", "answer with files"].includes(method.shape),
-          ...(method.isDeprecated && { options: create(MethodOptionsSchema, { deprecated: true }) }),
         };
       }),
     });

@@ -53,7 +53,7 @@ class Printer {
       ...this.#comment(`${name}.${method.name}`, "  "),
       `  rpc ${method.name}(${method.clientStreaming ? "stream " : ""}${typeOf(method.inputType)}) returns (${
         method.serverStreaming ? "stream " : ""
-      }${typeOf(method.outputType)})${method.options?.deprecated ? " {\n    option deprecated = true;\n  }" : ";"}`,
+      }${typeOf(method.outputType)});`,
     ]);
     return [...this.#comment(name, ""), `service ${service.name} {`, ...methods, "}"];
   }

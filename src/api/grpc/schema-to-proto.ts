@@ -102,8 +102,8 @@ class Derivation {
   }
 
   method(operation: RegisteredOperation): WireMethod {
-    const { grpcMethod: name, isDeprecated } = operation;
-    const shared = { operation: operation.name, name, isDeprecated };
+    const { grpcMethod: name } = operation;
+    const shared = { operation: operation.name, name };
     const { output, outputBoxed } = this.#output(operation);
     if (operation.accepts === "blob") {
       const start = this.#object(

@@ -69,7 +69,6 @@ export interface WireMethod {
   readonly operation: string;
   readonly name: string;
   readonly comment: string;
-  readonly isDeprecated: boolean;
   readonly shape: MethodShape;
   readonly request: WireMessage;
   readonly response: WireMessage;

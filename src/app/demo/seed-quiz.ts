@@ -94,7 +94,7 @@ export async function seedQuiz(
   });
   // A quiz with a time limit is closed book by default, so allow the tutor's hints explicitly.
   await call("ines", "tutor.setWorkMode", { courseId, workId: quizId, mode: "hints" });
-  await call("ines", "quizzes.setAccommodation", { courseId, studentId: idOf("mira"), timeFactor: 2 });
+  await call("ines", "activities.setExtension", { courseId, studentId: idOf("mira"), timeFactor: 2 });
   const [choice, , explanation] = items;
   for (const { by, option, distance, essay } of attempts) {
     const { attemptId } = await call<{ attemptId: string }>(by, "quizzes.startAttempt", { quizId });

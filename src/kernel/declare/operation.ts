@@ -152,8 +152,6 @@ export interface CommonSpec<Input extends z.ZodObject, Output extends z.ZodType,
   readonly name: string;
   /** One sentence for the API reference: what it does, in the user's words. */
   readonly summary: string;
-  /** Marks it as deprecated on all transports, and names the operation to use instead. It keeps working. */
-  readonly replacedBy?: string;
   /** Only for methods that Lyceum's original specification names differently. Other transports use `name`. */
   readonly grpcMethod?: string;
   readonly input: Input;
@@ -301,9 +299,7 @@ export interface CommandSpec<
 /** An operation without its types, for the kernel and the transports. Its schemas have already checked all values. */
 export interface Operation {
   readonly name: string;
-  /** For a deprecated operation, the summary ends with what to use instead. */
   readonly summary: string;
-  readonly isDeprecated: boolean;
   readonly kind: "read" | "command" | "stream";
   /** Whether it can change something: a command, or a stream with commands. */
   readonly writes: boolean;
@@ -412,7 +408,7 @@ export function operationFor<Tables>() {
       readonly name: string;
     },
   ): Operation {
-    const { name, summary, replacedBy, kind, input, policy } = spec;
+    const { name, summary, kind, input, policy } = spec;
     const commands = spec.kind === "stream" ? (spec.commands ?? []).map((command) => command.name) : [];
     const queue = (spec.kind === "command" && spec.queue) || null;
     const hasDeadline = spec.kind === "command" && spec.hasDeadline === true;
@@ -422,8 +418,7 @@ export function operationFor<Tables>() {
         (spec.cost === "heavy" || spec.returns === "archive" || spec.returns === "text"));
     return {
       name,
-      summary: replacedBy === undefined ? summary : `${summary} Deprecated: use ${replacedBy}.`,
-      isDeprecated: replacedBy !== undefined,
+      summary,
       kind,
       input,
       output: spec.kind === "stream" ? chunkSchema(spec.chunks) : spec.output,

@@ -166,12 +166,6 @@ eachCourse("access", slices, (built) => {
       const staff = (await list(as)).items.map(({ personId }) => personId);
       assert.deepEqual(staff.toSorted(), [people.instructor.id, people.assistant.id].toSorted());
     }
-    const preview = await kernel.must<{ becomeLate: { count: number; people: unknown[] } }>(
-      people.instructor.token,
-      "assignments.previewDates",
-      { assignmentId: assignment.assignmentId, dueAt: kernel.clock.now() - 1_000 },
-    );
-    assert.deepEqual(preview.becomeLate, { count: 0, people: [] });
   });
 
   test("who can see a draft is listed page by page, with the role and what each may do", async () => {

@@ -38,7 +38,6 @@ export {
   withActivities,
 } from "./activity/rows.ts";
 export { searchableTitles } from "./activity/searchable-titles.ts";
-export { trashActivity } from "./activity/trash.ts";
 export { saveCategory, saveChanges, saveInTotal } from "./activity/update-activity.ts";
 export {
   activitySubject,
@@ -59,18 +58,14 @@ export {
 } from "./events.ts";
 export {
   dropExtension,
-  extensionRowsFor,
   extensionsIn,
   extensionsOf,
   extraLateDaysIn,
   loadDates,
   noExtras,
   postponeExtensions,
-  requireOwner,
   saveExtension,
   selectExtensions,
-  studentsOfOwner,
-  timeFactorMax,
 } from "./extensions/extensions.ts";
 export { affectedWork, idsWithReleasedGrades, idsWithWork } from "./grade-changes/affected-work.ts";
 export { announceGradeChanges } from "./grade-changes/announce.ts";
@@ -81,8 +76,6 @@ export {
   gradesInForecast,
   gradesOfActivity,
   gradesOfExtension,
-  gradesOfFoundExtension,
-  gradesOfRemoval,
   gradesOfSettings,
   gradesSharingLateDays,
   hasLateDays,

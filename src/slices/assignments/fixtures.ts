@@ -3,7 +3,6 @@ import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
 import type { BuiltCourse, Persona } from "../courses/fixtures.ts";
 import { sendFile } from "../materials/fixtures.ts";
-import type { Extension } from "./deadlines/extension-schema.ts";
 import type { Assignment } from "./schema.ts";
 import type { SubmissionReceipt, SubmittedWork } from "./submissions/submission-schema.ts";
 
@@ -56,18 +55,23 @@ export async function buildGrade(
 /** An extension for the student, granted by the assistant. */
 export function buildExtension(
   { test, people }: BuiltCourse,
-  { assignmentId }: Assignment,
+  { courseId, assignmentId }: Assignment,
   given: object = { extraAttempts: 1 },
-): Promise<Extension> {
-  const input = { assignmentId, studentId: people.student.id, reason: "Ill.", ...given };
-  return test.must<Extension>(people.assistant.token, "assignments.grantExtension", input);
+): Promise<{ extensionId: string }> {
+  const input = {
+    courseId,
+    activityId: assignmentId,
+    studentId: people.student.id,
+    reason: "Ill.",
+    ...given,
+  };
+  return test.must(people.assistant.token, "activities.setExtension", input);
 }
 
 export interface BuiltAssignment {
   readonly built: BuiltCourse;
   readonly assignment: Assignment;
   readonly submission: SubmissionReceipt;
-  readonly extensionId?: string;
 }
 
 /** A valid input for each operation, for the authorization matrix. Access is decided before uploads are looked at. */
@@ -88,14 +92,6 @@ export const matrixInputs = {
     assignmentId: assignment.assignmentId,
     uploadId: "an-upload",
   }),
-  "assignments.previewDates": ({ assignment }) => ({ assignmentId: assignment.assignmentId }),
-  "assignments.grantExtension": ({ built, assignment }) => ({
-    assignmentId: assignment.assignmentId,
-    studentId: built.people.student.id,
-    extraAttempts: 1,
-  }),
-  "assignments.revokeExtension": ({ extensionId }) => ({ extensionId: extensionId ?? "none", version: 1 }),
-  "assignments.listExtensions": ({ assignment }) => ({ assignmentId: assignment.assignmentId }),
   "assignments.saveDraft": ({ assignment }) => ({
     assignmentId: assignment.assignmentId,
     text: "It was short.",

@@ -9,8 +9,7 @@ import { activitiesIn, activityKind, extensionsIn, ownStandings } from "#slices/
 import { assignmentRow } from "./assignment/assignments.ts";
 import { changeAssignment } from "./assignment/update-assignment.ts";
 import { assignmentTiming } from "./deadlines/extensions.ts";
-import { grant } from "./deadlines/grant-extension.ts";
-import { revoke } from "./deadlines/revoke-extension.ts";
+import { grant, revoke } from "./deadlines/grant-extension.ts";
 import { assignmentCreated, assignmentDeleted, assignmentRestored } from "./events.ts";
 import { gradableAssignment } from "./grading/gradable.ts";
 import { openRegradeRequests } from "./regrade-requests/regrade-request.ts";

@@ -8,7 +8,7 @@ import { type BuiltCourse, type Persona, personas } from "../courses/fixtures.ts
 import { eachCourse, runScenarios, type Scenario, turnedAway } from "../courses/testing.ts";
 import { pdfOf, sendFile } from "../materials/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
-import { buildAssignment, buildExtension, buildGrade, buildSubmission, matrixInputs } from "./fixtures.ts";
+import { buildAssignment, buildGrade, buildSubmission, matrixInputs } from "./fixtures.ts";
 import type { Assignment } from "./schema.ts";
 import { assignmentsSlice } from "./slice.ts";
 import type {
@@ -239,16 +239,6 @@ const scenarios: readonly Row[] = [
     hides: () => ["8.5"],
   },
 
-  ...away("assignments.previewDates", staff),
-  ...away("assignments.grantExtension", staff),
-  ...away("assignments.listExtensions", staff),
-  ...away("assignments.revokeExtension", staff, {
-    member: "not_found",
-    given: async (built) => {
-      const given = await set(built);
-      return { ...given, extensionId: (await buildExtension(built, given.assignment)).extensionId };
-    },
-  }),
   ...away("assignments.saveDraft", students),
   ...away("assignments.addDraftFile", students),
   ...away("assignments.removeDraftFile", students),

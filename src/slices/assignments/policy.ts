@@ -17,7 +17,7 @@ import {
   denyNotFound,
   type Question,
 } from "#kernel/declare/policy.ts";
-import { activitiesByIds, activityRows, extensionRowsFor } from "#slices/activities/api.ts";
+import { activitiesByIds, activityRows } from "#slices/activities/api.ts";
 import {
   belongs,
   coursePolicy,
@@ -40,9 +40,6 @@ export const assignmentRows = activityRows<AssignmentsTables>()({
   noun: "assignment",
   idField: "assignmentId",
 });
-
-/** The extensions that students or groups were given. */
-export const extensionRows = extensionRowsFor("extension", "extensionId");
 
 /** What students or groups have submitted. */
 export const submissionRows = courseRow<AssignmentsTables>()({
@@ -178,9 +175,6 @@ export const managesAssignment = assignmentRows.policy(
     decideChange(access, facts, manages, "Only instructors of the course can do this."),
   ),
 );
-
-/** Instructors of the course. No one else knows about the extension. */
-export const isStaffOfExtension = extensionRows.teaches((activity) => activity?.kind === "assignment");
 
 function submissionRule(decide: (access: CourseAccess, facts: { readonly isOwn: boolean }) => Decision) {
   return async (

@@ -1,11 +1,8 @@
 /** Everything that belongs to the assignments slice. */
 
 import { copyChoice } from "#contributions/course-setup.ts";
-import type { Question } from "#kernel/declare/policy.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import type { ExtensionRow } from "#slices/activities/api.ts";
-import { studentsOfOwner } from "#slices/activities/api.ts";
-import { type FoundRow, membersOfGroup } from "#slices/courses/api.ts";
+import type { FoundRow } from "#slices/courses/api.ts";
 import { launchableWork } from "#slices/grading/api.ts";
 import { listAnnotations } from "./annotations/list-annotations.ts";
 import { removeAnnotation } from "./annotations/remove-annotation.ts";
@@ -26,15 +23,11 @@ import { listGradingComments } from "./comments/list-grading-comments.ts";
 import { removeGradingComment } from "./comments/remove-grading-comment.ts";
 import { saveGradingComment } from "./comments/save-grading-comment.ts";
 import { assignmentsLife } from "./course-life.ts";
-import { grantExtension } from "./deadlines/grant-extension.ts";
 import {
   lateDeductionsJob,
   previewLateDeductions,
   recalculateLateDeductions,
 } from "./deadlines/late-deductions.ts";
-import { listExtensions } from "./deadlines/list-extensions.ts";
-import { previewDates } from "./deadlines/preview-dates.ts";
-import { revokeExtension } from "./deadlines/revoke-extension.ts";
 import { addDeduction } from "./deductions/add-deduction.ts";
 import { deleteDeduction, updateDeduction } from "./deductions/change-deduction.ts";
 import { deductionJob } from "./deductions/deduction-job.ts";
@@ -67,7 +60,6 @@ import { assignmentsNotifications } from "./notifications.ts";
 import { assignmentsPerson } from "./personal-data/person-life.ts";
 import { verifyReceipt } from "./receipts/verify-receipt.ts";
 import { answerRegradeRequest } from "./regrade-requests/answer-regrade-request.ts";
-import { listRegradeRequests } from "./regrade-requests/list-regrade-requests.ts";
 import { openRegradeRequest } from "./regrade-requests/open-regrade-request.ts";
 import { reopenRegradeRequest } from "./regrade-requests/reopen-regrade-request.ts";
 import { getGradeRelease } from "./release/get-grade-release.ts";
@@ -116,12 +108,8 @@ export const assignmentsSlice = {
     submitDraft,
     withdrawSubmission,
     verifyReceipt,
-    previewDates,
     previewLateDeductions,
     recalculateLateDeductions,
-    grantExtension,
-    revokeExtension,
-    listExtensions,
     getMySubmission,
     getSubmittedAssignment,
     downloadSubmission,
@@ -144,7 +132,6 @@ export const assignmentsSlice = {
     openRegradeRequest,
     answerRegradeRequest,
     reopenRegradeRequest,
-    listRegradeRequests,
     addFeedbackFile,
     removeFeedbackFile,
     downloadFeedbackFile,
@@ -198,7 +185,7 @@ export const assignmentsSlice = {
     { reason: "Their own comments, and receipts." },
     {
       reason: "The assignment itself.",
-      only: [previewDates, getGrading, getRubric, addUnsentAttachment, downloadAssignmentAttachment],
+      only: [getGrading, getRubric, addUnsentAttachment, downloadAssignmentAttachment],
     },
     {
       reason: "The deductions that all graders share. Once one is used, only instructors can change it.",
@@ -229,8 +216,6 @@ export const assignmentsSlice = {
         getSubmittedAssignment,
         downloadSubmissions,
         getGrades,
-        listRegradeRequests,
-        listExtensions,
       ],
     },
     {
@@ -258,19 +243,6 @@ export const assignmentsSlice = {
       isAboutWork: true,
       only: [answerRegradeRequest, reopenRegradeRequest, removeFeedbackFile, downloadFeedbackFile],
       students: ({ parent }: { parent: SubmissionsTable }) => [parent.student_id],
-    },
-    {
-      reason: "The input names the student or group.",
-      only: [grantExtension],
-      async students(_found, { database, input }: Question<{ studentId?: string; groupId?: string }>) {
-        if (input.studentId !== undefined) return [input.studentId];
-        return input.groupId === undefined ? [] : membersOfGroup(database, input.groupId);
-      },
-    },
-    {
-      reason: "The extension of one student or group.",
-      only: [revokeExtension],
-      students: ({ row }: FoundRow<ExtensionRow>, { database }) => studentsOfOwner(database, row.owner_id),
     },
   ],
   tables: assignmentsTables,

@@ -335,11 +335,12 @@ test("applying scores ends no one's attempts, and says who has more time than th
   const assignment = await tested();
   const { assignmentId, submit, scores } = assignment;
   const extension = {
-    assignmentId,
+    courseId: built.course.courseId,
+    activityId: assignmentId,
     studentId: built.people.student.id,
     dueAt: built.test.clock.now() + 9 * dayMs,
   };
-  await inAssignments("instructor", "grantExtension", extension);
+  await built.test.must(built.people.instructor.token, "activities.setExtension", extension);
   await runOf("instructor", await submit("1"));
   assert.deepEqual(
     (await scores()).map(({ hasMoreTime }) => hasMoreTime),
@@ -570,8 +571,11 @@ test("tests that come with the grade also wait for a classmate's extension", asy
   const { clock } = built.test;
   const dates = (at: number) => ({ assignmentId, dueAt: at, untilAt: at });
   await inAssignments("instructor", "updateAssignment", { ...dates(clock.now()), version: 1 });
-  await inAssignments("instructor", "grantExtension", {
-    ...dates(clock.now() + dayMs),
+  await built.test.must(built.people.instructor.token, "activities.setExtension", {
+    courseId: built.course.courseId,
+    activityId: assignmentId,
+    dueAt: clock.now() + dayMs,
+    closesAt: clock.now() + dayMs,
     studentId: built.people.classmate.id,
   });
   await buildGrade(built, work, { points: 1 });

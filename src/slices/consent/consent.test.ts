@@ -53,13 +53,13 @@ eachCourse("consent", slices, (built) => {
   test("each change of a choice is in the history, once", async () => {
     const olaf = await newPerson("Olaf");
     await must(olaf, "language-models.setConsent", { consent: "none" });
-    await must(olaf, "predictions.setResearchConsent", { isGiven: true });
+    await must(olaf, "consent.setChoice", { purpose: "research", isGiven: true });
     assert.deepEqual(await allowed(olaf), ["research", "directory"]);
     await must(olaf, "consent.setChoice", { purpose: "language_models", isGiven: true });
     assert.deepEqual(await allowed(olaf), ["language_models", "research", "directory"]);
     assert.equal((await must(olaf, "language-models.getConsent")).consent, "school");
-    await must(olaf, "predictions.setResearchConsent", { isGiven: false });
-    await must(olaf, "predictions.setResearchConsent", { isGiven: false });
+    await must(olaf, "consent.setChoice", { purpose: "research", isGiven: false });
+    await must(olaf, "consent.setChoice", { purpose: "research", isGiven: false });
     const history = await items(olaf, "consent.listChoiceHistory");
     assert.deepEqual(
       history.map(({ purpose, isGiven }) => `${purpose} ${isGiven}`),

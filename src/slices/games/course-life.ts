@@ -7,9 +7,9 @@ import { largeRowsAtOnce } from "#kernel/declare/step.ts";
 import { reset, rowSchema } from "#kernel/schema/row-schema.ts";
 import { activityPartFor } from "#slices/activities/api.ts";
 import { currentItems, imageIdsIn } from "#slices/question-bank/api.ts";
-import { dropGame } from "./game/delete-game.ts";
 import { itemIdsIn, notPlayed, selectGames } from "./game/games.ts";
 import { dropSomePlayers } from "./game/players.ts";
+import { gameRoom } from "./live/room.ts";
 import { isItem, isPlayable } from "./rules/questions.ts";
 import { GamePace, gamesMax, questionsMax } from "./schema.ts";
 import { FrozenQuestion } from "./stored-values.ts";
@@ -76,7 +76,10 @@ export const gamesLife = courseLifeFor<GamesTables>()({
   async purge({ tx }, courseId) {
     // Games first, so that no room can add players afterward.
     const rows = await selectGames(tx).where("course_id", "=", courseId).limit(largeRowsAtOnce).execute();
-    for (const { id } of rows) await dropGame(tx, id);
-    return rows.length > 0 || dropSomePlayers(tx, "course_id", courseId);
+    for (const { id } of rows) {
+      await tx.deleteFrom("games").where("id", "=", id).execute();
+      await gameRoom.reload(tx, id);
+    }
+    return rows.length > 0 || dropSomePlayers(tx, courseId);
   },
 });

@@ -89,4 +89,10 @@ export const migrations = [
     { dropIndex: "games_by_closing" },
     ...dropColumns("games", ["title", "graded", "closes_at", "version", "updated_by", "updated_at"]),
   ]),
+  migration("games/0003-finish-deletions", [
+    // Up to 0.4, a job deleted the players after their game.
+    { moveRows: "delete from game_answers where game_id not in (select id from games)" },
+    { moveRows: "delete from game_players where game_id not in (select id from games)" },
+    { moveRows: "delete from jobs where name = 'games.dropPlayers'" },
+  ]),
 ];

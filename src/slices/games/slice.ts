@@ -7,7 +7,6 @@ import { gameActs, gameNotifications, indexedGames } from "./contributions/place
 import { gameKind, lastPlayed, launchableGames } from "./contributions/work.ts";
 import { gamesLife } from "./course-life.ts";
 import { createGame } from "./game/create-game.ts";
-import { deleteGame, dropPlayersJob } from "./game/delete-game.ts";
 import { getGame } from "./game/get-game.ts";
 import { getGameImage } from "./game/get-game-image.ts";
 import { listGames } from "./game/list-games.ts";
@@ -38,7 +37,6 @@ export const gamesSlice = {
     listGames,
     getGame,
     updateGame,
-    deleteGame,
     getGameImage,
     startHomework,
     getHomework,
@@ -54,7 +52,7 @@ export const gamesSlice = {
   withinSections: [
     {
       reason: "Hosting shows what the players see.",
-      only: [previewGame, createGame, listGames, getGame, updateGame, deleteGame, getGameImage, gameRoom],
+      only: [previewGame, createGame, listGames, getGame, updateGame, getGameImage, gameRoom],
     },
     {
       reason: "Their own play.",
@@ -67,7 +65,6 @@ export const gamesSlice = {
   person: gamesPerson,
   things: [activityThing(gameSubject)],
   schedules: [closeOldGames],
-  jobs: [dropPlayersJob],
   contributes: [
     ...gameNotifications,
     gameActs,

@@ -38,8 +38,8 @@ eachCourse(
       const { course, people } = built();
       const { itemId } = await buildItem(built(), { type: "numeric", text: "n", numbers: [{ value: "4" }] });
       const quizId = await buildQuiz(built(), [{ itemId }], { published: false, reviewGrade: "on_release" });
-      await teach("quizzes.setAccommodation", {
-        ...{ courseId: course.courseId, quizId, studentId: people.student.id, extraAttempts: 1 },
+      await teach("activities.setExtension", {
+        ...{ courseId: course.courseId, activityId: quizId, studentId: people.student.id, extraAttempts: 1 },
       });
       await teach("quizzes.releaseResults", { quizId });
       assert.deepEqual(await titlesAbout(quizId), []);

@@ -131,8 +131,13 @@ eachCourse("notifications", slices, (built) => {
         (await listed(built(), who)).filter(({ title }) => title === "Three shadows").map(({ kind }) => kind);
       const submission = await buildSubmission(built(), assignment);
       const { submissionId } = submission;
-      const extension = { assignmentId, studentId: people.student.id, extraAttempts: 1 };
-      await call(built(), "assistant", "assignments.grantExtension", extension);
+      const extension = {
+        courseId: built().course.courseId,
+        activityId: assignmentId,
+        studentId: people.student.id,
+        extraAttempts: 1,
+      };
+      await call(built(), "assistant", "activities.setExtension", extension);
       assert.deepEqual(await ofIt("student"), [
         "extension_granted",
         "submission_received",
@@ -212,8 +217,9 @@ eachCourse("notifications", slices, (built) => {
     });
     await buildSubmission(built(), assignment);
     const { assignmentId } = assignment;
-    await call(built(), "assistant", "assignments.grantExtension", {
-      assignmentId,
+    await call(built(), "assistant", "activities.setExtension", {
+      courseId: built().course.courseId,
+      activityId: assignmentId,
       groupId,
       extraAttempts: 1,
     });

@@ -253,8 +253,9 @@ eachCourse("peer review", slices, (built) => {
     const late = await start(cem);
     assert.deepEqual([late.texts, (await mine(cem)).dueAt], [["again", ada], dueAt + 3 * dayMs]);
 
-    await must("instructor", "assignments.grantExtension", {
-      assignmentId,
+    await must("instructor", "activities.setExtension", {
+      ...course(),
+      activityId: assignmentId,
       studentId: person(cem).id,
       dueAt: dueAt + 5 * dayMs,
     });
@@ -268,8 +269,9 @@ eachCourse("peer review", slices, (built) => {
   test("starting a review ends your chance to submit, until an instructor gives an extension", async () => {
     const { assignmentId, submit, start } = await setUp([ada, ben], { attemptsMax: 1 });
     const extend = async (as: Persona, version: number) => {
-      await must(as, "assignments.grantExtension", {
-        assignmentId,
+      await must(as, "activities.setExtension", {
+        ...course(),
+        activityId: assignmentId,
         studentId: person(ada).id,
         extraAttempts: 1,
         version,
@@ -374,8 +376,8 @@ eachCourse("peer review", slices, (built) => {
     await must(cem, "courses.signUpForGroup", { groupId });
     await assert.rejects(last.submit(ben), seenOthers, "Cem has read the draft of the group that he left");
     await wait();
-    const extension = { assignmentId, groupId, dueAt: dueAt + dayMs, version: 0 };
-    await must("instructor", "assignments.grantExtension", extension);
+    const extension = { ...course(), activityId: assignmentId, groupId, dueAt: dueAt + dayMs, version: 0 };
+    await must("instructor", "activities.setExtension", extension);
     await last.submit(ben);
   });
 

@@ -251,8 +251,8 @@ eachCourse("practice", practiceSlices, (school) => {
 
   onSqlite().test("with personalization off, only postponed steps are recorded", async (context) => {
     const { call, courseId } = await newCourse();
-    await call("skills.setPersonalization", { isOn: false });
-    context.after(() => call("skills.setPersonalization", { isOn: true }));
+    await call("consent.setChoice", { purpose: "personalization", isGiven: false });
+    context.after(() => call("consent.setChoice", { purpose: "personalization", isGiven: true }));
     for (const outcome of ["shown", "started", "postponed"] as const)
       await call("practice.recordSuggestion", {
         courseId,

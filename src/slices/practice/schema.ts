@@ -51,10 +51,6 @@ export const RoundQuestion = z
     position: z.int(),
     skillTitle: z.string().meta({ description: "Empty if it belongs to no skill." }),
     reason: z.enum(questionReasons).meta({ id: "PracticeReason", description: "Why it's asked." }),
-    isAutomatic: z.boolean().meta({
-      description:
-        "Always false: a question that is made from the materials waits until an instructor keeps it.",
-    }),
     item: ShownItem,
     images: z.array(ItemImage),
     result: AnswerResult.nullable().meta({ description: "Null until it's answered." }),

@@ -10,9 +10,7 @@ import { onAccountEnded, research } from "./exports/consent.ts";
 import { downloadFeatures } from "./exports/download-features.ts";
 import { exportFeatures } from "./exports/export-features.ts";
 import { exportJob } from "./exports/export-job.ts";
-import { getResearchConsent } from "./exports/get-research-consent.ts";
 import { listFeatureExports } from "./exports/list-feature-exports.ts";
-import { setResearchConsent } from "./exports/set-research-consent.ts";
 import { migrations } from "./migrations.ts";
 import { approveVersion } from "./registry/approve-version.ts";
 import { listPredictionModels } from "./registry/list-prediction-models.ts";
@@ -34,8 +32,6 @@ export const predictionsSlice = {
     rejectVersion,
     rollBackModel,
     listDeliveries,
-    getResearchConsent,
-    setResearchConsent,
     exportFeatures,
     listFeatureExports,
     downloadFeatures,

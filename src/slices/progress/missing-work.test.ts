@@ -63,9 +63,13 @@ eachCourse("dates of work", slices, (built) => {
             const { assignmentId } = await addAssignment(built(), { dueAt, untilAt });
             ids.push(assignmentId);
             if (!isExtended || (dueAt ?? untilAt) === null) continue;
-            await kernel.must(people.instructor.token, "assignments.grantExtension", {
-              ...{ assignmentId, studentId: people.student.id },
-              [dueAt === null ? "untilAt" : "dueAt"]: start + 4 * hour,
+            await kernel.must(people.instructor.token, "activities.setExtension", {
+              ...{
+                courseId: built().course.courseId,
+                activityId: assignmentId,
+                studentId: people.student.id,
+              },
+              [dueAt === null ? "closesAt" : "dueAt"]: start + 4 * hour,
             });
           }
       let missing = 0;
@@ -158,8 +162,13 @@ eachCourse("dates of work", slices, (built) => {
     await join(first);
     const dueAt = kernel.clock.now() + hour;
     const { assignmentId } = await addAssignment(built(), { groupSetId, dueAt });
-    await kernel.must(token, "assignments.grantExtension", {
-      ...{ assignmentId, groupId: first ?? null, dueAt: dueAt + 3 * hour },
+    await kernel.must(token, "activities.setExtension", {
+      ...{
+        courseId: built().course.courseId,
+        activityId: assignmentId,
+        groupId: first ?? null,
+        dueAt: dueAt + 3 * hour,
+      },
     });
     kernel.clock.advance(2 * hour);
     const { version } = await kernel.must<{ version: number }>(

@@ -2,14 +2,10 @@
 
 import { copyChoice } from "#contributions/course-setup.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
-import type { ExtensionRow } from "#slices/activities/api.ts";
 import { activityThing } from "#slices/activities/api.ts";
 import type { FoundRow } from "#slices/courses/api.ts";
 import { addStudentTime } from "./accommodations/add-student-time.ts";
 import { addTime, reopenJob } from "./accommodations/add-time.ts";
-import { listAccommodations } from "./accommodations/list-accommodations.ts";
-import { removeAccommodation } from "./accommodations/remove-accommodation.ts";
-import { setAccommodation } from "./accommodations/set-accommodation.ts";
 import { addAnswerFile } from "./attempts/add-answer-file.ts";
 import { checkAnswer } from "./attempts/check-answer.ts";
 import { checkPreview } from "./attempts/check-preview.ts";
@@ -46,7 +42,6 @@ import { createMoveCode, sendExamMessage, setExamLock } from "./exams/proctor.ts
 import { migrations } from "./migrations.ts";
 import { quizzesPerson } from "./person-life.ts";
 import { createQuiz } from "./quiz/create-quiz.ts";
-import { deleteQuiz } from "./quiz/delete-quiz.ts";
 import { getQuiz } from "./quiz/get-quiz.ts";
 import { getQuizParts } from "./quiz/get-quiz-parts.ts";
 import { heldKeysGuard } from "./quiz/held-keys.ts";
@@ -84,14 +79,10 @@ export const quizzesSlice = {
   operations: [
     createQuiz,
     updateQuiz,
-    deleteQuiz,
     getQuiz,
     listQuizzes,
     setQuizParts,
     getQuizParts,
-    setAccommodation,
-    removeAccommodation,
-    listAccommodations,
     addTime,
     addStudentTime,
     monitorExam,
@@ -135,7 +126,7 @@ export const quizzesSlice = {
     { reason: "The quiz itself.", only: [getExamLock, getQuizParts, previewQuiz, checkPreview] },
     {
       reason: "Their own quizzes.",
-      only: [createQuiz, updateQuiz, deleteQuiz, setQuizParts],
+      only: [createQuiz, updateQuiz, setQuizParts],
       changesActivity: true,
     },
     { reason: "The message only reaches their sections.", only: [sendExamMessage] },
@@ -144,7 +135,6 @@ export const quizzesSlice = {
       only: [
         getQuiz,
         listQuizzes,
-        listAccommodations,
         listResults,
         monitorExam,
         presenceRoom,
@@ -156,7 +146,7 @@ export const quizzesSlice = {
     },
     {
       reason: "The input names the student.",
-      only: [setAccommodation, addStudentTime, createMoveCode, setExamLock],
+      only: [addStudentTime, createMoveCode, setExamLock],
     },
     {
       reason: "One student's attempt.",
@@ -174,11 +164,6 @@ export const quizzesSlice = {
       isAssigned: isRequestOfAssignedQuestion,
       only: [declineAnswerRegrade, reopenAnswerRegrade],
       students: ({ row }: FoundRow<{ student_id: string }>) => [row.student_id],
-    },
-    {
-      reason: "One student's accommodation.",
-      only: [removeAccommodation],
-      students: ({ row }: FoundRow<ExtensionRow>) => [row.owner_id],
     },
   ],
   openInExamRoom: [

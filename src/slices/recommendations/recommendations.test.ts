@@ -54,8 +54,8 @@ eachCourse("recommendations and the catalog", [...practiceSlices, recommendation
       (await courses()).map(({ course, reason }) => [course.code, reason]),
       [["GEO-2", { kind: "interest", about: "volcanoes" }]],
     );
-    await call("skills.setPersonalization", { isOn: false }, "outsider");
-    context.after(() => call("skills.setPersonalization", { isOn: true }, "outsider"));
+    await call("consent.setChoice", { purpose: "personalization", isGiven: false }, "outsider");
+    context.after(() => call("consent.setChoice", { purpose: "personalization", isGiven: true }, "outsider"));
     assert.deepEqual(await courses(), []);
   });
 

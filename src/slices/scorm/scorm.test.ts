@@ -98,7 +98,6 @@ eachCourse("SCORM packages", [observersSlice, materialsSlice, gradesSlice, scorm
     });
     assert.match(JSON.stringify(gradebook), /"points":8\.5/);
 
-    await assert.rejects(as("instructor", "deleteScormPackage"), /Students have started/);
     await as("instructor", "updateScormPackage", { version: 1, published: false });
     await assert.rejects(as("student", "openScormPackage"), /doesn't exist/);
     const own = await school.must(people.student.token, "grades.getStudentGrades", {

@@ -9,7 +9,6 @@ import { saveScormAttempt } from "./attempts/save-scorm-attempt.ts";
 import { lastSaved, packageActs, packageKind } from "./contributions.ts";
 import { scormLife } from "./course-life.ts";
 import { migrations } from "./migrations.ts";
-import { deleteScormPackage } from "./package/delete-scorm-package.ts";
 import { getScormPackage } from "./package/get-scorm-package.ts";
 import { openScormPackage } from "./package/open-scorm-package.ts";
 import { portablePackages } from "./package/portable.ts";
@@ -23,14 +22,7 @@ export const scormSlice = {
   uses: ["courses", "activities", "materials"],
   audience: "none",
   summary: "SCORM 1.2 and 2004 packages, and the progress and scores that they report.",
-  operations: [
-    getScormPackage,
-    updateScormPackage,
-    deleteScormPackage,
-    openScormPackage,
-    getScormAttempt,
-    saveScormAttempt,
-  ],
+  operations: [getScormPackage, updateScormPackage, openScormPackage, getScormAttempt, saveScormAttempt],
   migrations,
   withinSections: [
     {

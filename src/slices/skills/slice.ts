@@ -20,9 +20,7 @@ import { recomputeClass } from "./mastery/recompute.ts";
 import { migrations } from "./migrations.ts";
 import { tracingModel } from "./model/tracing-model.ts";
 import { skillsPerson } from "./person-life.ts";
-import { getPersonalization } from "./personalization/get-personalization.ts";
 import { personalization } from "./personalization/opt-outs.ts";
-import { setPersonalization } from "./personalization/set-personalization.ts";
 import { skillsTables } from "./tables.ts";
 import { onChanges } from "./updates/on-changes.ts";
 import { findOlderCourses, runUpdates } from "./updates/run-updates.ts";
@@ -55,8 +53,6 @@ export const skillsSlice = {
     setMaterialRole,
     getMastery,
     explainMastery,
-    getPersonalization,
-    setPersonalization,
   ],
   staysOpen: [{ reason: "The choice of personalization, which applies to all courses." }],
   migrations,

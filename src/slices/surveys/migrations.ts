@@ -57,4 +57,10 @@ export const migrations = [
       "updated_at",
     ]),
   ]),
+  migration("surveys/0003-finish-deletions", [
+    // Up to 0.4, a job deleted the responses after their survey.
+    { moveRows: "delete from survey_ballots where survey_id not in (select id from surveys)" },
+    { moveRows: "delete from survey_participants where survey_id not in (select id from surveys)" },
+    { moveRows: "delete from jobs where name = 'surveys.dropResponses'" },
+  ]),
 ];

@@ -1,7 +1,6 @@
 /** Stores responses, and decides when they may be read. */
 import type { Kysely } from "kysely";
 import type { Step } from "#kernel/declare/step.ts";
-import { largeRowsAtOnce } from "#kernel/declare/step.ts";
 import { responsesMin } from "#shared/anonymous-survey.ts";
 import type { SurveyRow, SurveysTables } from "./tables.ts";
 
@@ -58,31 +57,4 @@ export async function addBallot(
     .set({ answers })
     .where((row) => row.and(chosen))
     .execute();
-}
-
-/** Deletes some responses to a survey. Returns whether there were any. */
-export async function dropSomeResponses(tx: Db, surveyId: string): Promise<boolean> {
-  for (const [table, key] of [
-    ["survey_participants", "student_id"],
-    ["survey_ballots", "position"],
-  ] as const) {
-    const rows = await tx
-      .selectFrom(table)
-      .select(key)
-      .where("survey_id", "=", surveyId)
-      .limit(largeRowsAtOnce)
-      .execute();
-    if (rows.length === 0) continue;
-    await tx
-      .deleteFrom(table)
-      .where("survey_id", "=", surveyId)
-      .where(
-        key,
-        "in",
-        rows.map((row) => row[key]),
-      )
-      .execute();
-    return true;
-  }
-  return false;
 }

@@ -6,10 +6,8 @@ import { answerSurvey } from "./answer-survey.ts";
 import { surveysContributions } from "./contributions.ts";
 import { surveysLife } from "./course-life.ts";
 import { createSurvey } from "./create-survey.ts";
-import { deleteSurvey, dropResponsesJob } from "./delete-survey.ts";
 import { getSurvey } from "./get-survey.ts";
 import { getSurveyResults } from "./get-survey-results.ts";
-import { listSurveys } from "./list-surveys.ts";
 import { migrations } from "./migrations.ts";
 import { surveySubject } from "./surveys.ts";
 import { surveysTables } from "./tables.ts";
@@ -20,20 +18,11 @@ export const surveysSlice = {
   grpcService: "SurveysService",
   uses: ["identity", "courses", "activities"],
   summary: "Surveys, which can be anonymous and give points for taking part.",
-  operations: [
-    createSurvey,
-    listSurveys,
-    getSurvey,
-    updateSurvey,
-    deleteSurvey,
-    answerSurvey,
-    getSurveyResults,
-  ],
-  withinSections: [{ reason: "Questions and dates, without responses.", only: [listSurveys, getSurvey] }],
+  operations: [createSurvey, getSurvey, updateSurvey, answerSurvey, getSurveyResults],
+  withinSections: [{ reason: "Questions and dates, without responses.", only: [getSurvey] }],
   migrations,
   tables: surveysTables,
   course: surveysLife,
   things: [activityThing(surveySubject)],
-  jobs: [dropResponsesJob],
   contributes: surveysContributions,
 } as const satisfies Slice;

@@ -69,8 +69,11 @@ eachCourse("surveys", [surveysSlice], (built) => {
       comments,
     );
 
-    await assert.rejects(call("surveys.deleteSurvey", { surveyId }, "assistant"), /only an instructor/);
-    await call("surveys.deleteSurvey", { surveyId });
+    await assert.rejects(
+      call("activities.deleteActivity", { activityId: surveyId }, "assistant"),
+      /only an instructor/,
+    );
+    await call("activities.deleteActivity", { activityId: surveyId });
     await built().test.kernel.settle();
     await call("activities.restoreActivity", { activityId: surveyId });
     assert.equal((await ballots(surveyId)).length, comments.length, "the trash keeps its responses");

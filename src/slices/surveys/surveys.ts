@@ -5,13 +5,13 @@ import { hasCome, type Time } from "#base/time.ts";
 import type { Asking } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { activitySubject, knownTo, ownStandings, withActivities } from "#slices/activities/api.ts";
-import type { FoundRow, InCourse } from "#slices/courses/api.ts";
+import type { FoundRow } from "#slices/courses/api.ts";
 import { loadStaffDates, studies } from "#slices/courses/api.ts";
 import type { Survey } from "./schema.ts";
 import type { SurveyRow, SurveysTables } from "./tables.ts";
 
 /** Without the long texts, which lists don't need. */
-export type ListedRow = Omit<SurveyRow, "description" | "questions">;
+type ListedRow = Omit<SurveyRow, "description" | "questions">;
 
 /** One student's dates, and whether they have taken part. */
 type Own = Pick<Survey, "opensAt" | "closesAt" | "hasAnswered">;
@@ -32,27 +32,15 @@ export async function surveysIn(database: Database, courseId: string): Promise<L
   return withActivities(database, rows);
 }
 
-/** Those of `rows`, all of one course, that the actor may see. Students get their own dates. */
-export async function surveysSeenBy(
-  asking: Asking,
-  found: InCourse,
-  rows: readonly ListedRow[],
-): Promise<Survey[]> {
-  const known = await knownTo(asking, rows);
-  const standingIn = studies(found.access) ? await ownStandings(asking, known) : null;
-  const staffDatesOf = await loadStaffDates(asking.database, [found]);
-  return known.map((row) => {
-    const own = standingIn?.(row);
-    const dates = own && { opensAt: own.opensAt, closesAt: own.closesAt, hasAnswered: own.isSubmitted };
-    return { ...shownSurvey(row, asking.now, dates), assignedDates: staffDatesOf(row, datesOf(row)) };
-  });
-}
-
 const datesOf = (row: ListedRow) => ({ opensAt: row.opens_at, closesAt: row.closes_at });
 
-/** The same for one survey, after its policy. */
+/** The survey as the actor sees it, after its policy. Students get their own dates. */
 export async function surveyFor(asking: Asking, found: FoundRow<ListedRow>): Promise<Survey> {
-  return present((await surveysSeenBy(asking, found, [found.row]))[0], "the policy allowed the survey");
+  const row = present((await knownTo(asking, [found.row]))[0], "the policy allowed the survey");
+  const own = studies(found.access) ? (await ownStandings(asking, [row]))(row) : undefined;
+  const dates = own && { opensAt: own.opensAt, closesAt: own.closesAt, hasAnswered: own.isSubmitted };
+  const staffDatesOf = await loadStaffDates(asking.database, [found]);
+  return { ...shownSurvey(row, asking.now, dates), assignedDates: staffDatesOf(row, datesOf(row)) };
 }
 
 /** The row for the API. */

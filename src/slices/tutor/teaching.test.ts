@@ -162,8 +162,9 @@ eachCourse("teaching with the tutor", slices, (school) => {
       dueAt: inHours(2),
     };
     const { assignmentId = "" } = await teach("assignments.createAssignment", exam);
-    await must("instructor", "assignments.grantExtension", {
-      assignmentId,
+    await must("instructor", "activities.setExtension", {
+      courseId: built.course.courseId,
+      activityId: assignmentId,
       studentId: built.people.student.id,
       dueAt: inHours(3),
     });

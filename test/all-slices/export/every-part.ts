@@ -105,7 +105,7 @@ export async function fillEveryPart(
     groupIds: [groupId],
   });
   await add("materials.placeAssignment", {
-    assignmentId: inputOf("surveys.deleteSurvey").surveyId ?? "",
+    assignmentId: inputOf("surveys.getSurvey").surveyId ?? "",
     moduleId,
   });
   await add("materials.placeAssignment", { assignmentId, moduleId });

@@ -36,7 +36,6 @@ export async function gameInputs(
     listGames: { courseId },
     getGame: { gameId },
     updateGame: { gameId, version: 1, title: "Hearts" },
-    deleteGame: { gameId },
     getGameImage: { gameId, imageId: "any" },
     startHomework,
     getHomework: { gameId },

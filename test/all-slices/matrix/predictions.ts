@@ -38,8 +38,6 @@ export async function predictionInputs({ kernel, clock }: TestKernel, adminId: s
     rejectVersion: { versionId: exportId },
     rollBackModel: { model },
     listDeliveries: {},
-    getResearchConsent: {},
-    setResearchConsent: { isGiven: true },
     exportFeatures: { model, kind: "research", purpose: "A study" },
     listFeatureExports: {},
     downloadFeatures: { exportId },

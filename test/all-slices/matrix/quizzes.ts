@@ -24,8 +24,7 @@ export async function quizInputs(
     closesAt: kernel.clock.now() + 365 * dayMs,
   };
   const { quizId = "" } = await make(instructor, "quizzes.createQuiz", createQuiz);
-  const setAccommodation = { courseId, studentId: student.id, extraAttempts: 1 };
-  const { accommodationId = "" } = await make(instructor, "quizzes.setAccommodation", setAccommodation);
+  await make(instructor, "activities.setExtension", { courseId, studentId: student.id, extraAttempts: 1 });
   const { attemptId = "" } = await make(student, "quizzes.startAttempt", { quizId });
   const place = { attemptId, position: 0 };
   const uploadId = await kernel.upload(`person:${student.id}`, "cell.txt", Buffer.from("It has a membrane."));
@@ -44,14 +43,10 @@ export async function quizInputs(
   return {
     createQuiz,
     updateQuiz: { quizId, version: 1, title: "Cells" },
-    deleteQuiz: { quizId },
     getQuiz: { quizId },
     listQuizzes: { courseId },
     setQuizParts: { quizId, version: 1, parts },
     getQuizParts: { quizId },
-    setAccommodation,
-    removeAccommodation: { accommodationId },
-    listAccommodations: { courseId },
     addTime: { quizId, minutes: 5 },
     addStudentTime: { quizId, studentId: student.id, minutes: 5 },
     monitorExam: { quizId },

@@ -16,7 +16,7 @@ export async function skillInputs(
     "skills.createSkill",
     createSkill,
   );
-  await kernel.must(student.token, "skills.setPersonalization", { isOn: false });
+  await kernel.must(student.token, "consent.setChoice", { purpose: "personalization", isGiven: false });
   const setMaterialRole = { courseId, materialId, isOrganizational: false };
   await kernel.must(instructor.token, "skills.setMaterialRole", setMaterialRole);
   await updateSkillsNow(kernel.kernel, courseId);
@@ -33,7 +33,5 @@ export async function skillInputs(
     setTaskSkill: { courseId, taskId: "any", skillId },
     getMastery: { courseId, studentId: student.id },
     explainMastery: { courseId, skillId, studentId: student.id },
-    getPersonalization: {},
-    setPersonalization: { isOn: true },
   };
 }

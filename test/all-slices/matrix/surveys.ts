@@ -17,10 +17,8 @@ export async function surveyInputs(
   await kernel.must(student.token, "surveys.answerSurvey", answerSurvey);
   return {
     createSurvey: { courseId, title: "Feedback", isAnonymous: true },
-    listSurveys: { courseId },
     getSurvey: { surveyId },
     updateSurvey: { surveyId, version: 2, title: "Your feedback" },
-    deleteSurvey: { surveyId },
     answerSurvey,
     getSurveyResults: { surveyId },
   };

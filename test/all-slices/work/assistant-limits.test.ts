@@ -69,7 +69,6 @@ test("an assistant can only take back the part of an extension that wasn't used"
   await sendFile("assignments.submitAssignment", activityId);
   built.test.clock.advance(minuteMs);
   assert.equal(await tries("activities.removeExtension", { extensionId }), "forbidden");
-  assert.equal(await tries("assignments.revokeExtension", { extensionId, version: 1 }), "forbidden");
   const move = (ms: number) => tries("activities.setExtension", { ...given, dueAt: fromNow(ms) });
   assert.deepEqual([await move(-5 * minuteMs), await move(minuteMs)], ["forbidden", "done"]);
   await teach("activities.removeExtension", { extensionId });

@@ -43,7 +43,7 @@ test("an assistant can try graded homework, and delete an ungraded game that no 
     await call("games.startHomework", { gameId, name: "Owl" }, "assistant");
     await call("games.answerHomework", { gameId, number: 1, answer: { text: "7" } }, "assistant");
     await call("games.continueHomework", { gameId, number: 1 }, "assistant");
-    if (!isGraded) await call("games.deleteGame", { gameId }, "assistant");
+    if (!isGraded) await call("activities.deleteActivity", { activityId: gameId }, "assistant");
   }
 });
 

@@ -66,7 +66,7 @@ test("one student can have more late days, also for handwritten homework", async
   await assert.rejects(giveOneMore(), because(/This course has no late days/));
   await course.setScheme({ lateDays: 1 });
   await giveOneMore();
-  await term.teach("quizzes.setAccommodation", { courseId, studentId, timeFactor: 2 });
+  await term.teach("activities.setExtension", { courseId, studentId, timeFactor: 2, extraLateDays: 1 });
   assert.partialDeepStrictEqual(await ask(course, "ada", "grades.getStudentGrades"), {
     lateDaysInAll: 2,
     lateDaysLeft: 2,

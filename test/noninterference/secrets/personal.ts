@@ -92,7 +92,7 @@ export const personalSecrets = [
       await student.does("identity.exportPerson");
       await student.does("calendar.openFeed");
       await student.does("observers.createPairingCode");
-      await student.does("predictions.setResearchConsent", { isGiven: true });
+      await student.does("consent.setChoice", { purpose: "research", isGiven: true });
       await student.does("language-models.setConsent", { consent: "school" });
       await student.does("consent.requestCorrection", {
         personId: student.id,
@@ -151,7 +151,7 @@ export const personalSecrets = [
   ),
   secret("who is muted, or turned personalization off", staff, ({ teacher, friend, maybe }) =>
     maybe(async () => {
-      await friend.does("skills.setPersonalization", { isOn: false });
+      await friend.does("consent.setChoice", { purpose: "personalization", isGiven: false });
       await friend.does("identity.setTimeZone", { timeZone: "Asia/Tokyo" });
       await teacher.does("chat.muteStudent", { personId: friend.id });
     }),

@@ -170,8 +170,8 @@ export const workSecrets = [
       await maybe(async () => {
         // The second one leaves the first as a former extension.
         for (const version of [0, 1])
-          await teacher.does("assignments.grantExtension", {
-            assignmentId,
+          await teacher.does("activities.setExtension", {
+            activityId: assignmentId,
             studentId: student.id,
             extraAttempts: 1,
             version,
@@ -194,7 +194,7 @@ export const workSecrets = [
     const { quizId } = await teacher.does("quizzes.createQuiz", exam(await question(teacher)));
     await take(student, quizId, either("xylem", "bark"));
     await teacher.does("quizzes.releaseResults", { quizId });
-    await maybe(() => teacher.does("quizzes.setAccommodation", { studentId: student.id, timeFactor: 1.5 }));
+    await maybe(() => teacher.does("activities.setExtension", { studentId: student.id, timeFactor: 1.5 }));
   }),
   secret("a regrade request in a quiz", staffAndStudent, async ({ teacher, student, maybe, text, test }) => {
     const itemId = await question(teacher);

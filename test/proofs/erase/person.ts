@@ -87,8 +87,8 @@ export async function liveInSchool(cluster: TestCluster, mark: string): Promise<
   const essay = await assignment("Essay");
   const later = await assignment("Later", { acceptsText: true });
   await teacher.ask("assignments.updateGrading", { assignmentId: essay, version: 0, regradeRequestDays: 7 });
-  await teacher.ask("assignments.grantExtension", {
-    ...{ assignmentId: essay, studentId: person.id, extraAttempts: 1, reason: said("Ill:") },
+  await teacher.ask("activities.setExtension", {
+    ...{ courseId: taught, activityId: essay, studentId: person.id, extraAttempts: 1, reason: said("Ill:") },
   });
   const sharedText = "Everyone submits this, word for word.";
   await person.ask("assignments.saveDraft", { assignmentId: later, text: said("A draft by"), version: 0 });

@@ -45,7 +45,7 @@ export async function fromAChapter(stage: Stage): Promise<void> {
     password,
     reviewSolutions: "after_submit",
   });
-  await teach("quizzes.setAccommodation", { courseId, studentId: student.id, timeFactor: 2 });
+  await teach("activities.setExtension", { courseId, studentId: student.id, timeFactor: 2 });
   await shoot(instructor, "published");
 
   const path = `/courses/${courseId}/quizzes/${quizId}`;

@@ -50,7 +50,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
   const changeMinds = async () => {
     for (let round = 0; round < 20; round++)
       for (const who of ["mira", "kofi", "ines"] as const)
-        await school.call(who, "predictions.setResearchConsent", { isGiven: round % 2 === 0 });
+        await school.call(who, "consent.setChoice", { purpose: "research", isGiven: round % 2 === 0 });
   };
   await changeMinds();
   await broker.stop();

@@ -73,7 +73,6 @@ function describe(operation: RegisteredOperation, schemas: SchemaShelf): JsonObj
     operationId: operation.toolName,
     tags: [operation.slice],
     summary: operation.summary,
-    ...(operation.isDeprecated && { deprecated: true }),
     description: descriptionOf(operation),
     "x-lyceum-operation": operation.name,
     ...(open ? { security: [{}, { bearer: [] }, { cookie: [] }] } : {}),

@@ -6,7 +6,9 @@ import type { DemoHistory } from "./seed-history.ts";
 /** Must come after everything that adds answers. */
 export async function seedPredictions({ caller }: DemoHistory): Promise<void> {
   await Promise.all(
-    newStudents.map(({ email }) => caller.call(email, "predictions.setResearchConsent", { isGiven: true })),
+    newStudents.map(({ email }) =>
+      caller.call(email, "consent.setChoice", { purpose: "research", isGiven: true }),
+    ),
   );
   await caller.call(people.rowan.email, "predictions.trainModel", { model: "skill-mastery" });
   await caller.kernel.settle();

@@ -3,18 +3,12 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { gradesOfRemoval } from "../grade-changes/scopes.ts";
-import { type ActivityCommand, kindOf } from "../kind.ts";
+import { kindOf } from "../kind.ts";
 import { isStaffOfAnyActivity } from "../policy.ts";
 import { activityIdField, CourseActivity } from "../schema.ts";
-import { type ActivityRow, operation } from "../tables.ts";
+import { operation } from "../tables.ts";
 import { activitiesByIds, moveToTrash, restoreFromTrash } from "./rows.ts";
 import { shownActivity } from "./shown-activities.ts";
-
-/** Moves an activity to the trash and tells its kind. Every operation that deletes work does it with this. */
-export async function trashActivity(command: ActivityCommand, row: ActivityRow): Promise<void> {
-  await moveToTrash(command, row);
-  await kindOf(command.slices, row).announce?.(command, { ...row, deleted_at: command.now }, "deleted");
-}
 
 export const deleteActivity = operation({
   name: "activities.deleteActivity",
@@ -26,7 +20,10 @@ export const deleteActivity = operation({
   changesGrades: gradesOfRemoval,
   async handle(context) {
     const { row } = context.found;
-    if (row.deleted_at === null) await trashActivity(context, row);
+    if (row.deleted_at === null) {
+      await moveToTrash(context, row);
+      await kindOf(context.slices, row).announce?.(context, { ...row, deleted_at: context.now }, "deleted");
+    }
     return { activityId: row.id };
   },
 });

@@ -120,26 +120,21 @@ export async function postponeExtensions(tx: Database, activityId: string, added
     .execute();
 }
 
-/** The extensions of a course, for a policy. Only people who teach know of them. */
-export function extensionRowsFor<IdField extends string>(noun: string, idField: IdField) {
-  const rows = courseRow<ActivitiesTables>()({
-    table: "extensions",
-    noun,
-    idField,
-    called: "this extension",
-  });
-  return {
-    requireVersion: rows.requireVersion,
-    /** `isMeant` says whether this operation may touch an extension of that activity, or of the course for none. */
-    teaches: (isMeant: (activity: ActivityRow | undefined) => boolean = () => true) =>
-      rows.policy(`teaches the ${noun}'s course`, async ({ row, access }, { database }) => {
-        const activity = (await anyActivitiesById(database, [row.scope_id])).get(row.scope_id);
-        return teaches(access) && activity?.deleted_at == null && isMeant(activity)
-          ? allow
-          : denyNotFound(noun);
-      }),
-  };
-}
+export const extensionRows = courseRow<ActivitiesTables>()({
+  table: "extensions",
+  noun: "extension",
+  idField: "extensionId",
+  called: "this extension",
+});
+
+/** Only people who teach know of extensions. */
+export const isStaffOfExtension = extensionRows.policy(
+  "teaches the extension's course",
+  async ({ row, access }, { database }) => {
+    const activity = (await anyActivitiesById(database, [row.scope_id])).get(row.scope_id);
+    return teaches(access) && activity?.deleted_at == null ? allow : denyNotFound("extension");
+  },
+);
 
 /** The students that an extension is for: its owner, or the members of that group. */
 export async function studentsOfOwner(database: Database, ownerId: string): Promise<readonly string[]> {

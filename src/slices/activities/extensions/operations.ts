@@ -4,7 +4,7 @@ import { z } from "zod";
 import { lookUp } from "#base/look-up.ts";
 import { personField } from "#kernel/access/person-field.ts";
 import type { Contributors } from "#kernel/contributions/point.ts";
-import { invalidField } from "#kernel/declare/errors.ts";
+import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { instantField } from "#kernel/declare/instant-field.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
@@ -15,6 +15,7 @@ import {
   isCourseStaff,
   loadAssigned,
   membersOfGroups,
+  PersonName,
   visibleStudents,
 } from "#slices/courses/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
@@ -26,14 +27,16 @@ import { loadEnded } from "../guards/reopened-work.ts";
 import { activityKind, kindOf } from "../kind.ts";
 import { activityIdField, ExtensionPart } from "../schema.ts";
 import { assignedDates, minutesMax } from "../standing/dates.ts";
-import type { ActivityRow } from "../tables.ts";
+import type { ActivityRow, ExtensionRow } from "../tables.ts";
 import { operation } from "../tables.ts";
 import type { ExtensionRules } from "./extensions.ts";
 import {
   dropExtension,
-  extensionRowsFor,
+  extensionRows,
   extensionsIn,
+  extensionsOf,
   extraAttemptsMax,
+  isStaffOfExtension,
   requireOwner,
   saveExtension,
   timeFactorMax,
@@ -72,6 +75,11 @@ const scopeField = activityIdField
   .default(null)
   .meta({ description: "The activity, or null for all timed work of the course." });
 
+const versionSeen = z.int().min(0).optional().meta({
+  description:
+    "The version that you have seen, or 0 if there was no extension. Without it, no version is checked.",
+});
+
 const ActivityExtension = z
   .object({
     extensionId: z.string(),
@@ -82,13 +90,16 @@ const ActivityExtension = z
     name: z.string().meta({ description: "The name of the student or group." }),
     ...extraFields,
     version: z.int(),
+    updatedBy: PersonName,
+    updatedAt: z.int().meta({ description: "Milliseconds UTC." }),
   })
   .meta({ id: "ActivityExtension" });
 
 export const listExtensions = operation({
   name: "activities.listExtensions",
   grpcMethod: "ListActivityExtensions",
-  summary: "Lists who has more time or attempts in a course, newest first.",
+  summary:
+    "Lists who has more time or attempts in a course, newest first. A deadline that adds no time is null.",
   kind: "read",
   input: z.strictObject({
     courseId: courseIdField,
@@ -115,7 +126,17 @@ export const listExtensions = operation({
       .sort((one, other) => (one.id < other.id ? 1 : -1));
     const { items, nextCursor } = pageOfList(rows, page);
     const groups = await groupsByIds(db, ownerIds);
-    const nameOf = await namesForStaff(db, ownerIds);
+    const nameOf = await namesForStaff(db, [...ownerIds, ...items.map((row) => row.updated_by)]);
+    const assigned = await loadAssigned(db, [courseId], ownerIds);
+    /** Leaves out a deadline that everyone's has moved past. */
+    function datesGained({ scope_id, owner_id, due_at, closes_at }: ExtensionRow) {
+      const activity = activities.get(scope_id);
+      const usual =
+        activity && assignedDates(kindOf(slices, activity), activity, assigned.of(scope_id, owner_id));
+      const gained = (own: number | null, given?: number | null) =>
+        own !== null && own > (given ?? Infinity) ? own : null;
+      return { dueAt: gained(due_at, usual?.dueAt), closesAt: gained(closes_at, usual?.closesAt) };
+    }
     return {
       nextCursor,
       items: items.map((row) => ({
@@ -126,14 +147,15 @@ export const listExtensions = operation({
         groupId: groups.has(row.owner_id) ? row.owner_id : null,
         name: groups.get(row.owner_id)?.name ?? nameOf(row.owner_id),
         opensAt: row.opens_at,
-        dueAt: row.due_at,
-        closesAt: row.closes_at,
+        ...datesGained(row),
         timeFactor: row.time_percent === null ? null : row.time_percent / 100,
         extraMinutes: row.extra_minutes,
         extraAttempts: row.extra_attempts,
         extraLateDays: row.extra_late_days,
         reason: row.reason,
         version: row.version,
+        updatedBy: { personId: row.updated_by, name: nameOf(row.updated_by) },
+        updatedAt: row.updated_at,
       })),
     };
   },
@@ -180,12 +202,14 @@ export const setExtension = operation({
     studentId: personField("the student, unless groups submit together").optional(),
     groupId: idField("the group, if groups submit together").optional(),
     ...extraFields,
+    version: versionSeen,
   }),
   output: z.object({
     extensionId: z.string(),
     warnings: z.array(serverText).meta({ description: "Where it has no effect, or locks a solution again." }),
   }),
   policy: isCourseStaff,
+  refusals: { stale_version: "conflict" },
   changesGrades: ({ input, ...school }) => gradesOfExtension(school, { ...input, ownerId: input.studentId }),
   async handle(context) {
     const { input, tx, slices, now } = context;
@@ -205,6 +229,14 @@ export const setExtension = operation({
     if (input.extraLateDays > 0 && !(await hasLateDays({ database: tx, slices }, courseId)))
       throw invalidField("extraLateDays", "This course has no late days. Set them in the gradebook first.");
     const ownerId = await requireOwner(tx, activity ?? { course_id: courseId, group_set_id: null }, input);
+    if (input.version !== undefined) {
+      const own = await extensionsOf(tx, { ownerId });
+      if ((own.find((row) => row.scope_id === (activityId ?? courseId))?.version ?? 0) !== input.version)
+        throw new Refusal(
+          "stale_version",
+          "Someone else changed this extension in the meantime. Nothing was saved. Check the latest version, then try again.",
+        );
+    }
     const extras = {
       opens_at: input.opensAt,
       due_at: input.dueAt,
@@ -235,12 +267,15 @@ export const removeExtension = operation({
   summary: "Removes an extension. The usual dates and limits apply again.",
   kind: "command",
   assistantsMay: "give extensions",
-  input: z.strictObject({ extensionId: idField("the extension") }),
+  input: z.strictObject({ extensionId: idField("the extension"), version: versionSeen }),
   output: z.object({}),
-  policy: extensionRowsFor("extension", "extensionId").teaches(),
+  policy: isStaffOfExtension,
+  refusals: { stale_version: "conflict" },
   changesGrades: gradesOfFoundExtension,
   async handle(context) {
     const { row } = context.found;
+    const { version } = context.input;
+    if (version !== undefined) await extensionRows.requireVersion(context.tx, row, version);
     const [activity] = await activitiesByIds(context.tx, [row.scope_id]);
     await rulesFor(context.slices, activity).remove(context, row);
     return {};

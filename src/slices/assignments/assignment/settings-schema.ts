@@ -32,7 +32,7 @@ export const dueAtField = instantField(
   "end",
   "The due date. Later submissions are accepted, but late. Null for none.",
 ).nullable();
-export const untilAtField = instantField(
+const untilAtField = instantField(
   "end",
   "The closing date. After this, nothing can be submitted. Null for none.",
 ).nullable();
@@ -40,8 +40,6 @@ export const publishedField = z
   .boolean()
   .meta({ description: "Whether students can see the assignment and submit." });
 
-/** People named in a preview of dates. It counts everyone. */
-export const namesInPreviewMax = 20;
 export const pointsMaxField = z
   .number()
   .min(0)

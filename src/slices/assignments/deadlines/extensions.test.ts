@@ -1,6 +1,7 @@
-/** Extensions, the states of students, group work, and the effects of moving a date. */
+/** Extensions, the states of students, and group work. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { JsonObject } from "#base/json.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildBareCourse } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
@@ -9,15 +10,25 @@ import { buildAssignment, buildExtension, buildGrade, buildSubmission } from "..
 import type { Assignment } from "../schema.ts";
 import { assignmentsSlice } from "../slice.ts";
 import { deskOf, setting } from "../testing.ts";
-import type { Extension } from "./extension-schema.ts";
 
 eachCourse("extensions", [materialsSlice, assignmentsSlice], (built) => {
   const teach = <Output>(name: string, input: object) =>
     built().test.must<Output>(built().people.instructor.token, `assignments.${name}`, { ...input });
   const refusal = async (name: string, input: object) => {
     const { test: kernel, people } = built();
-    const result = await kernel.call(people.instructor.token, `assignments.${name}`, { ...input });
+    const result = await kernel.call(people.instructor.token, `activities.${name}`, { ...input });
     return "failure" in result ? `${result.failure.code}: ${result.failure.message}` : "done";
+  };
+  const scopeOf = ({ courseId, assignmentId }: Assignment) => ({ courseId, activityId: assignmentId });
+  const listed = async (assignment: Assignment) => {
+    const { test: kernel, people } = built();
+    return (
+      await kernel.must<{ items: JsonObject[] }>(
+        people.instructor.token,
+        "activities.listExtensions",
+        scopeOf(assignment),
+      )
+    ).items;
   };
 
   test("a later date for one student holds for them alone, and they are not told why", async () => {
@@ -26,7 +37,10 @@ eachCourse("extensions", [materialsSlice, assignmentsSlice], (built) => {
     const assignment = await setting(built(), { dueAt: now + 1_000, untilAt: now + 2_000 });
     const dueAt = now + 60_000;
     const given = await buildExtension(built(), assignment, { dueAt, reason: "In hospital." });
-    assert.deepEqual([given.dueAt, given.reason, given.name], [dueAt, "In hospital.", "Ada Lovelace"]);
+    const { id: personId, name } = built().people.assistant;
+    assert.partialDeepStrictEqual(await listed(assignment), [
+      { dueAt, reason: "In hospital.", name: "Ada Lovelace", updatedBy: { personId, name }, updatedAt: now },
+    ]);
     kernel.clock.advance(3_000);
     const [student, classmate] = [deskOf(built(), assignment), deskOf(built(), assignment, "classmate")];
     assert.match(await classmate.addCode("late.md"), /^closed/);
@@ -42,8 +56,8 @@ eachCourse("extensions", [materialsSlice, assignmentsSlice], (built) => {
     assert.deepEqual([seen.mine?.state, seen.mine?.dueAt, seen.dueAt], ["submitted", dueAt, now + 1_000]);
 
     const { extensionId } = given;
-    assert.match(await refusal("revokeExtension", { extensionId, version: 7 }), /^stale_version/);
-    await teach("revokeExtension", { extensionId, version: 1 });
+    assert.match(await refusal("removeExtension", { extensionId, version: 7 }), /^stale_version/);
+    assert.equal(await refusal("removeExtension", { extensionId, version: 1 }), "done");
     assert.equal((await student.must<Assignment>("getAssignment")).mine?.state, "late");
   });
 
@@ -57,9 +71,8 @@ eachCourse("extensions", [materialsSlice, assignmentsSlice], (built) => {
       await buildExtension(built(), assignment, { dueAt: now + 5_000 });
       const everybodys = { dueAt: now + 60_000, untilAt: now + 70_000 };
       await teach("updateAssignment", { assignmentId, version: 2, ...everybodys });
-      const { items } = await teach<{ items: Extension[] }>("listExtensions", { assignmentId });
       assert.deepEqual(
-        items.map(({ dueAt, untilAt }) => [dueAt, untilAt]),
+        (await listed(assignment)).map(({ dueAt, closesAt }) => [dueAt, closesAt]),
         [[null, null]],
         "everybody's date holds",
       );
@@ -93,13 +106,10 @@ eachCourse("extensions", [materialsSlice, assignmentsSlice], (built) => {
       const lines = await teach<{ items: { isLate: boolean }[] }>("listSubmissions", { assignmentId });
       assert(lines.items.every(({ isLate }) => !isLate));
 
-      const earlier = { assignmentId, studentId: people.classmate.id };
-      assert.match(await refusal("grantExtension", { ...earlier, dueAt: now + 30_000 }), /earlier than/);
-      assert.match(await refusal("grantExtension", { ...earlier, untilAt: now + 65_000 }), /earlier than/);
-      assert.match(
-        await refusal("grantExtension", { ...earlier, dueAt: everybodys.dueAt }),
-        /changes nothing/,
-      );
+      const earlier = { ...scopeOf(assignment), studentId: people.classmate.id };
+      assert.match(await refusal("setExtension", { ...earlier, dueAt: now + 30_000 }), /earlier than/);
+      assert.match(await refusal("setExtension", { ...earlier, closesAt: now + 65_000 }), /earlier than/);
+      assert.match(await refusal("setExtension", { ...earlier, dueAt: everybodys.dueAt }), /changes nothing/);
     },
   );
 
@@ -118,46 +128,29 @@ eachCourse("extensions", [materialsSlice, assignmentsSlice], (built) => {
   test("an extension that makes no sense is refused, and one that somebody changed is not overwritten", async () => {
     const { test: kernel, people } = built();
     const now = kernel.clock.now();
-    const { assignmentId } = await setting(built(), { availableFrom: now + 1_000 });
-    const forStudent = { assignmentId, studentId: people.student.id };
-    assert.match(await refusal("grantExtension", forStudent), /changes nothing/);
+    const assignment = await setting(built(), { availableFrom: now + 1_000 });
+    const forStudent = { ...scopeOf(assignment), studentId: people.student.id };
+    assert.match(await refusal("setExtension", forStudent), /changes nothing/);
     assert.match(
-      await refusal("grantExtension", { ...forStudent, dueAt: now }),
+      await refusal("setExtension", { ...forStudent, dueAt: now }),
       /earlier than the assignment's/,
     );
-    const outsider = { assignmentId, studentId: people.outsider.id, extraAttempts: 1 };
-    assert.match(await refusal("grantExtension", outsider), /isn't a student of the course/);
-    assert.match(await refusal("grantExtension", { assignmentId, extraAttempts: 1 }), /Choose a student/);
-    assert.equal(await refusal("grantExtension", { ...forStudent, extraAttempts: 1 }), "done");
-    assert.match(await refusal("grantExtension", { ...forStudent, extraAttempts: 2 }), /^stale_version/);
-    assert.equal(await refusal("grantExtension", { ...forStudent, extraAttempts: 2, version: 1 }), "done");
-    const { items } = await teach<{ items: { extraAttempts: number }[] }>("listExtensions", { assignmentId });
+    const outsider = { ...scopeOf(assignment), studentId: people.outsider.id, extraAttempts: 1 };
+    assert.match(await refusal("setExtension", outsider), /isn't a student of the course/);
+    assert.match(
+      await refusal("setExtension", { ...scopeOf(assignment), extraAttempts: 1 }),
+      /Choose a student/,
+    );
+    assert.equal(await refusal("setExtension", { ...forStudent, extraAttempts: 1 }), "done");
+    assert.match(
+      await refusal("setExtension", { ...forStudent, extraAttempts: 2, version: 0 }),
+      /^stale_version/,
+    );
+    assert.equal(await refusal("setExtension", { ...forStudent, extraAttempts: 2, version: 1 }), "done");
     assert.deepEqual(
-      items.map(({ extraAttempts }) => extraAttempts),
+      (await listed(assignment)).map(({ extraAttempts }) => extraAttempts),
       [2],
     );
-  });
-
-  test("moving a date says first whose work becomes late or on time", async () => {
-    const { test: kernel, people } = built();
-    const now = kernel.clock.now();
-    const assignment = await buildAssignment(built(), { dueInMs: 10_000 });
-    const { assignmentId } = assignment;
-    await buildSubmission(built(), assignment);
-    await buildExtension(built(), assignment, { studentId: people.classmate.id, dueAt: now + 20_000 });
-    kernel.clock.advance(11_000);
-    await buildSubmission(built(), assignment, { as: "classmate" });
-    const preview = (dueAt: number | null) =>
-      teach("previewDates", { assignmentId, ...(dueAt === null ? {} : { dueAt }) });
-    const nobody = { count: 0, people: [] };
-    const { id: personId, name } = people.student;
-    const student = { count: 1, people: [{ personId, name }] };
-    const rest = { submitted: 2, unmoved: 1 };
-    assert.deepEqual(await preview(now - 1), { becomeLate: student, becomeOnTime: nobody, ...rest });
-    const undated = { submitted: 2, unmoved: 0 };
-    assert.deepEqual(await preview(null), { becomeLate: nobody, becomeOnTime: nobody, ...undated });
-    await teach("updateAssignment", { assignmentId, version: 1, dueAt: now - 1 });
-    assert.deepEqual(await preview(now + 5), { becomeLate: nobody, becomeOnTime: student, ...rest });
   });
 });
 

@@ -8,7 +8,6 @@ import type { Persona } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
 import { sendFile } from "../../materials/fixtures.ts";
 import { materialsSlice } from "../../materials/slice.ts";
-import type { Extension } from "../deadlines/extension-schema.ts";
 import { buildAssignment, buildGrade, buildSubmission } from "../fixtures.ts";
 import type { Assignment } from "../schema.ts";
 import { assignmentsSlice } from "../slice.ts";
@@ -267,28 +266,26 @@ eachCourse("grading", [materialsSlice, assignmentsSlice], (built) => {
     hides(await must("assistant", "getSubmittedAssignment", { assignmentId }));
     hides(await must("assistant", "downloadSubmission", { submissionId }));
     hides(await must("assistant", "downloadSubmissions", { assignmentId }));
-    const granted = { assignmentId, studentId: people.student.id, extraAttempts: 1 };
+    const scope = { courseId: assignment.courseId, activityId: assignmentId };
+    const extend = (studentId: string, reason = "") =>
+      kernel.call(people.assistant.token, "activities.setExtension", {
+        ...scope,
+        studentId,
+        extraAttempts: 1,
+        reason,
+      });
     const reason = `${people.student.name} was ill.`;
-    await must("instructor", "grantExtension", { ...granted, reason });
+    await extend(people.student.id, reason);
     kernel.clock.advance(10);
-    const dates = { assignmentId, dueAt: kernel.clock.now() - 1_000_000 };
-    hides(await must("assistant", "previewDates", dates));
     await buildSubmission(built(), assignment, { as: "classmate" });
-    const preview = await must<{ becomeLate: { count: number; people: unknown[] } }>(
-      "assistant",
-      "previewDates",
-      dates,
-    );
-    hides(preview);
-    assert.deepEqual(preview.becomeLate, { count: 0, people: [] });
     // Extensions name people, so nothing in them may lead to a pseudonym.
-    const { items } = await must<{ items: Extension[] }>("assistant", "listExtensions", { assignmentId });
-    assert.deepEqual(
-      items.map((each) => [each.studentId, each.name, each.reason]),
-      [[people.student.id, people.student.name, reason]],
+    assert.partialDeepStrictEqual(
+      await kernel.must(people.assistant.token, "activities.listExtensions", scope),
+      {
+        items: [{ studentId: people.student.id, name: people.student.name, reason }],
+      },
     );
-    const byPseudonym = { assignmentId, studentId: first.work.studentId, extraAttempts: 1, version: 1 };
-    assert.equal(await refused("assistant", "grantExtension", byPseudonym), "invalid_input");
+    assert.partialDeepStrictEqual(await extend(first.work.studentId), { failure: { code: "invalid_input" } });
     const wrong = { submissionId, studentId: people.student.id, points: 1, version: 1 };
     assert.equal(await refused("assistant", "gradeSubmission", wrong), "invalid_input");
     const { studentId, version } = first.work;
@@ -473,11 +470,14 @@ eachCourse("grading", [materialsSlice, assignmentsSlice], (built) => {
     await must("assistant", "reopenRegradeRequest", { regradeRequestId, version: 2 });
     kernel.clock.advance(30 * 24 * 3_600_000);
     await must("student", "openRegradeRequest", regradeRequest);
-    const open = await must<{ items: RegradeRequest[] }>("assistant", "listRegradeRequests", {
+    const waiting = await must<{ items: { submissionId: string }[] }>("assistant", "listSubmissions", {
       assignmentId,
-      state: "open",
+      filter: "regrade_request",
     });
-    assert.equal(open.items.length, 1);
+    assert.deepEqual(
+      waiting.items.map((each) => each.submissionId),
+      [regradeRequest.submissionId],
+    );
     const other = await buildAssignment(built());
     const late = await buildSubmission(built(), other);
     await grade(late, { points: 5, version: 1 });

@@ -1,6 +1,6 @@
 /** Who work belongs to: a student, or the student's group if groups submit. */
 import type { Kysely } from "kysely";
-import { groupIn, membersBySet, membersOfGroup } from "#slices/courses/api.ts";
+import { groupIn, membersOfGroup } from "#slices/courses/api.ts";
 import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "../tables.ts";
 
 export interface Owner {
@@ -54,15 +54,4 @@ export async function hadPartIn(
     .limit(1)
     .executeTakeFirst();
   return row !== undefined;
-}
-
-/** The keys of the owners that these students are, or are members of. Undefined means everyone. */
-export async function ownerKeysAmong(
-  db: Kysely<AssignmentsTables>,
-  { group_set_id }: Pick<AssignmentsTable, "group_set_id">,
-  among: ReadonlySet<string> | undefined,
-): Promise<ReadonlySet<string> | undefined> {
-  if (among === undefined || group_set_id === null) return among;
-  const groups = [...(await membersBySet(db, group_set_id))];
-  return new Set(groups.flatMap(([groupId, ids]) => (ids.some((id) => among.has(id)) ? groupId : [])));
 }

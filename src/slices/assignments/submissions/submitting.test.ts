@@ -259,8 +259,9 @@ eachCourse("submitting", [materialsSlice, assignmentsSlice], (built) => {
     assert.equal(await costs(), 30);
     kernel.clock.advance(20 * dayMs);
     assert.equal(await costs(), 50);
-    await kernel.must(people.instructor.token, "assignments.grantExtension", {
-      assignmentId: assignment.assignmentId,
+    await kernel.must(people.instructor.token, "activities.setExtension", {
+      courseId: assignment.courseId,
+      activityId: assignment.assignmentId,
       studentId: people.student.id,
       dueAt: kernel.clock.now() + dayMs,
     });

@@ -46,7 +46,6 @@ export async function scormInputs(
   return {
     getScormPackage: { packageId },
     updateScormPackage: { packageId, version: 1, pointsMax: 20 },
-    deleteScormPackage: { packageId },
     openScormPackage: { packageId },
     getScormAttempt: { packageId, part: 0 },
     saveScormAttempt: attempt,

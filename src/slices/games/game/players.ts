@@ -147,12 +147,12 @@ export async function dropPlayer(tx: Db, player: Pick<GamePlayersTable, "id" | "
   return Number(numDeletedRows) + 1;
 }
 
-/** Deletes some players of a game or a course, with their answers. Returns whether there were any. */
-export async function dropSomePlayers(tx: Db, column: "game_id" | "course_id", id: string): Promise<boolean> {
+/** Deletes some players of a course, with their answers. Returns whether there were any. */
+export async function dropSomePlayers(tx: Db, courseId: string): Promise<boolean> {
   const players = await tx
     .selectFrom("game_players")
     .select(["id", "game_id"])
-    .where(column, "=", id)
+    .where("course_id", "=", courseId)
     .limit(50)
     .execute();
   let rows = 0;

@@ -119,7 +119,7 @@ eachCourse("live games", [materialsSlice, questionBankSlice, quizzesSlice, games
 
   test("a question waits for a student with more time, who earns the same points", async () => {
     const { course, people } = built();
-    await call("quizzes.setAccommodation", {
+    await call("activities.setExtension", {
       courseId: course.courseId,
       studentId: people.classmate.id,
       timeFactor: 2,
@@ -281,7 +281,7 @@ eachCourse("live games", [materialsSlice, questionBankSlice, quizzesSlice, games
   test("extra time that is given after a student has joined counts, also after a takeover", async () => {
     const { courseId, join, next, answer } = await openGame();
     const ada = await join("Ada", "student");
-    await call("quizzes.setAccommodation", { courseId, studentId: built().people.student.id, timeFactor: 2 });
+    await call("activities.setExtension", { courseId, studentId: built().people.student.id, timeFactor: 2 });
     await wait(5_000);
     await ada.until(() => ada.me.player?.timeFactor === 2);
     await next();
@@ -293,7 +293,7 @@ eachCourse("live games", [materialsSlice, questionBankSlice, quizzesSlice, games
   test("deleting a game sends its players away", async () => {
     const { gameId, join } = await openGame();
     const guest = await join("Guest");
-    await call("games.deleteGame", { gameId });
+    await call("activities.deleteActivity", { activityId: gameId });
     await guest.until(() => false);
     assert.notEqual(guest.ended, null);
   });

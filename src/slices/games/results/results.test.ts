@@ -92,20 +92,16 @@ eachCourse(
       );
     });
 
-    onSqlite().test(
-      "unplayed homework is missing after its due date, and only an instructor can delete it if it's graded",
-      async () => {
-        const { clock } = built().test;
-        const input = { isGraded: true, settings: { pace: "homework" }, closesAt: clock.now() + minuteMs };
-        const { gameId } = await buildGame(built(), input, [numberQuestion(7)]);
-        assert.equal((await gradeOf("student", gameId))?.isMissing, false);
-        await clock.advance(minuteMs + 1);
-        assert.equal((await gradeOf("student", gameId))?.isMissing, true);
-        await assert.rejects(as("assistant", "games.deleteGame", { gameId }), /Only instructors/);
-        await as("instructor", "games.deleteGame", { gameId });
-        assert.equal(await gradeOf("student", gameId), undefined);
-      },
-    );
+    onSqlite().test("unplayed homework is missing after its due date, until it's deleted", async () => {
+      const { clock } = built().test;
+      const input = { isGraded: true, settings: { pace: "homework" }, closesAt: clock.now() + minuteMs };
+      const { gameId } = await buildGame(built(), input, [numberQuestion(7)]);
+      assert.equal((await gradeOf("student", gameId))?.isMissing, false);
+      await clock.advance(minuteMs + 1);
+      assert.equal((await gradeOf("student", gameId))?.isMissing, true);
+      await as("instructor", "activities.deleteActivity", { activityId: gameId });
+      assert.equal(await gradeOf("student", gameId), undefined);
+    });
 
     onSqlite().test("students can't get a live game's questions by playing it as homework", async () => {
       const { gameId } = await buildGame(built(), {}, [numberQuestion(7)]);

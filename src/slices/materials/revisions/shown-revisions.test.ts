@@ -80,7 +80,7 @@ eachCourse("revisions that were locked", [materialsSlice, questionBankSlice, qui
     await kernel.settle();
     for (const [kind, id, deletion, input] of [
       ["material", materialId, "materials.removeMaterial", { materialId }],
-      ["assignment", quizId, "quizzes.deleteQuiz", { quizId }],
+      ["assignment", quizId, "activities.deleteActivity", { activityId: quizId }],
     ] as const) {
       const [early, late] = [await createPage(), await createPage()];
       for (const page of [early, late]) {

@@ -55,7 +55,7 @@ eachCourse(
       const { courses, call, stepsOfFourDays } = taken;
       await courses[0].setRule("skill", await courses[0].addSkill("Without questions", 0), "pinned");
       for (const isOn of [false, true]) {
-        await call("skills.setPersonalization", { isOn });
+        await call("consent.setChoice", { purpose: "personalization", isGiven: isOn });
         assert.equal(new Set((await stepsOfFourDays()).map(({ courseId }) => courseId)).size, 3);
       }
     });

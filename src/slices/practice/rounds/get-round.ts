@@ -53,7 +53,6 @@ export const getRound = operation({
         position: row.position,
         skillTitle: titles.get(row.skill_id) ?? "",
         reason: row.reason,
-        isAutomatic: false,
         item,
         images: await imagesFor(db, courseId, item),
         result:

@@ -50,7 +50,7 @@ eachEngine("deliveries", (engine) => {
   test("events wait for a Kafka that is down for a day, and a longer outage is reported as a gap", async (t) => {
     const { server, clock, attempt, delivery } = await open(t, "kafka");
     const choose = (isGiven: boolean) =>
-      attempt("predictions.setResearchConsent", { isGiven }, personToken("ada", "student"));
+      attempt("consent.setChoice", { purpose: "research", isGiven }, personToken("ada", "student"));
     const received = () =>
       server.messages.map(({ key, value }) => `${key} ${JSON.parse(value).data.isGiven}`);
     await choose(true);

@@ -25,7 +25,7 @@ eachEngine("exports of features", (engine) => {
     addExamples({ studentIds: students, at: clock.now(), each: 2 });
     addExamples({ studentIds: seminar, at: clock.now(), each: 2, courseId: "seminar" });
     const consent = (id: string, isGiven: boolean) =>
-      attempt("predictions.setResearchConsent", { isGiven }, personToken(id, "student"));
+      attempt("consent.setChoice", { purpose: "research", isGiven }, personToken(id, "student"));
     for (const id of [...students.slice(0, 11), ...seminar]) await consent(id, true);
     const start = (kind: string) =>
       kernel.must<{ exportId: string }>(admin, "predictions.exportFeatures", {

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { minuteMs } from "#base/time-units.ts";
+import { personField } from "#kernel/access/person-field.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import {
   extensionsOf,
@@ -16,7 +17,6 @@ import { isStaffOfQuiz } from "../policy.ts";
 import { withinAssistantLimits } from "../quiz/assistant-limits.ts";
 import { quizIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { accommodationFields } from "./accommodation-schema.ts";
 import { attemptsToReopen, reopenAttempt } from "./add-time.ts";
 import { noDeadline } from "./no-effect.ts";
 import { deadlineOf, loadRules, windowAt } from "./rules.ts";
@@ -30,7 +30,7 @@ export const addStudentTime = operation({
   priority: "high",
   input: z.strictObject({
     quizId: quizIdField,
-    studentId: accommodationFields.studentId,
+    studentId: personField("the student"),
     minutes: z.int().min(1).max(minutesMax),
   }),
   output: z.object({}),

@@ -1,16 +1,8 @@
 import type { Kysely } from "kysely";
-import { z } from "zod";
 import { tablesOf } from "#engines/store/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { serverText } from "#kernel/declare/server-text.ts";
 import type { ActivityCommand } from "#slices/activities/api.ts";
-import {
-  extraLateDaysIn,
-  gradesOfExtension,
-  saveExtension,
-  selectExtensions,
-} from "#slices/activities/api.ts";
-import { courseIdField, isCourseStaff, roleOf } from "#slices/courses/api.ts";
+import { saveExtension, selectExtensions } from "#slices/activities/api.ts";
 import { toHundredths } from "#slices/grading/api.ts";
 import { attemptsOf } from "../attempts/attempts.ts";
 import { obstacleOf } from "../attempts/start-attempt.ts";
@@ -18,48 +10,32 @@ import { accommodationGranted } from "../events.ts";
 import { wereKeysShown, withinAssistantLimits } from "../quiz/assistant-limits.ts";
 import { anyAttempt } from "../quiz/changes.ts";
 import { quizzesByIds, quizzesIn } from "../quiz/quizzes.ts";
-import { operation, type QuizzesTable, type QuizzesTables } from "../tables.ts";
-import { accommodationFields, accommodationsMax } from "./accommodation-schema.ts";
+import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 import { ineffectiveExtras } from "./no-effect.ts";
 import { loadAsAssigned, loadClassRules, loadRules, windowAt } from "./rules.ts";
 
-const Input = z.strictObject({ courseId: courseIdField, ...accommodationFields });
+const accommodationsMax = 400;
 
-/** Replaces the student's accommodation for the quiz or course. It also applies to an open attempt. */
-export const setAccommodation = operation({
-  name: "quizzes.setAccommodation",
-  summary: "Gives a student more time or attempts, for one quiz or all quizzes of a course.",
-  replacedBy: "activities.setExtension",
-  kind: "command",
-  assistantsMay: "give extensions",
-  input: Input,
-  output: z.object({
-    accommodationId: z.string(),
-    warnings: z.array(serverText).meta({ description: "Where it has no effect." }),
-  }),
-  policy: isCourseStaff,
-  changesGrades: ({ input, found: { courseId }, ...school }) =>
-    gradesOfExtension(school, { courseId, activityId: input.quizId, ownerId: input.studentId }),
-  handle: (context) => accommodate(context, context.input),
-});
+interface Accommodation {
+  readonly courseId: string;
+  /** Null for all quizzes of the course. */
+  readonly quizId: string | null;
+  readonly studentId: string;
+  readonly timeFactor: number | null;
+  readonly extraMinutes: number;
+  readonly extraAttempts: number;
+  readonly lateDays: number;
+  readonly opensAt: number | null;
+  readonly closesAt: number | null;
+}
 
-/** Checks and saves an accommodation, with its event. Without `lateDays`, the student keeps the extra late days that they have. */
-export async function accommodate(
-  command: ActivityCommand,
-  input: z.output<typeof Input>,
-  lateDays?: number,
-) {
+/** Checks and saves an accommodation for `activities.setExtension`, which has checked the student and the quiz. */
+export async function accommodate(command: ActivityCommand, input: Accommodation) {
   const { found, now, emit } = command;
   const tx = tablesOf<QuizzesTables>(command.tx);
   const { courseId, quizId, studentId, timeFactor } = input;
-  if ((await roleOf(tx, courseId, studentId)) !== "student")
-    throw invalidField("studentId", "This course doesn't have this student.");
   const [quiz] = await quizzesByIds(tx, quizId === null ? [] : [quizId]);
-  if (quizId !== null && quiz?.course_id !== courseId)
-    throw invalidField("quizId", "This course doesn't have this quiz.");
-  const extra_late_days =
-    lateDays ?? (quiz ? 0 : ((await extraLateDaysIn(tx, courseId)).get(studentId) ?? 0));
-  requireUseful({ ...input, lateDays }, quiz && (await loadAsAssigned(tx, courseId, studentId))(quiz));
+  requireUseful(input, quiz && (await loadAsAssigned(tx, courseId, studentId))(quiz));
   const scope = { course_id: courseId, scope_id: quizId ?? courseId };
   const others = await selectExtensions(tx)
     .where("scope_id", "=", scope.scope_id)
@@ -71,20 +47,20 @@ export async function accommodate(
     time_percent: timeFactor === null ? null : toHundredths(timeFactor),
     extra_minutes: input.extraMinutes,
     extra_attempts: input.extraAttempts,
-    extra_late_days,
+    extra_late_days: input.lateDays,
     opens_at: input.opensAt,
     closes_at: input.closesAt,
   };
   if (quizId !== null) emit(accommodationGranted, { quizId, courseId, studentId });
   const seenKeys = quiz === undefined ? [] : await keysSeen(tx, quiz, { studentId, now });
-  const { id: accommodationId } = await withinAssistantLimits({ tx, now, found }, () =>
+  const { id } = await withinAssistantLimits({ tx, now, found }, () =>
     saveExtension(command, { ...scope, owner_id: studentId }, columns),
   );
   const warnings =
     quiz === undefined
       ? await unaffectedQuizzes(tx, input, now)
       : await tooLate(tx, quiz, { studentId, now });
-  return { accommodationId, warnings: [...warnings, ...seenKeys] };
+  return { id, warnings: [...warnings, ...seenKeys] };
 }
 
 /** Says so if the quiz has closed for the student, and has shown its keys. Call it before the extension, which hides them again. */
@@ -105,7 +81,7 @@ async function keysSeen(
 /** Names the quizzes still to come that get no extra time from an accommodation for the whole course. */
 async function unaffectedQuizzes(
   db: Kysely<QuizzesTables>,
-  given: z.output<typeof Input>,
+  given: Accommodation,
   now: number,
 ): Promise<string[]> {
   const asOwn = await loadAsAssigned(db, given.courseId, given.studentId);
@@ -142,11 +118,8 @@ async function tooLate(
 }
 
 /** Refuses what would silently have no effect. */
-function requireUseful(
-  given: z.output<typeof Input> & { readonly lateDays: number | undefined },
-  quiz: QuizzesTable | undefined,
-): void {
-  const { timeFactor, extraMinutes, extraAttempts, opensAt, closesAt, lateDays = 0 } = given;
+function requireUseful(given: Accommodation, quiz: QuizzesTable | undefined): void {
+  const { timeFactor, extraMinutes, extraAttempts, opensAt, closesAt, lateDays } = given;
   const hasDates = opensAt !== null || closesAt !== null;
   if (!hasDates && timeFactor === null && extraMinutes + extraAttempts + lateDays === 0)
     throw invalidField("timeFactor", "Enter more time or more attempts.");

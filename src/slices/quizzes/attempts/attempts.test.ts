@@ -66,7 +66,7 @@ async function sit(built: BuiltCourse, settings: JsonObject = {}, content: JsonO
 }
 
 async function outcomeOf(built: BuiltCourse, token: string, name: string, input: JsonObject) {
-  const result = await built.test.call(token, `quizzes.${name}`, input);
+  const result = await built.test.call(token, name.includes(".") ? name : `quizzes.${name}`, input);
   return "failure" in result ? result.failure.code : "done";
 }
 
@@ -196,7 +196,12 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
         );
         return value?.some(({ id }) => id === quizId);
       };
-      await teach("quizzes.setAccommodation", { courseId, quizId, studentId: student.id, timeFactor: 2 });
+      await teach("activities.setExtension", {
+        courseId,
+        activityId: quizId,
+        studentId: student.id,
+        timeFactor: 2,
+      });
       assert.deepEqual(await restOf(submitOverdue, kernel, clock.now()), { until: endsAt + afterClosingMs });
       clock.advance(119_999);
       await kernel.settle();
@@ -449,20 +454,25 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
   test("nor by taking away the extra time that they wait for", async () => {
     const { test: kernel, people, course } = built();
     const { quizId } = await sit(built(), { closesAt: kernel.clock.now() + 60_000, timeLimitMinutes: 10 });
-    const extra = { courseId: course.courseId, quizId, studentId: people.classmate.id, timeFactor: 3 };
-    const { accommodationId } = await kernel.must<{ accommodationId: string }>(
+    const extra = {
+      courseId: course.courseId,
+      activityId: quizId,
+      studentId: people.classmate.id,
+      timeFactor: 3,
+    };
+    const { extensionId } = await kernel.must<{ extensionId: string }>(
       people.assistant.token,
-      "quizzes.setAccommodation",
+      "activities.setExtension",
       extra,
     );
     const change = (name: string, input: JsonObject) =>
       outcomeOf(built(), people.assistant.token, name, input);
     kernel.clock.advance(15 * 60_000);
-    assert.equal(await change("removeAccommodation", { accommodationId }), "forbidden");
-    assert.equal(await change("setAccommodation", { ...extra, timeFactor: 2 }), "forbidden");
+    assert.equal(await change("activities.removeExtension", { extensionId }), "forbidden");
+    assert.equal(await change("activities.setExtension", { ...extra, timeFactor: 2 }), "forbidden");
     assert.equal(await change("updateQuiz", { quizId, version: 1, timeLimitMinutes: null }), "forbidden");
     kernel.clock.advance(15 * 60_000);
-    assert.equal(await change("removeAccommodation", { accommodationId }), "done");
+    assert.equal(await change("activities.removeExtension", { extensionId }), "done");
   });
 
   onSqlite().test("once correct answers are out, only an instructor gives another chance", async () => {
@@ -477,23 +487,23 @@ eachCourse("attempts", [materialsSlice, questionBankSlice, quizzesSlice], (built
     await kernel.kernel.settle();
     const closesAt = kernel.clock.now() + 60_000;
     for (const [name, input] of [
-      ["setAccommodation", { ...student, quizId, closesAt, extraAttempts: 1 }],
-      ["setAccommodation", { ...student, extraMinutes: 60 }],
+      ["activities.setExtension", { ...student, activityId: quizId, closesAt, extraAttempts: 1 }],
+      ["activities.setExtension", { ...student, extraMinutes: 60 }],
       ["updateQuiz", { quizId, version: 1, closesAt }],
       ["updateQuiz", { quizId, version: 1, closesAt: null }],
       ["addTime", { quizId, minutes: 5 }],
-      ["setAccommodation", { ...student, quizId: early.quizId, extraAttempts: 1 }],
+      ["activities.setExtension", { ...student, activityId: early.quizId, extraAttempts: 1 }],
       ["updateQuiz", { quizId: early.quizId, version: 1, attemptsMax: null }],
       ["addTime", { quizId: early.quizId, minutes: 5 }],
     ] as const)
       assert.equal(await assist(name, input), "forbidden", JSON.stringify([name, input]));
     const classmate = { ...student, studentId: people.classmate.id };
     assert.equal(
-      await assist("setAccommodation", { ...classmate, quizId: early.quizId, timeFactor: 2 }),
+      await assist("activities.setExtension", { ...classmate, activityId: early.quizId, timeFactor: 2 }),
       "done",
     );
     assert.equal(await assist("addTime", { quizId: hidden.quizId, minutes: 5 }), "done");
-    await teach("quizzes.setAccommodation", { ...student, quizId, closesAt, extraAttempts: 1 });
+    await teach("activities.setExtension", { ...student, activityId: quizId, closesAt, extraAttempts: 1 });
     assert.equal(await start(quizId), "done");
   });
 

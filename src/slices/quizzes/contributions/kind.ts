@@ -54,23 +54,18 @@ export const quizKind = activityKind({
 
   extensions: {
     parts: ["opensAt", "closesAt", "timeFactor", "extraMinutes", "extraAttempts"],
-    async set(command, { activity, ownerId, extras }) {
-      const { accommodationId: id, warnings } = await accommodate(
-        command,
-        {
-          courseId: command.found.courseId,
-          quizId: activity?.id ?? null,
-          studentId: ownerId,
-          timeFactor: extras.time_percent === null ? null : extras.time_percent / 100,
-          extraMinutes: extras.extra_minutes,
-          extraAttempts: extras.extra_attempts,
-          opensAt: extras.opens_at,
-          closesAt: extras.closes_at,
-        },
-        extras.extra_late_days,
-      );
-      return { id, warnings };
-    },
+    set: (command, { activity, ownerId, extras }) =>
+      accommodate(command, {
+        courseId: command.found.courseId,
+        quizId: activity?.id ?? null,
+        studentId: ownerId,
+        timeFactor: extras.time_percent === null ? null : extras.time_percent / 100,
+        extraMinutes: extras.extra_minutes,
+        extraAttempts: extras.extra_attempts,
+        lateDays: extras.extra_late_days,
+        opensAt: extras.opens_at,
+        closesAt: extras.closes_at,
+      }),
     remove: dropAccommodation,
   },
 });

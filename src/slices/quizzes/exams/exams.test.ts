@@ -254,7 +254,12 @@ eachCourse("the monitor of an exam", [materialsSlice, questionBankSlice, quizzes
       const row = students.find(({ studentId }) => studentId === student.id);
       return [row?.state, ((row?.endsAt ?? 0) - now) / minuteMs];
     }
-    await school.must(instructor.token, "quizzes.setAccommodation", { ...target, courseId, timeFactor: 1.5 });
+    await school.must(instructor.token, "activities.setExtension", {
+      courseId,
+      activityId: target.quizId,
+      studentId: student.id,
+      timeFactor: 1.5,
+    });
     assert.deepEqual([await add(2), await add(3), await shown()], ["done", "done", ["started", 20]]);
     school.clock.advance(25 * minuteMs);
     await school.call(student.token, "quizzes.submitAttempt", { attemptId });

@@ -40,7 +40,7 @@ export async function hasAttempts(database: Database, row: ScormPackagesTable): 
 }
 
 /** Refuses with `package_has_attempts` if a student has started it. */
-export async function requireUnstarted(tx: Step<ScormTables>["tx"], row: ScormPackagesTable): Promise<void> {
+async function requireUnstarted(tx: Step<ScormTables>["tx"], row: ScormPackagesTable): Promise<void> {
   if (await hasAttempts(tx, row))
     throw new Refusal(
       "package_has_attempts",

@@ -118,8 +118,9 @@ eachCourse("conversations with the tutor", others, (built) => {
     const work = { title: "Sundial", pointsMax: 10, published: true, dueAt: Date.UTC(2031, 2, 10, 12) };
     const { assignmentId = "" } = await must("instructor", "assignments.createAssignment", inCourse(work));
     const studentId = built().people.student.id;
-    await must("instructor", "assignments.grantExtension", {
-      assignmentId,
+    await must("instructor", "activities.setExtension", {
+      courseId: built().course.courseId,
+      activityId: assignmentId,
       studentId,
       dueAt: Date.UTC(2031, 3, 10, 12),
     });

@@ -239,7 +239,7 @@ test("personal lookups keep to a token's areas, don't exist in a chat room, and 
   await post("student", await createRoom(), `@tutor ${question}`);
   await school.kernel.settle();
   assert.equal(readByModel().match(/a tool that isn't available/g)?.length, personalLookups.length);
-  await must("student", "skills.setPersonalization", { isOn: false });
+  await must("student", "consent.setChoice", { purpose: "personalization", isGiven: false });
   assert.deepEqual((await ask()).ran, []);
 });
 
