@@ -10,7 +10,6 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { integer } from "../declare/column.ts";
 import { prepared } from "../declare/prepared.ts";
 import { declareTables, type RowsOf, table } from "../declare/table.ts";
-import { hasMigration } from "../schema/has-migration.ts";
 
 export const resultHoldTables = declareTables({
   /** Work that arrived from `arrived_from` on can still be saved before `expires_at`. Both are milliseconds UTC. */
@@ -31,14 +30,13 @@ const marginMs = 10_000;
 const waitMsMax = afterClosingMs - marginMs;
 
 const allHolds = prepared<Tables>()((db) => db.selectFrom("kernel_result_holds").selectAll());
-const hasHolds = (database: Database) => hasMigration(database, "kernel/0002-add-result-holds");
 
 /** Turns a deadline into the time from which its results and solutions may be shown. Both are milliseconds UTC. */
 export type AfterClosing = (deadline: number) => number;
 
 /** Everything that shows results or solutions after a deadline asks here. */
 export async function loadAfterClosing(database: Database): Promise<AfterClosing> {
-  const holds = (await hasHolds(database)) ? await allHolds(database, {}) : [];
+  const holds = await allHolds(database, {});
   return (deadline) =>
     holds.reduce(
       (at, hold) => (deadline >= hold.arrived_from ? Math.max(at, hold.expires_at + marginMs) : at),
@@ -55,14 +53,13 @@ export async function countsAfterWaiting(
   receivedAt: number,
   now: number,
 ): Promise<number> {
-  if (now - receivedAt <= waitMsMax || !(await hasHolds(database))) return receivedAt;
+  if (now - receivedAt <= waitMsMax) return receivedAt;
   const running = (await allHolds(database, {})).filter((hold) => now < hold.expires_at);
   return Math.max(receivedAt, Math.min(now - waitMsMax, ...running.map((hold) => hold.arrived_from)));
 }
 
 /** Writes a hold for work that arrived from `oldest` on. It never hides results again that may have been shown. */
 export async function holdResults(database: Database, oldest: number, now: number): Promise<void> {
-  if (!(await hasHolds(database))) return;
   const db = tablesOf<Tables>(database);
   await db
     .insertInto("kernel_result_holds")

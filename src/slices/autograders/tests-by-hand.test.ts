@@ -37,7 +37,7 @@ test("a grader's points for the tests stay when the tests are fixed, until the g
   ]);
   assert.equal((await work.give({ testPointsByHand: 6 }))?.points, 9);
   assert.equal((await work.give({ testPointsByHand: 0 }))?.points, 3);
-  // A script for 0.4 doesn't know the field.
+  // Leaving the field out keeps the points.
   assert.equal((await work.give({ feedback: "Typo" }))?.points, 3);
   assert.partialDeepStrictEqual(await work.give({ countsTestScore: true }), {
     points: 10,

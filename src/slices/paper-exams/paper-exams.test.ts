@@ -94,7 +94,7 @@ eachCourse("paper exams", used, (built) => {
         await send("instructor", "savePaperQuestions", { examId, version, questions, ...more });
       };
       await save({ instructions: "Show your work." });
-      // Scripts from before there were instructions don't send them.
+      // Leaving the instructions out keeps them.
       await save({});
       assert.equal(await seen(examId), isHomework ? "Show your work." : "");
       if (!isHomework) continue;

@@ -2,7 +2,6 @@
 import type { Kysely } from "kysely";
 import { hourMs } from "#base/time-units.ts";
 import { scheduleFor } from "#kernel/declare/slice-schedule.ts";
-import { hasMigration } from "#kernel/schema/has-migration.ts";
 import type { CoursesTables } from "../tables.ts";
 
 const forgottenAtOnceMax = 256;
@@ -32,7 +31,6 @@ export const forgetJoinRequests = scheduleFor<CoursesTables>()({
   everyMs: hourMs,
   run: ({ write }) =>
     write(async ({ tx, now }) => {
-      if (!(await hasMigration(tx, "courses/0003-sign-up"))) return false;
       const expired = tx.selectFrom("join_requests").select("id").where("expires_at", "<=", now);
       const deleted = await tx
         .deleteFrom("join_requests")

@@ -77,12 +77,8 @@ export async function insertReset(
     .where((each) => each.or([each("used_at", "is", null), each("made_by", "is", null)]))
     .execute();
   const row = { id: newId(), person_id: personId, made_by: madeBy, made_at: now, expires_at: now + holdsMs };
-  // `by_instructor` is left to its default, so that this works during a rolling update.
-  const values = { ...row, used_at: null, keeps_access_tokens: keepsAccessTokens };
-  await tx
-    .insertInto("password_resets")
-    .values(values as IdentityTables["password_resets"])
-    .execute();
+  const values = { ...row, used_at: null, by_instructor: false, keeps_access_tokens: keepsAccessTokens };
+  await tx.insertInto("password_resets").values(values).execute();
   return { id: row.id, personId, expiresAt: row.expires_at };
 }
 

@@ -52,7 +52,7 @@ export const resetPassword = operation({
     );
     if (isFromInstructor) await endEarlierAccess(context, personId);
     else await forgetInstructorResets(tx, personId);
-    const used = { used_at: now, ...(isFromInstructor && { by_instructor: true }) };
+    const used = { used_at: now, by_instructor: isFromInstructor };
     await tx.updateTable("password_resets").set(used).where("id", "=", facts.resetId).execute();
     await closeLinks(tx, personId);
     const mailbox = madeBy === null ? [credentialOf.address(email)] : [];

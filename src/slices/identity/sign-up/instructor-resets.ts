@@ -86,11 +86,8 @@ export async function forgetInstructorResets(database: Database, personId: strin
     await tablesOf<IdentityTables>(database).deleteFrom("password_resets").where("id", "=", id).execute();
 }
 
-/**
- * The person's used reset links from instructors. It filters in code instead of naming the new column in SQL, so that tokens and
- * passwords keep working during a rolling update.
- */
+/** The person's used reset links from instructors. */
 async function usedInstructorResets(database: Database, personId: string) {
   const resets = tablesOf<IdentityTables>(database).selectFrom("password_resets").selectAll();
-  return (await resets.where("person_id", "=", personId).execute()).filter((row) => row.by_instructor);
+  return resets.where("person_id", "=", personId).where("by_instructor", "=", true).execute();
 }

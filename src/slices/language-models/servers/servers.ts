@@ -64,9 +64,8 @@ export function shownServer(row: ModelServersTable): ModelServer {
     waitSeconds: row.wait_seconds,
     inputPrice: row.input_price,
     outputPrice: row.output_price,
-    // During a rolling update, the columns are still missing.
-    cachedPrice: row.cached_price ?? null,
-    contextTokens: row.context_tokens ?? null,
+    cachedPrice: row.cached_price,
+    contextTokens: row.context_tokens,
   };
 }
 

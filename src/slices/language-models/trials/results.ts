@@ -23,10 +23,9 @@ export async function reportedWindow(
   db: Kysely<LanguageModelsTables>,
   model: string,
 ): Promise<number | null> {
-  // All columns, because this one is missing during a rolling update.
   const test = await db
     .selectFrom("language_model_tests")
-    .selectAll()
+    .select("context_tokens")
     .where("model", "=", model)
     .executeTakeFirst();
   return test?.context_tokens ?? null;

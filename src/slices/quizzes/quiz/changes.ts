@@ -14,7 +14,7 @@ export function changedSettings(before: QuizSettings, changes: Changes): QuizSet
   const settings: QuizSettings = { ...before, ...Object.fromEntries(sent) };
   if ((settings.closesAt ?? Infinity) <= (settings.opensAt ?? 0))
     throw invalidField("closesAt", "The quiz would close before it opens. Choose a later time.");
-  // Scripts from before version 0.5 don't send `isExam`, and rely on these settings making an exam. The app always sends it.
+  // Without `isExam`, a time limit or a password makes it an exam, so that it isn't open book by accident.
   const isSuggestionNew = suggestsExam(settings) !== suggestsExam(before);
   const isExam = changes.isExam ?? (isSuggestionNew ? suggestsExam(settings) : before.isExam);
   return { ...settings, isExam: isExam && settings.isGraded };

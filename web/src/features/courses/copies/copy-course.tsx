@@ -70,9 +70,7 @@ function Wizard({ course }: { readonly course: Course }) {
     Number.isInteger(typedDays) && Math.abs(typedDays) <= limitOf("courses.copyCourse", "shiftDays")
       ? typedDays
       : 0;
-  // During an update, an older node would refuse a default that it doesn't know.
-  const chosen = choices.join() === defaultChoices.join() ? {} : { choices: [...choices] };
-  const plan = { courseId, ...chosen, shiftDays, keepWeekdays };
+  const plan = { courseId, choices: [...choices], shiftDays, keepWeekdays };
   const preview = useRead("courses.previewCourseCopy", plan);
 
   return (
