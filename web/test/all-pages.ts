@@ -213,7 +213,7 @@ export async function pagesOf(
     { name: "deck-presenter", who: "ines", path: `${at}/slides/${deck}/present` },
     { name: "guide-instructor", who: "ines", path: `${at}/guide` },
     { name: "practice", who: "mira", path: `${at}/practice` },
-    { name: "problem-sheets", who: "ines", path: `${at}/problems` },
+    { name: "problem-sheets", who: "ines", path: `${at}/guide#sheets` },
     ...(await paperExamPagesOf(demo, courseId)),
     ...(await autograderPagesOf(demo, courseId)),
     { name: "practice-round", who: "mira", path: `${at}/practice/rounds/${roundId}` },

@@ -217,7 +217,7 @@ test("the dialogs that release grades and results count what happens meanwhile",
   await page.locator("th[data-current] button").click();
   await page.getByRole("menuitem", { name: say("grid.release") }).click();
   await page.getByText(say("column.nothingToRelease")).waitFor();
-  await page.goto(`/courses/${courseId}/quizzes/${quizId}/results`);
+  await page.goto(`/courses/${courseId}/quizzes/${quizId}/submissions`);
   await page.getByRole("button", { name: say("results.releaseKeys"), exact: true }).click();
   await page.getByText(say("results.notDone", { count: 2 })).waitFor();
   const { attemptId } = await demo.call<{ attemptId: string }>("mira", "quizzes.startAttempt", { quizId });

@@ -17,7 +17,7 @@ test("an instructor sets dates by section, reuses them a week later, and announc
   for (let lab = 1; lab <= 10; lab++)
     await demo.call("ines", "courses.createSection", { courseId, name: `Lab ${lab}` });
   const at = `/courses/${courseId}`;
-  const page = await demo.openAs("ines", `${at}/assignments/new`);
+  const page = await demo.openAs("ines", `${at}/work#assignment`);
   const press = (name: string) => page.getByRole("button", { name }).last().click();
   const due = page.getByRole("group", { name: "Lab 2" }).getByLabel(say("assign.dueAt"));
   const mainDue = page.locator("[name=dueAt]");
@@ -40,7 +40,7 @@ test("an instructor sets dates by section, reuses them a week later, and announc
     .waitFor();
 
   await page.setViewportSize({ width: 390, height: 800 });
-  await page.goto(`${at}/assignments/new`);
+  await page.goto(`${at}/work#assignment`);
   await begin("Second lab report");
   await press(say("assign.copyFrom"));
   await page.getByRole("option", { name: "First lab report" }).click();

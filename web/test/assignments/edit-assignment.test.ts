@@ -98,7 +98,7 @@ test("what an assistant may not change doesn't come back as a draft", async () =
     version: 0,
   });
   await demo.call("lena", "assignments.submitDraft", { assignmentId, version });
-  const page = await demo.openAs("tomas", `/courses/${courseId}/assignments/${assignmentId}/edit`);
+  const page = await demo.openAs("tomas", `/courses/${courseId}/assignments/${assignmentId}/settings`);
   await page.getByText(say("assistantLimits.assignment")).waitFor();
   const points = page.getByLabel(say("assignments.points"));
   await points.fill("20");

@@ -203,7 +203,7 @@ test("a quiz says when it closes and why its answers wait, and a regrade only as
     await demo.call(who, "quizzes.submitAttempt", { attemptId });
   }
   await miss("mira");
-  const ines = await demo.openAs("ines", `/courses/${courseId}/quizzes/${quizId}/results`, laptop);
+  const ines = await demo.openAs("ines", `/courses/${courseId}/quizzes/${quizId}/submissions`, laptop);
   await ines.getByText(say("results.keysWait", { title: quiz.title })).waitFor();
   await ines.goto(`/courses/${courseId}/quizzes/${quizId}/grading`);
   await ines.getByRole("button", { name: say("regrade.title", { title: content.text }) }).click();

@@ -201,20 +201,6 @@ test("Publish says if homework has no task, and if its questions aren't saved", 
   await page.getByText("Show your work.").waitFor();
 });
 
-test("the addresses of version 0.4 lead to the new tabs and the new form", async () => {
-  for (const [title, former, now] of [
-    ["assignment", "edit", "settings"],
-    ["quiz", "results", "submissions"],
-    ["paper_exam", "results", "submissions"],
-  ] as const) {
-    const path = (await saved(title))?.path;
-    await follow(page, `${path}/${former}`);
-    await page.waitForURL(`**${path}/${now}`);
-  }
-  await follow(page, `/courses/${courseId}/assignments/new`);
-  await dialog().getByText(say("assignments.new.filesHint")).waitFor();
-});
-
 test("the forms under More create their kinds, and ask for the category of what is graded", async () => {
   const fill: Record<string, () => Promise<unknown>> = {
     grade_column: () => dialog().getByLabel(say("name")).fill("Poster").then(chooseExams),

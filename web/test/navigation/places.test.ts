@@ -71,11 +71,7 @@ test("a new course has at most 18 links below its tabs, and old addresses lead t
   assert(Object.values(links).flat().length <= 18, JSON.stringify(links));
   for (const [old, path, shown] of [
     ["/skills", "/guide", say("guide.topics")],
-    ["/problems", "/guide#sheets", say("sheets.lead")],
-    ["/practice/setup", "/guide#bank", say("practice.setup.bank.hint")],
     ["/tutor/answers", "/tutor/insights#answers", say("courseAnswers.add")],
-    ["/tutor/rules", "/tutor/insights#rules", say("tutorRules.enabledHint")],
-    ["/forum-health", "/moderation#trends", say("health.intro")],
   ] as const) {
     await follow(page, `/courses/${courseId}${old}`);
     await page.waitForURL(`**/courses/${courseId}${path}`);

@@ -1,6 +1,5 @@
 /** A course of 200 items is exported, imported into a new school, and compared item by item. */
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
 import { buffer } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
 import { slices } from "#app/slices.ts";
@@ -227,17 +226,4 @@ test("all 200 items arrive in a new school as they were", async (t) => {
   t.diagnostic(
     `${new Set(items.flatMap(({ kind, title }) => (kind === "question" ? title : []))).size} of 60 questions are in the QTI files`,
   );
-});
-
-test("a quiz in a file that an earlier version exported keeps its questions", async (t) => {
-  const school = await openSchool(t, 1);
-  const [call, { preview, apply }] = [callerIn(school), importsInto(school)];
-  await apply(await preview(await readFile(new URL("testdata/before-0.3.imscc", import.meta.url))));
-  const { items } = await call<{ items: JsonObject[] }>("quizzes.listQuizzes", {
-    courseId: school.course.courseId,
-  });
-  const { parts } = await call<{ parts: { slots: unknown[] }[] }>("quizzes.getQuizParts", {
-    quizId: items[0]?.quizId ?? "",
-  });
-  assert.equal(parts[0]?.slots.length, 1);
 });

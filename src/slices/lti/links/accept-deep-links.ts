@@ -25,7 +25,7 @@ import { choosingMs, contentItemsMax, messageLengthMax, titleLengthMax, urlField
 import { insertLineItem, SentLineItem } from "../services/line-items.ts";
 import { type LtiLaunchesTable, type LtiTables, type LtiToolsTable, operation } from "../tables.ts";
 import { customColumn, findEnabledTool, sentCustom } from "../tools/tools.ts";
-import { courseFullRefusals, insertLink, toolsPath } from "./links.ts";
+import { courseFullRefusals, insertLink, workPath } from "./links.ts";
 
 const ContentItem = z.object({
   type: z.literal("ltiResourceLink"),
@@ -129,6 +129,6 @@ export const deepLinkReturnEndpoint = browserEndpoint({
   async handle({ form, call }) {
     const { courseId, problem } = await call(acceptDeepLinks, { jwt: form.get("JWT") ?? "" });
     if (problem !== null) throw invalidMessage(problem);
-    return redirectTo(toolsPath(courseId));
+    return redirectTo(workPath(courseId));
   },
 });

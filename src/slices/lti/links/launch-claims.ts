@@ -10,7 +10,7 @@ import { administratorRole, claim, gradeScopes, ltiRoles, ltiVersion } from "../
 import { paths } from "../protocol/paths.ts";
 import { lineItemsIn, lineItemUrl } from "../services/line-items.ts";
 import type { LtiLaunchesTable, LtiLinksTable, LtiTables, LtiToolsTable } from "../tables.ts";
-import { linkSubject, toolsPath } from "./links.ts";
+import { linkSubject, workPath } from "./links.ts";
 
 export interface OutgoingLaunch {
   readonly issuer: string;
@@ -79,8 +79,7 @@ export async function launchClaims(db: Kysely<LtiTables>, outgoing: OutgoingLaun
     },
     [claim.presentation]: {
       document_target: "window",
-      return_url:
-        issuer + (link === null ? toolsPath(courseId) : linkSubject.path({ courseId, id: link.id })),
+      return_url: issuer + (link === null ? workPath(courseId) : linkSubject.path({ courseId, id: link.id })),
     },
     // A variable that we don't know, or may not reveal, is sent as it is (LTI Core §5.4.6.1).
     [claim.custom]: Object.fromEntries(custom.map(([name, value]) => [name, variables.get(value) ?? value])),

@@ -23,11 +23,12 @@ export const linkRows = activityRows<LtiTables>()({
   idField: "linkId",
 });
 
-export const toolsPath = (courseId: string) => `/courses/${courseId}/tools`;
+/** The page that lists the links of a course. */
+export const workPath = (courseId: string) => `/courses/${courseId}/work`;
 
 export const linkSubject = activitySubject(
   "tool_link",
-  ({ courseId, id }) => `${toolsPath(courseId)}/${id}`,
+  ({ courseId, id }) => `/courses/${courseId}/tools/${id}`,
   { forObservers: true },
 );
 

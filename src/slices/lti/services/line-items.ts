@@ -7,7 +7,7 @@ import type { Actor } from "#kernel/declare/actor.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { ActivityRow, FactSource } from "#slices/activities/api.ts";
 import { activitySubject, insertActivity, newActivity, withActivities } from "#slices/activities/api.ts";
-import { linkSubject, requireRoomInCourse, toolsPath } from "../links/links.ts";
+import { linkSubject, requireRoomInCourse, workPath } from "../links/links.ts";
 import { paths } from "../protocol/paths.ts";
 import { instantOf, sentInstant, sentNumber } from "../protocol/values.ts";
 import { foreignText, pointsMax, titleLengthMax } from "../schema.ts";
@@ -26,7 +26,7 @@ export type SentLineItem = z.output<typeof SentLineItem>;
 export const lineItemSubject = activitySubject(
   "tool_grade",
   ({ courseId, parentId }) =>
-    parentId === undefined ? toolsPath(courseId) : linkSubject.path({ courseId, id: parentId }),
+    parentId === undefined ? workPath(courseId) : linkSubject.path({ courseId, id: parentId }),
   { forObservers: true },
 );
 

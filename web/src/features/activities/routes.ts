@@ -1,11 +1,7 @@
 /** The addresses of the pages in this folder. */
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
 import { course } from "../../app/frame/layouts.tsx";
-import { movedTo } from "../../shared/course/moved.ts";
-
-/** Until version 0.4, each kind of work had its own list. People still have bookmarks and emails with these. */
-const moved = <const Path extends string>(path: Path, to: string) =>
-  createRoute({ getParentRoute: () => course, path, component: movedTo(to) });
+import { redirectTo } from "../../shared/course/redirect.ts";
 
 export const activitiesRoutes = [
   createRoute({
@@ -35,11 +31,6 @@ export const activitiesRoutes = [
     path: "activities/$activityId",
     component: lazyRouteComponent(() => import("./activity/get-activity.tsx"), "AnyActivityPage"),
   }),
-  moved("assignments", "/work"),
-  moved("assignments/new", "/work#assignment"),
-  moved("quizzes", "/work"),
-  moved("quizzes/games", "/work"),
-  moved("tools", "/work"),
-  moved("quizzes/accommodations", "/work/more-time"),
-  moved("quizzes/$quizId/accommodations", "/work/more-time"),
+  // Stored answers of the tutor link here. They are encrypted, so no migration can change them.
+  createRoute({ getParentRoute: () => course, path: "assignments", component: redirectTo("/work") }),
 ] as const;

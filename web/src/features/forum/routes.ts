@@ -1,7 +1,6 @@
 /** The addresses of the pages in this folder. */
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
 import { column, course } from "../../app/frame/layouts.tsx";
-import { movedTo } from "../../shared/course/moved.ts";
 
 /** What a question is about, if it was asked from a material or an assignment. */
 interface AskSearch {
@@ -42,10 +41,5 @@ export const forumRoutes = [
     getParentRoute: () => column,
     path: "courses/$courseId/forum/discuss",
     component: lazyRouteComponent(() => import("./discussions/start-discussion.tsx"), "StartDiscussionPage"),
-  }),
-  createRoute({
-    getParentRoute: () => course,
-    path: "forum-health",
-    component: movedTo("/moderation#trends"),
   }),
 ] as const;

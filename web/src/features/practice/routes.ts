@@ -1,7 +1,6 @@
 /** The addresses of practice. Rounds, flashcards and the onboarding fill the screen. */
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
 import { course, frame } from "../../app/frame/layouts.tsx";
-import { movedTo } from "../../shared/course/moved.ts";
 import type { StartAddress } from "../../shared/practice/round-link.tsx";
 
 export const practiceRoutes = [
@@ -16,11 +15,6 @@ export const practiceRoutes = [
     getParentRoute: () => course,
     path: "practice",
     component: lazyRouteComponent(() => import("./study/get-study.tsx"), "StudyPage"),
-  }),
-  createRoute({
-    getParentRoute: () => course,
-    path: "practice/setup",
-    component: movedTo("/guide#bank"),
   }),
   createRoute({
     getParentRoute: () => frame,

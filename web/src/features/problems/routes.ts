@@ -1,14 +1,8 @@
 /** The addresses of the pages in this folder. A problem fills the screen. */
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
 import { course, frame } from "../../app/frame/layouts.tsx";
-import { movedTo } from "../../shared/course/moved.ts";
 
 export const problemsRoutes = [
-  createRoute({
-    getParentRoute: () => course,
-    path: "problems",
-    component: movedTo("/guide#sheets"),
-  }),
   createRoute({
     getParentRoute: () => course,
     path: "problems/$sheetId",

@@ -1,14 +1,8 @@
 /** The addresses of the pages in this folder. */
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
 import { column, course } from "../../app/frame/layouts.tsx";
-import { movedTo } from "../../shared/course/moved.ts";
 
 export const recommendationsRoutes = [
-  createRoute({
-    getParentRoute: () => course,
-    path: "recommended",
-    component: movedTo("/practice"),
-  }),
   createRoute({
     getParentRoute: () => course,
     path: "catalog",

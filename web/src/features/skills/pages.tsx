@@ -2,14 +2,14 @@
 
 import { useParams, useSearch } from "@tanstack/react-router";
 import { useCourse } from "../../shared/course/course-context.ts";
-import { movedTo } from "../../shared/course/moved.ts";
+import { redirectTo } from "../../shared/course/redirect.ts";
 import { SkillDetails } from "./map/skill-details.tsx";
 import { MasteryExplanation } from "./mastery/explain-mastery.tsx";
 import { MasteryMap } from "./mastery/get-mastery.tsx";
 import "./messages.ts";
 import "./skills.css";
 
-const ToTopics = movedTo("/guide");
+const ToTopics = redirectTo("/guide");
 
 export function SkillsPage() {
   const { student } = useSearch({ strict: false });

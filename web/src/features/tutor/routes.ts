@@ -1,7 +1,6 @@
 /** The addresses of the pages in this folder. */
 import { createRoute, lazyRouteComponent } from "@tanstack/react-router";
 import { column, course } from "../../app/frame/layouts.tsx";
-import { movedTo } from "../../shared/course/moved.ts";
 
 export const tutorRoutes = [
   createRoute({
@@ -26,11 +25,6 @@ export const tutorRoutes = [
     getParentRoute: () => course,
     path: "tutor/answers/$courseAnswerId",
     component: lazyRouteComponent(() => import("./course-answers/get-course-answer.tsx"), "CourseAnswerPage"),
-  }),
-  createRoute({
-    getParentRoute: () => course,
-    path: "tutor/rules",
-    component: movedTo("/tutor/insights#rules"),
   }),
   createRoute({
     getParentRoute: () => column,

@@ -17,16 +17,7 @@ export function ownItemsOf({ course, files }: Cartridge) {
   function read(item: FoundItem, own: OwnItem): void {
     const { kind, title, text, isPublished, images, file, settings, rows, position } = own;
     item.kind = portableKinds.find((known) => known === kind) ?? "other";
-    // Exports are the only way to bring a course from before 0.3, when the parts of a quiz were its sections.
-    const { sections: parts, ...rest } = settings;
-    Object.assign(item, {
-      title,
-      text,
-      isPublished,
-      rows,
-      position,
-      settings: parts === undefined ? rest : { ...rest, parts },
-    });
+    Object.assign(item, { title, text, isPublished, rows, position, settings });
     for (const path of images) findImage(path);
     const sha256 = files.get(file?.path ?? "")?.sha256;
     if (file !== null && sha256 !== undefined) item.file = { sha256, fileName: file.fileName };

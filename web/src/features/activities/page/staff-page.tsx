@@ -17,7 +17,7 @@ import { type NextStep, nextStepOf } from "./next-step.ts";
 import { PublishDialog } from "./publish-dialog.tsx";
 import { canRelease, ReleaseButton } from "./release-button.tsx";
 import { pathOf, TabBar, WorkFigures } from "./tab-bar.tsx";
-import { formerAddresses, type PlacedSection, sectionsOf } from "./tabs.ts";
+import { type PlacedSection, sectionsOf } from "./tabs.ts";
 import "../staff-messages.ts";
 
 export function StaffPage(
@@ -33,8 +33,7 @@ export function StaffPage(
   const mayChange = !useIsLimited(activity.activityId);
   const sections = sectionsOf(tabs ?? {});
   const open = sections.find((section) => section.address === address);
-  if (open === undefined && address !== "")
-    return <Navigate to={pathOf(activity, formerAddresses.get(address) ?? "")} search replace />;
+  if (open === undefined && address !== "") return <Navigate to={pathOf(activity, "")} search replace />;
 
   const mayPublish = mayChange && activity.can.publish && !activity.isPublished && !steps.prepare;
   const mayRelease = course.mayManage && canRelease(activity);

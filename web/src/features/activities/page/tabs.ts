@@ -33,12 +33,6 @@ const usualAddresses: Readonly<Record<TabName, string>> = {
   statistics: "statistics",
 };
 
-/** Until version 0.4, each kind had its own addresses. People still have bookmarks with them. */
-export const formerAddresses: ReadonlyMap<string, string> = new Map([
-  ["edit", usualAddresses.setUp],
-  ["results", usualAddresses.submissions],
-]);
-
 export type PlacedSection = Section & { readonly tab: TabName; readonly address: string };
 
 /** All sections in their order, each with its tab and its address. */

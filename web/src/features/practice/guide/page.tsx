@@ -2,7 +2,7 @@
 
 import { useSearch } from "@tanstack/react-router";
 import { useCourse } from "../../../shared/course/course-context.ts";
-import { movedTo } from "../../../shared/course/moved.ts";
+import { redirectTo } from "../../../shared/course/redirect.ts";
 import { problemSheets } from "../../../shared/features.ts";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { GuideReview } from "./get-guide-review.tsx";
@@ -12,7 +12,7 @@ import "./messages.ts";
 import "./guide.css";
 
 const ProblemSheets = problemSheets && lazyPart(problemSheets);
-const ToPractice = movedTo("/practice");
+const ToPractice = redirectTo("/practice");
 
 export function GuidePage() {
   const { courseId, mayTeach, isLimited } = useCourse();

@@ -4,7 +4,7 @@ import { useState } from "react";
 import { Paged } from "../../../app/frame/loaded.tsx";
 import { usePages } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
-import { movedTo } from "../../../shared/course/moved.ts";
+import { redirectTo } from "../../../shared/course/redirect.ts";
 import { useArrival } from "../../../ui/arrival.ts";
 import { Button } from "../../../ui/button.tsx";
 import { DateTime } from "../../../ui/elements.tsx";
@@ -13,7 +13,7 @@ import { AnswerDialog } from "./answer-dialog.tsx";
 import "../teaching-messages.ts";
 import "../teaching.css";
 
-const ToTeaching = movedTo("/tutor/insights#answers");
+const ToTeaching = redirectTo("/tutor/insights#answers");
 
 /** Only students have a separate page for course answers. Instructors are sent to their own page about the tutor. */
 export function CourseAnswersPage() {
