@@ -7,6 +7,11 @@ const main = new URL("../src/app/main.ts", import.meta.url);
 const setup = new URL("./setup.js", import.meta.url);
 const words = process.argv.slice(2);
 
+// Node would refuse the TypeScript in there with a stack trace.
+if (/\/node_modules\/.*\.ts$/.test(main.pathname)) {
+  process.stderr.write("Lyceum wasn't built: install it from its git URL again, without --ignore-scripts.\n");
+  process.exit(69);
+}
 keepCompiledCode();
 if (words[0] === "serve" || words[0] === "start") precompileOnce();
 if (process.platform !== "win32")
