@@ -11,8 +11,6 @@ updates:
       small:
         update-types: [minor, patch]
     ignore:
-      # It shows how Lyceum 0.4 read mathematics (earlier-reading.ts).
-      - dependency-name: "@cortex-js/compute-engine"
       # Version 3 can't share a process with those that acme-client and the library for passkeys bring (certificate-libraries.test.ts).
       - dependency-name: "@peculiar/x509"
         update-types: [version-update:semver-major]

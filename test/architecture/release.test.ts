@@ -29,3 +29,12 @@ test("no library brings what an empty package stands in for", () => {
     "Give its package in tools/empty a version that the library accepts.",
   );
 });
+
+test("an install from a git URL fetches no library a second time", () => {
+  const { bundleDependencies, dependencies } = packages[""];
+  assert.deepEqual(
+    Object.keys(dependencies).filter((name) => !bundleDependencies.includes(name)),
+    [],
+    'Set "bundleDependencies" in package.json to true again, and run npm install.',
+  );
+});
