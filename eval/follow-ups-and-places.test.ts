@@ -1,6 +1,8 @@
 /** Follow-ups, slides and problems by their names, how sure a reply sounds, and the reranker. No model has to start. */
+
 import assert from "node:assert/strict";
 import test, { after } from "node:test";
+import { assertEvery } from "#base/assert-every.ts";
 import { builtInModel } from "#engines/embedder/built-in.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
 import { wholeAnswer } from "#shared/whole-answer.ts";
@@ -151,7 +153,7 @@ test("nothing opens that was withdrawn, and a stored answer knows what it rests 
     const { citations } = await ask(question, lens, {
       noteSources: (all) => noted.push(...all.map(({ sourceId }) => sourceId)),
     });
-    assert(citations.length > 0 && citations.every(({ sourceId }) => noted.includes(sourceId)), question);
+    assertEvery(citations, ({ sourceId }) => noted.includes(sourceId), question);
   }
 });
 

@@ -1,6 +1,8 @@
 /** What a student reads without a chat model, in a text that is written like a textbook. */
+
 import assert from "node:assert/strict";
 import test, { after } from "node:test";
+import { assertEvery } from "#base/assert-every.ts";
 import { passagesOf } from "#engines/documents/passages/markdown.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
 import type { AnswerOptions } from "#slices/tutor/pipeline/tools.ts";
@@ -58,7 +60,7 @@ test("an example and simpler words stay on the topic", async () => {
   for (const followUp of ["example?", "i dont get it", "I'm lost", "no entiendo"]) {
     const { text, citations } = await ask(followUp, { history });
     assert.match(text, /Suppose that the water/, followUp);
-    assert(citations.every(({ sourceId }) => sourceId === "Tides"));
+    assertEvery(citations, ({ sourceId }) => sourceId === "Tides");
   }
 });
 

@@ -1,6 +1,8 @@
 /** The pipeline over a real index. It searches by words, so that no model has to start. */
+
 import assert from "node:assert/strict";
 import test, { after } from "node:test";
+import { assertEvery } from "#base/assert-every.ts";
 import { ManualClock } from "#base/clock.ts";
 import { passagesOf } from "#engines/documents/passages/markdown.ts";
 import { builtInModel } from "#engines/embedder/built-in.ts";
@@ -77,7 +79,13 @@ async function ask(question: string, tools: Partial<Tools> = {}, options: Partia
   );
   assert(chunks.at(-1)?.verdict, "the verdict comes last");
   const whole = wholeAnswer(chunks);
-  assert(citationsValid(whole, documents).every(Boolean));
+  if (["quoted", "closest"].includes(whole.verdict?.outcome ?? ""))
+    assertEvery(
+      citationsValid(whole, documents),
+      Boolean,
+      `the citations for "${question}" are in the materials`,
+    );
+  else assert.deepEqual(whole.citations, [], question);
   return whole;
 }
 

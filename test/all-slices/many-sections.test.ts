@@ -1,7 +1,9 @@
 /** A large lecture course stays within the rows that one command may change. The test kernel counts them. */
+
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { slices } from "#app/slices.ts";
+import { assertEvery } from "#base/assert-every.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs, hourMs } from "#base/time-units.ts";
 import { tablesOf } from "#engines/store/port.ts";
@@ -75,6 +77,6 @@ test("a section of 300 is deleted, and its students keep their work", async () =
   const { assignmentId } = await teach("assignments.createAssignment", { ...labs(1, 0), pointsMax: 1 });
   await call("courses.deleteSection", { sectionId });
   const assigned = await settledAssigned();
-  assert(rows.every(({ person_id }) => assigned.isFor(assignmentId, person_id)));
+  assertEvery(rows, ({ person_id }) => assigned.isFor(assignmentId, person_id));
   assert.equal((await teach("courses.listSections", {})).items.length, 99);
 });

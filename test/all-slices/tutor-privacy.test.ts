@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { slices } from "#app/slices.ts";
 import { present } from "#base/assert.ts";
+import { assertEvery } from "#base/assert-every.ts";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
 import { dayMs, minuteMs } from "#base/time-units.ts";
@@ -410,7 +411,7 @@ test("the list of requests has no time of day, and no text until it could be fro
       .set({ person_id: "only one" })
       .execute(),
   );
-  assert((await list()).every(({ text, course }) => text === null && course === null));
+  assertEvery(await list(), ({ text, course }) => text === null && course === null);
 });
 
 test("a student's requests stay hidden from an admin who gets the student's account", async () => {

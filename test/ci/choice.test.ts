@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { assertEvery } from "#base/assert-every.ts";
 import { reachableFrom, root } from "../architecture/imports.ts";
 import { proofFiles } from "../proofs/test-files/proof-files.ts";
 import { testFiles } from "../runner/tiers.ts";
@@ -130,7 +131,7 @@ test("every proof has its turn, a few at a time, unless it's about the cluster",
     { length: 8 },
     (_, turn) => choiceFor(["src/slices/surveys/slice.ts"], turn).proofs,
   );
-  assert(turns.every(({ length }) => length > 0 && length <= 2));
+  assertEvery(turns, ({ length }) => length > 0 && length <= 2);
   assert.deepEqual(new Set(turns.flat()), new Set(everything.proofs.filter((name) => !isClusterProof(name))));
 });
 

@@ -1,4 +1,5 @@
 /** The transport from outside: a real @grpc/grpc-js client with only the generated `.proto` files. */
+
 import assert from "node:assert/strict";
 import { createHash, randomBytes } from "node:crypto";
 import { once } from "node:events";
@@ -10,6 +11,7 @@ import { after, before, describe, test } from "node:test";
 import { connect as connectSecurely } from "node:tls";
 import { credentials, Metadata, type ServiceError } from "@grpc/grpc-js";
 import { present } from "#base/assert.ts";
+import { assertEvery } from "#base/assert-every.ts";
 import { systemClock } from "#base/clock.ts";
 import { createRegistry } from "#kernel/run/registry.ts";
 import { openTestKernel, personToken, type TestKernel } from "#kernel/testing.ts";
@@ -264,7 +266,7 @@ describe("files", () => {
     const chunks = messages
       .slice(1)
       .map(({ chunk }) => chunk as { key: string; path: string; data: Buffer; last: boolean });
-    assert.ok(chunks.every(({ path }) => path === "notes.ada.file"));
+    assertEvery(chunks, ({ path }) => path === "notes.ada.file");
     assert.deepEqual(chunks.map(({ last }) => last).lastIndexOf(true), chunks.length - 1);
     const got = createHash("sha256")
       .update(Buffer.concat(chunks.map(({ data }) => data)))
@@ -285,7 +287,7 @@ describe("files", () => {
     const messages = await client.download(notes, "DownloadNotes", {}, metadataOf({}));
     const { entries } = present(messages[0], "an answer").archive as { entries: { path: string }[] };
     const zip = Buffer.concat(messages.slice(1).map(({ chunk }) => chunk as Buffer));
-    assert.ok(entries.length > 0 && entries.every(({ path }) => zip.includes(path)));
+    assertEvery(entries, ({ path }) => zip.includes(path));
     assert.ok(zip.includes(bytes));
   });
 

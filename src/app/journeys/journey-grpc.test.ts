@@ -2,12 +2,14 @@
  * A complete use of gRPC: a real @grpc/grpc-js client with only the committed `.proto` files, a real node, and a PDF of
  * more than 20 MB.
  */
+
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { after, before, test } from "node:test";
 import { credentials, Metadata, type ServiceError } from "@grpc/grpc-js";
 import { connect, type GrpcClient, type Message } from "#api/grpc/test-client.ts";
 import { present } from "#base/assert.ts";
+import { assertEvery } from "#base/assert-every.ts";
 import { samplePdf } from "#engines/documents/sample-pdfs.ts";
 import { adminEmail, openTestNode, password, type TestNode } from "../testing/test-node.ts";
 import { protoFolder } from "../write.ts";
@@ -204,7 +206,7 @@ test("from the school's set-up to the grade that the student sees", { timeout: 1
   const work = blobs[studentId];
   assert.deepEqual(Object.keys(blobs), [studentId]);
   const chunks = rest.map(({ chunk }) => chunk as { key: string; data: Buffer; last: boolean });
-  assert.ok(chunks.every(({ key }) => key === studentId));
+  assertEvery(chunks, ({ key }) => key === studentId);
   assert.equal(
     createHash("sha256")
       .update(Buffer.concat(chunks.map(({ data }) => data)))

@@ -1,9 +1,11 @@
 /** A copy from a backup, at the school's own address, must not harm the real school. */
+
 import assert from "node:assert/strict";
 import { copyFile, mkdir, mkdtemp, readdir, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
+import { assertEvery } from "#base/assert-every.ts";
 import { systemClock } from "#base/clock.ts";
 import { freePorts } from "#base/free-ports.ts";
 import { openPostgresStore } from "#engines/store/postgres/open.ts";
@@ -176,7 +178,7 @@ test("a restored school is closed to everyone but admins, sends no mail, and one
     await addPerson("new");
     await node.kernel.settle();
     assert.equal(await sent(), 1);
-    assert.ok((await examine(copy)).every(({ message }) => !/open-school/.test(message)));
+    assertEvery(await examine(copy), ({ message }) => !/open-school/.test(message));
   });
   await serving(copy, async () =>
     assert.equal((await ask("readyz", { token: null })).status, 200, "it stays open"),

@@ -1,8 +1,10 @@
 /** A real node with two processes sends its spans to a collector, which then fails. */
+
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { connect } from "node:http2";
 import { test } from "node:test";
+import { assertEvery } from "#base/assert-every.ts";
 import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { adminEmail, password } from "../testing/test-node.ts";
 import { pathTo, startTraceCollector } from "../testing/trace-collector.ts";
@@ -72,7 +74,7 @@ test("tracing", { timeout: 300_000 }, async (t) => {
           name === job.name && attributes["lyceum.job.id"] === enqueued.attributes["lyceum.job.id"],
       ),
     );
-    assert(model.requests.every(({ headers }) => headers.traceparent === undefined));
+    assertEvery(model.requests, ({ headers }) => headers.traceparent === undefined);
     assert.match((await main.get("/metrics")).text, /^lyceum_model_call_duration_seconds_count.* [1-9]/m);
   });
 

@@ -1,8 +1,10 @@
 /** Transferring snapshots: complete, resumed after an interruption, and refused if a chunk was damaged. */
+
 import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { test } from "node:test";
 import { crc32 } from "node:zlib";
+import { assertEvery } from "#base/assert-every.ts";
 import { systemClock } from "#base/clock.ts";
 import { OutcomeUnknown, Unavailable } from "#engines/errors.ts";
 import type { SnapshotFile, TransportHandler } from "#engines/store/replica/transport.ts";
@@ -72,7 +74,7 @@ test("a snapshot arrives whole, with what it stands for", async (t) => {
   await a.transport.sendSnapshot(offer, fileOf(readFrom));
   assert(Buffer.concat(inbox.kept).equals(bytes));
   assert.deepEqual(inbox.offers, [offer]);
-  assert(inbox.kept.every((chunk) => chunk.length <= 256 * 1024));
+  assertEvery(inbox.kept, (chunk) => chunk.length <= 256 * 1024);
 });
 
 test("who stops while the other side is still putting the snapshot in its place does not wait for it", async (t) => {

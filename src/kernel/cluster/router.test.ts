@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { Readable } from "node:stream";
 import { type TestContext, test } from "node:test";
 import { z } from "zod";
+import { assertEvery } from "#base/assert-every.ts";
 import { ManualClock } from "#base/clock.ts";
 import type { JsonObject } from "#base/json.ts";
 import { exactTime } from "#base/time.ts";
@@ -421,10 +422,7 @@ test("nodes that each take another for the leader do not send a command round", 
   group.believe("b", "a");
   peers.asked.length = 0;
   await assert.rejects(ask("b", "addEntry", { text: "x" }), Unavailable);
-  assert(
-    peers.asked.every((each) => each === "b > a call"),
-    "what came from another node is not sent on",
-  );
+  assertEvery(peers.asked, (each) => each === "b > a call", "what came from another node is not sent on");
   assert.ok(peers.asked.length < 100, "it is asked at a bearable pace");
 });
 

@@ -1,8 +1,10 @@
 /** A process with more calls than it can answer serves the important ones, refuses the rest, and recovers. */
+
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { z } from "zod";
+import { assertEvery } from "#base/assert-every.ts";
 import { ManualClock } from "#base/clock.ts";
 import { seededRandom } from "#base/random.ts";
 import { exactTime, type Time } from "#base/time.ts";
@@ -111,14 +113,14 @@ test("during overload quiz answers are fast, reports are refused, and afterwards
   // Half of the reads are served, so the wait grows by half a second in each second.
   const settled = outcomes.filter(({ sentAt }) => sentAt > 2 * burstMsMax + waitMsMax.burst.normal);
   const of = (kind: Kind) => settled.filter((outcome) => outcome.kind === kind);
-  assert(of("answer").every(({ error, tookMs }) => error === null && tookMs < 100));
-  assert(of("report").every(({ error }) => error instanceof Unavailable && error.retryAfterMs >= 2_000));
+  assertEvery(of("answer"), ({ error, tookMs }) => error === null && tookMs < 100);
+  assertEvery(of("report"), ({ error }) => error instanceof Unavailable && error.retryAfterMs >= 2_000);
   const served = of("read").filter(({ error }) => error === null);
   assert(
     served.length > 0.4 * of("read").length,
     `${served.length} of ${of("read").length} reads were answered`,
   );
-  assert(of("read").every(({ tookMs }) => tookMs <= waitMsMax.overload.normal + 100));
+  assertEvery(of("read"), ({ tookMs }) => tookMs <= waitMsMax.overload.normal + 100);
   // A read goes by the time at which it leaves the queue. Otherwise a quiz's timer would be behind by the wait.
   assert(Math.max(...lagsMs) < 1_000);
 

@@ -5,6 +5,7 @@ import test, { after, before } from "node:test";
 import type { z } from "zod";
 import { rowsOf } from "#app/testing/known-ids.ts";
 import { present } from "#base/assert.ts";
+import { assertEvery } from "#base/assert-every.ts";
 import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
 import { startModelServer } from "#engines/language-models/testing/model-server.ts";
@@ -173,7 +174,7 @@ function gradeClass(built: () => BuiltCourse): void {
     assert.partialDeepStrictEqual(trials, [{ tried: 8, matched: 3, verdict: "failed" }]);
     assert(!(await open(0)).neighbors.some(({ answer }) => answer.answerId === student(0).answerId));
     assert.equal(await refusal("startStep", { step: "propose" }), "agreement_too_low");
-    assert(answers.every(({ state, proposedPoints }) => state === "graded" || proposedPoints === null));
+    assertEvery(answers, ({ state, proposedPoints }) => state === "graded" || proposedPoints === null);
     assert.deepEqual(
       groups.map(({ answerIds }) => answerIds.toSorted()),
       [[student(twin).answerId, student(otherTwin).answerId].sort()],

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { assertEvery } from "#base/assert-every.ts";
 import { hourMs } from "#base/time-units.ts";
 import type { GradeCell } from "#shared/grade-totals/schema.ts";
 import type { CourseActivity } from "../activities/schema.ts";
@@ -82,7 +83,7 @@ eachCourse(
       const own = await school.must<{ cells: GradeCell[] }>(people.student.token, "grades.getStudentGrades", {
         courseId,
       });
-      assert(own.cells.every(({ columnId }) => columnId !== activityId));
+      assertEvery(own.cells, ({ columnId }) => columnId !== activityId);
     });
 
     test("on a make-up that no one owes, it doesn't replace the original's grade", async () => {

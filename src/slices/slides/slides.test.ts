@@ -1,9 +1,11 @@
 /** From an outline to files. `npm run prove -- slides` adds the schemas, LibreOffice and 500 slides. */
+
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import JSZip from "jszip";
 import { present } from "#base/assert.ts";
+import { assertEvery } from "#base/assert-every.ts";
 import { visualRuns } from "#engines/documents/writing/visual-order.ts";
 import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { tablesOf } from "#engines/store/port.ts";
@@ -79,7 +81,7 @@ test("code of the usual width isn't wrapped, however long it is", () => {
   for (const count of [1, 40]) {
     const text = Array(count).fill("x".repeat(84)).join("\n");
     const paragraphs = blocksOf(Slide.parse({ title: "Code", code: { text } })).flatMap(paragraphsIn);
-    assert(paragraphs.every(({ lines }) => lines.length <= 1));
+    assertEvery(paragraphs, ({ lines }) => lines.length <= 1);
   }
 });
 
@@ -99,7 +101,7 @@ test("code is large and colored next to its points, which keep bold terms and in
     "code codeString",
   ]);
   assert.match(point ? textOf(point) : "", /2\*\*3 \* 4\*\*5/);
-  assert(lines.every(({ size }) => size >= 24));
+  assertEvery(lines, ({ size }) => size >= 24);
 });
 
 test("right-to-left lines keep their numbers, brackets and Latin words readable", () => {

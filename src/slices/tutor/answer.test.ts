@@ -1,9 +1,11 @@
 /** Answers and hints with a real index and a model server that says what each test tells it to. */
+
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import test, { after, beforeEach } from "node:test";
+import { assertEvery } from "#base/assert-every.ts";
 import { ManualClock } from "#base/clock.ts";
 import { readExamples } from "#engines/classifier/examples.ts";
 import { checkDistress } from "#engines/distress/distress.ts";
@@ -113,7 +115,7 @@ test("if a strong model's search is unsure, it gets every stage, and the last ch
       .replaceAll(/hyde|step_back|sub_questions/g, "expand"),
     "route retrieve gate quote check_citations write expand expand expand merge rerank judge_evidence search write judge_answer",
   );
-  assert(server.requests.every(({ text }) => !text.includes("87%")));
+  assertEvery(server.requests, ({ text }) => !text.includes("87%"));
   assert(sentTo("judge-answer").includes(fact) && !sentTo("judge-answer").includes(pages.Break));
 });
 

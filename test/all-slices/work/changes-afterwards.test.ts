@@ -1,4 +1,5 @@
 /** What happens after a deadline never erases missing work, or loses work that was done. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { OperationName, OutputOf } from "#app/client-types.ts";
@@ -7,6 +8,7 @@ import { adding } from "#app/releases/term/add-work.ts";
 import { addCourse } from "#app/releases/term/course.ts";
 import { doing } from "#app/releases/term/do-work.ts";
 import { day, type Student } from "#app/releases/term/term.ts";
+import { assertEvery } from "#base/assert-every.ts";
 import type { JsonObject } from "#base/json.ts";
 import { agreedStates, ask, requireFactsRecorded, termFor } from "./pages.ts";
 
@@ -120,7 +122,7 @@ test("changes afterwards", async (t) => {
       const { withoutPaper, formerStudents } = await teach("paper-exams.listPapersToMatch", { examId });
       const studentId = term.person("ben").id;
       assert.partialDeepStrictEqual(formerStudents, [{ personId: studentId }]);
-      assert(withoutPaper.every(({ personId }) => personId !== studentId));
+      assertEvery(withoutPaper, ({ personId }) => personId !== studentId);
       await teach("paper-exams.matchPapers", { examId, matches: [{ paperId, studentId }] });
     },
   );

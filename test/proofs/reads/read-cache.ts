@@ -3,9 +3,11 @@
  * right, a failure and an erasure, and then under random commands and a moving clock. `count` is the number of those.
  * At last, time alone passes: to just before each instant at which an answer says that it ends, and to that instant.
  */
+
 import assert from "node:assert/strict";
 import { slices } from "#app/slices.ts";
 import { present } from "#base/assert.ts";
+import { assertEvery } from "#base/assert-every.ts";
 import { batchesOf } from "#base/batches.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs, minuteMs } from "#base/time-units.ts";
@@ -197,10 +199,7 @@ async function comparing(
     const shares = caches.map(({ tracer: { rows } }) =>
       Math.round((100 * rows.hits) / (rows.hits + rows.misses)),
     );
-    assert(
-      shares.every((share) => share > 50),
-      `the caches were hardly used: ${shares}%`,
-    );
+    assertEvery(shares, (share) => share > 50, `the caches were hardly used: ${shares}%`);
     return `${compared} answers were equal: ${whole} were kept whole, and the rest had ${shares.join("%, ")}% of statements from the cache`;
   }
   return { compare, nextEnd, summary };

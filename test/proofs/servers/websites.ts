@@ -3,6 +3,7 @@
  * citations, and checked again after one page has changed and one is gone. BOOK is a folder with a Markdown file for each
  * section of OpenStax's Python book. Default: the one that `npm run eval` uses. Screenshots stay in `tmp/websites`.
  */
+
 import assert from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -12,6 +13,7 @@ import { type PersonKey, people } from "#app/demo/school.ts";
 import { demoPassword } from "#app/testing/demo-school.ts";
 import { bareEnvironment } from "#app/testing/environment.ts";
 import { present } from "#base/assert.ts";
+import { assertEvery } from "#base/assert-every.ts";
 import { freePorts } from "#base/free-ports.ts";
 import { wordsOf } from "#engines/text-analysis/wording.ts";
 import { readEvents } from "#kernel/events/event-log.ts";
@@ -222,15 +224,14 @@ async function askQuestions(demo: Demo, courseId: string, print: Print): Promise
     .filter(({ kind, files }) => kind === "answerable" && !files.includes(removedFile))
     .filter((_, at, all) => at % Math.ceil(all.length / questionsMax) === 0);
   let right = 0;
+  const cited = [];
   for (const { question, files } of questions) {
     const { citations, text } = await askTutor(demo, "mira", { courseId, question });
-    assert(
-      citations.every(({ origin }) => origin !== undefined),
-      "every citation has its address and date",
-    );
+    cited.push(...citations);
     assert(citations.length === 0 || text.includes("from outside the course"), text);
     right += Number(files.some((file) => citations[0]?.origin?.url.endsWith(pathOf(file))));
   }
+  assertEvery(cited, ({ origin }) => origin !== undefined, "every citation has its address and date");
   print(`the first citation is the right page for ${right} of ${questions.length} questions`);
   assert(right >= 0.6 * questions.length);
 }

@@ -1,4 +1,5 @@
 /** Files on three nodes: a quorum has them when we say so, and lost ones come back. */
+
 import assert from "node:assert/strict";
 import { mkdtemp, open, rm, stat, unlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -7,6 +8,7 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
 import { present } from "#base/assert.ts";
+import { assertEvery } from "#base/assert-every.ts";
 import { ManualClock } from "#base/clock.ts";
 import { seededRandom } from "#base/random.ts";
 import { Unavailable } from "#engines/errors.ts";
@@ -138,7 +140,7 @@ test("many who want one missing file cause one transfer", async (t) => {
   const { peers, first, second } = await setUp(t);
   const blob = await put(first, "a worksheet");
   const read = await Promise.all(Array.from({ length: 8 }, () => text(second, blob)));
-  assert(read.every((each) => each === "a worksheet"));
+  assertEvery(read, (each) => each === "a worksheet");
   assert.equal(peers.asked.filter((each) => each.startsWith("b > a blob from")).length, 1);
 });
 

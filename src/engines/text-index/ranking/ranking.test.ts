@@ -1,4 +1,5 @@
 /** Terms, and the life of vectors in the index. The vectors are made up, so no model is needed. */
+
 import assert from "node:assert/strict";
 import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -6,6 +7,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { after, test } from "node:test";
 import { crc32 } from "node:zlib";
+import { assertEvery } from "#base/assert-every.ts";
 import { cosine, normalized } from "../../embedder/port.ts";
 import { indexFileName } from "../index-file.ts";
 import { openTextIndex } from "../open.ts";
@@ -72,7 +74,7 @@ test("both scans give the true cosine, and none for a missing vector", () => {
   for (const scan of [scanFor, plainScan]) {
     const cosines = new Float32Array(701);
     scan(question)(joined, cosines);
-    assert(vectors.every((vector, at) => Math.abs(cosine(question, vector) - Number(cosines[at])) < 0.005));
+    assertEvery(vectors, (vector, at) => Math.abs(cosine(question, vector) - Number(cosines[at])) < 0.005);
     assert.equal(cosines[700], Number.NaN);
   }
 });

@@ -1,6 +1,8 @@
 /** Extensions, the states of students, and group work. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { assertEvery } from "#base/assert-every.ts";
 import type { JsonObject } from "#base/json.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildBareCourse } from "../../courses/fixtures.ts";
@@ -104,7 +106,7 @@ eachCourse("extensions", [materialsSlice, assignmentsSlice], (built) => {
         missing: 0,
       });
       const lines = await teach<{ items: { isLate: boolean }[] }>("listSubmissions", { assignmentId });
-      assert(lines.items.every(({ isLate }) => !isLate));
+      assertEvery(lines.items, ({ isLate }) => !isLate);
 
       const earlier = { ...scopeOf(assignment), studentId: people.classmate.id };
       assert.match(await refusal("setExtension", { ...earlier, dueAt: now + 30_000 }), /earlier than/);

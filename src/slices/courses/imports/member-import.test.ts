@@ -1,6 +1,8 @@
 /** Imports of members on both engines, from the upload to the report. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { assertEvery } from "#base/assert-every.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { tokenOf } from "#kernel/testing.ts";
 import { type BuiltCourse, buildBareCourse, type Persona } from "../fixtures.ts";
@@ -128,7 +130,7 @@ eachCourse("imports of a course's members", [], (built) => {
         [people.student.name, "student"],
       ].sort(),
     );
-    assert(now.every(({ originLabel }) => originLabel === "class.csv"));
+    assertEvery(now, ({ originLabel }) => originLabel === "class.csv");
     const { items: groups } = await kernel.must<{ items: { name: string; members: { name: string }[] }[] }>(
       as("instructor"),
       "courses.listGroups",

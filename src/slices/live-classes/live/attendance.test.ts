@@ -1,6 +1,8 @@
 /** How long people were in a class, raised hands, and who gets in. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { assertEvery } from "#base/assert-every.ts";
 import { minuteMs } from "#base/time-units.ts";
 import { attendeesMax } from "../schema.ts";
 import { classInMemory } from "./testing.ts";
@@ -36,7 +38,7 @@ test("in a class of 1,000, no one's attendance is more than a minute short", () 
   const { room, join, presentMs } = classInMemory();
   const students = Array.from({ length: 1_000 }, (_, at) => join(`Student ${at}`));
   room.wait(5 * minuteMs);
-  assert(students.every((student) => (presentMs(student) ?? 0) >= 4 * minuteMs));
+  assertEvery(students, (student) => (presentMs(student) ?? 0) >= 4 * minuteMs);
 });
 
 test("raised hands appear in order, and keep their place until they're lowered", () => {

@@ -1,6 +1,8 @@
 /** Who reviews what, in classes of every size and as they change. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { assertEvery } from "#base/assert-every.ts";
 import { allocate, type Pairing } from "./allocate.ts";
 
 /** Students are numbers. They work alone, or in groups of consecutive numbers. */
@@ -49,8 +51,10 @@ function classWith(reviewsEach: number, groupSize = 1) {
         }
         isChanging = changes.length > 0;
       }
-      assert(
-        all().every((each) => each.submissionId !== reviewers.get(each.reviewerId)),
+      if (size === 1) return assert.deepEqual(all(), [], "a class of one has nothing to review");
+      assertEvery(
+        all(),
+        (each) => each.submissionId !== reviewers.get(each.reviewerId),
         "no one reviews their own work",
       );
       assert.equal(new Set(all().map((each) => each.reviewerId + each.submissionId)).size, pairings.size);

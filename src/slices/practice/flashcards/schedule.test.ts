@@ -1,6 +1,8 @@
 /** What students can rely on, whichever version of the library does the math. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { assertEvery } from "#base/assert-every.ts";
 import { dayMs, hourMs } from "#base/time-units.ts";
 import { CardRating } from "../schema.ts";
 import type { CardReview } from "../stored-values.ts";
@@ -24,10 +26,7 @@ function daysAfter(ratings: readonly CardRating[], start = evening): number {
 
 test("each better rating puts a card away for longer", () => {
   const days = CardRating.options.map((rating) => daysAfter(["good", rating]));
-  assert(
-    days.every((each, at) => each > (days[at - 1] ?? 0)),
-    days.join(),
-  );
+  assertEvery(days, (each, at) => each > (days[at - 1] ?? 0), days.join());
 });
 
 test("the gaps grow while a card is remembered, and shrink when it's forgotten", () => {

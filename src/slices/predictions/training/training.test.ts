@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { assertEvery } from "#base/assert-every.ts";
 import { buildPassingModel, studentIds } from "../fixtures.ts";
 import { examplesMax } from "../schema.ts";
 import { loadExamples, studentCount } from "./examples.ts";
@@ -20,7 +21,8 @@ test("the latest examples are held out, or students if all are from the same tim
   addExamples({ studentIds: students, at: 2 });
   const second = split();
   assert(typeof second === "object" && second.testedOn === "latest");
-  assert(second.training.every(({ at }) => at === 1) && second.test.every(({ at }) => at === 2));
+  assertEvery(second.training, ({ at }) => at === 1);
+  assertEvery(second.test, ({ at }) => at === 2);
   const allPassed = examples.filter(({ outcome }) => outcome === 1);
   assert.equal(splitExamples({ holdOut: "students", examplesMin: 100 }, allPassed), "one_sided");
 });

@@ -1,7 +1,9 @@
 /** What stays, and what is listed, after the instructor has moved, added or confirmed bars. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { present } from "#base/assert.ts";
+import { assertEvery } from "#base/assert-every.ts";
 import { warningsOf } from "#shared/sheets/warnings.ts";
 import { keepingConfirmed } from "./confirmed.ts";
 import { proposeMarks } from "./find-marks.ts";
@@ -53,7 +55,7 @@ test("a part that was renamed and moved a little gets no second bar", () => {
 test("a new bar doesn't get the id of a saved one that was removed", () => {
   const files = pdfFiles(["Problem 1", "(a) Add.", "(b) Halve.", "Problem 2"]);
   const marks = [Mark.parse({ markId: 1, file: "problems", at: 0, kind: "problem", label: "1" })];
-  assert(proposeMarks(files, { marks, lastId: 2 }).every(({ markId }) => markId !== 2));
+  assertEvery(proposeMarks(files, { marks, lastId: 2 }), ({ markId }) => markId !== 2);
 });
 
 test("handwriting that is left out is listed, although a figure's frame touches it", () => {
@@ -84,13 +86,16 @@ test("a bar that was moved a little keeps the bars after it, and isn't listed as
     [1, 2].flatMap((number) => [`Problem ${number}`, "(a) Add.", "Solution: 3", "(b) Halve.", "Solution: 1"]),
   );
   const marks = proposeMarks(files, {});
-  for (const [from, to] of [
-    [0, { at: 0, offset: 4 }],
-    [2, { at: 1, offset: 18 }],
+  for (const [from, to, warnings] of [
+    [0, { at: 0, offset: 4 }, ["leftOut"]],
+    [2, { at: 1, offset: 18 }, []],
   ] as const) {
     const moved = marks.map((mark) => (mark.at === from ? { ...mark, ...to, isProposed: false } : mark));
     assert.equal(outlineText(proposeMarks(files, { marks: moved })), outlineText(marks));
-    assert(warningsOf(moved, files).every(({ kind }) => kind !== "unmarkedSolution"));
+    assert.deepEqual(
+      warningsOf(moved, files).map(({ kind }) => kind),
+      warnings,
+    );
   }
 });
 

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { assertEvery } from "#base/assert-every.ts";
 import { stripsOfMarkdown } from "#engines/documents/cutting/text-strips.ts";
 import { findMarks, proposeMarks } from "./find-marks.ts";
 import type { Mark } from "./marks.ts";
@@ -78,7 +79,7 @@ test("a bar that the instructor has removed isn't proposed again", () => {
   const [example] = marks;
   const third = found.filter(({ at }) => at === 8);
   const again = proposeMarks(files, { marks: found.filter(({ at }) => at < 8), removed: third, example });
-  assert(again.every(({ at, kind }) => at !== 8 || kind !== "problem"));
+  assertEvery(again, ({ at, kind }) => at !== 8 || kind !== "problem");
 });
 
 test("the work for a sheet grows with its marks, not with their square", () => {

@@ -1,6 +1,8 @@
 /** What the instructor's one example does, on sheets that no rule knows. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { assertEvery } from "#base/assert-every.ts";
 import { warningsOf } from "#shared/sheets/warnings.ts";
 import { cutProblems } from "../sheets/cut-problems.ts";
 import { conventionsOf } from "./conventions.ts";
@@ -121,7 +123,7 @@ test("the course's next sheet is cut the same way, with final answers to confirm
     marks.flatMap(({ answer, proposedAnswer }) => answer + proposedAnswer || []),
     ["2 kg", "3 kg", "4 kg"],
   );
-  assert(marks.every(({ answer }) => answer === ""));
+  assertEvery(marks, ({ answer }) => answer === "");
 
   const dismissed = marks.map((mark) =>
     mark.label === "1" ? { ...mark, proposedAnswer: "", isAnswerDismissed: true, isProposed: false } : mark,
@@ -186,7 +188,7 @@ test("a figure beside the parts goes to the whole problem, and out of their pict
   );
   assert.match(problem?.statement ?? "", /image:22-78-from-300/);
   assert.match(problem?.parts[1]?.statement ?? "", /image:40-60-from-\d+-without-480/);
-  assert(warningsOf(marks, files).every(({ kind }) => kind !== "cutFigure"));
+  assertEvery(warningsOf(marks, files), ({ kind }) => kind !== "cutFigure");
 });
 
 test("a figure that reaches into a solution is never proposed, and one that is marked gets a warning", () => {

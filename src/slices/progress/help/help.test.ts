@@ -1,6 +1,8 @@
 /** Who may need help, without a store: features as of a point in time, bands, reasons and training. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { assertEvery } from "#base/assert-every.ts";
 import { dayMs } from "#base/time-units.ts";
 import type { WorkRecord } from "#contributions/gradebook.ts";
 import {
@@ -128,7 +130,7 @@ test("training follows the school's own outcomes, but a missing submission never
   const upsideDown = await train(
     Array.from({ length: 20 }, () => finished("odd", students.slice(50))).flat(),
   );
-  assert(upsideDown.weights.every((weight) => weight >= 0));
+  assertEvery(upsideDown.weights, (weight) => weight >= 0);
 });
 
 const now = 60 * dayMs;

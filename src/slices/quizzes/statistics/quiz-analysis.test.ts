@@ -1,6 +1,8 @@
 /** The statistics of a class of 12. The expected numbers were calculated separately, with Python's `statistics`. */
+
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { assertEvery } from "#base/assert-every.ts";
 import { ItemContent, ItemResponse } from "#slices/question-bank/api.ts";
 import { analyzeQuiz } from "./quiz-analysis.ts";
 
@@ -94,7 +96,7 @@ test("a question that most students didn't reach isn't blamed on its key", () =>
 test("blank answers don't stand for a class whose other answers aren't graded yet", () => {
   const early = analyze(sheets.map((sheet, at) => sheet.slice(0, 4) + (at === 0 ? "" : "?")));
   assert.partialDeepStrictEqual(early, { ungraded: 11, mean: null, median: null, reliability: null });
-  assert(early.distribution.every((count) => count === 0));
+  assertEvery(early.distribution, (count) => count === 0);
   assert.partialDeepStrictEqual(early.items[4], { answers: 1, ungraded: 11, facility: null });
   assert.deepEqual(early.items[0], analyze(sheets, { 4: "dropped" }).items[0]);
   const oneLate = analyze([...sheets, "aaaa?"]);
@@ -105,6 +107,6 @@ test("nothing is claimed about too few students, or about students who all did t
   for (const chosen of [[], sheets.slice(0, 9), sheets.map(() => "aaaaa")]) {
     const { reliability, items } = analyze(chosen);
     assert.equal(reliability, null);
-    assert(items.every(({ discrimination, findings }) => discrimination === null && findings.length === 0));
+    assertEvery(items, ({ discrimination, findings }) => discrimination === null && findings.length === 0);
   }
 });

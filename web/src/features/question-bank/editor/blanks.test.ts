@@ -10,7 +10,7 @@ test("a new question has no correct option until its author marks one", () => {
       [],
       type,
     );
-  assert(content.options.every(({ credit }) => credit === 0));
+  assert.deepEqual(new Set(content.options.map(({ credit }) => credit)), new Set([0]));
 });
 
 test("the word that a gap was made from is its correct option", () => {
