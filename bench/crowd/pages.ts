@@ -80,7 +80,7 @@ export const pages = {
     page({
       first: courseHeader(courseId),
       later: [
-        ...reads({ courseId }, "grades.getGradebook", "courses.listGroupSets", "grades.listCorrections"),
+        ...reads({ courseId }, "grades.getGradebook", "courses.listGroupSets"),
         ...reads({ courseId, search: "", ...firstRows }, "grades.listGradebookRows"),
       ],
     }),
@@ -114,7 +114,7 @@ export function beforeBatches(page: Page): Page {
 }
 
 /** Reads that a version which we compare with may not have. */
-const newerReads = ["activities.getActivity", "grades.listCorrections"];
+const newerReads = ["activities.getActivity"];
 const missingByUrl = new Map<string, Promise<string[]>>();
 
 /** The page as the version at `url` has it, without the reads that it doesn't know. */

@@ -39,6 +39,7 @@ import { openControlSocket } from "./control-socket.ts";
 import { createHeavyReaders } from "./heavy-reads/heavy-reader.ts";
 import { jobFigures, type Load, loadOf } from "./load.ts";
 import { masterKeyAt, masterKeysAt, requireSchoolKey } from "./master-key.ts";
+import { conversions } from "./migrations/conversions.ts";
 import { answerMove, untilSchoolIsHere, watchForDeparture } from "./move/node-side.ts";
 import { openBlobs, requireSchoolFiles } from "./open-blobs.ts";
 import { openLimiter, openOwnBus, openSharedBus } from "./open-bus.ts";
@@ -240,6 +241,7 @@ export async function openNode(dependencies: NodeDependencies): Promise<Node> {
       embedder,
       reranker,
       slices: dependencies.slices ?? slices,
+      conversions,
       authenticator: createAuthenticator(tokens),
       tokens,
       textKeys: masterKeys.texts,

@@ -1,9 +1,11 @@
 /** What a gradebook knows beyond the grades in its columns. Progress reports and other LMSs get it from here. */
 
+import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
 import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
 import type { EventType } from "#kernel/declare/event.ts";
 import type { LateDayRule } from "#shared/grade-totals/late-days.ts";
+import { LockReason } from "#shared/grade-totals/schema.ts";
 import type { ClassQuestion } from "./membership.ts";
 
 export interface TotalsQuestion extends ClassQuestion {
@@ -37,17 +39,36 @@ export interface GradeStanding {
   readonly work: readonly WorkRecord[];
 }
 
+/**
+ * A result that no longer follows dates, groups or the late policy. Unlike an override, it's released with the work, and leaves the
+ * work's state as it is.
+ */
+export const GradeLock = z.object({
+  reason: LockReason,
+  /** The grade, after its late deduction and late days. Null for work without a grade. */
+  hundredths: z.number().nullable(),
+  latePercent: z.number(),
+  lateDays: z.number(),
+  /** For work without a grade: whether it's missing after its deadline. */
+  isMissing: z.boolean(),
+  /** The grading that it's for. Once these differ, the work has been graded again. */
+  gradedAt: z.number().nullable(),
+  givenHundredths: z.number().nullable(),
+});
+export type GradeLock = z.output<typeof GradeLock>;
+
 /** What was entered in the gradebook for a student in a column. */
 export interface GradebookCell {
   readonly column_id: string;
   readonly student_id: string;
   /** Overrides the grade of the work. */
   readonly hundredths: number | null;
-  /** The column's maximum when the grade was entered. Null for grades from before 0.4. */
+  /** The column's maximum when the grade was entered, if that's known. */
   readonly hundredths_max: number | null;
   /** Whether it's a 0 for missing work, which only counts while the work is missing. */
   readonly is_for_missing: boolean;
   readonly excused: boolean;
+  readonly lock: GradeLock | null;
   readonly version: number;
 }
 

@@ -74,6 +74,7 @@ import { Turns } from "./run/turns.ts";
 import { readInstants, timeZoneOf } from "./run/typed-instants.ts";
 import { storeFollowedBy, waitForTables } from "./run/waiting-slices.ts";
 import { watchWaitingWork } from "./run/waiting-work.ts";
+import { ConversionFailed, type Conversions, storeAfterConversions } from "./schema/conversions.ts";
 import { createOpenStreams } from "./streams/open-streams.ts";
 import { runStream, type StreamAnswer } from "./streams/run-stream.ts";
 import { migrationsOf } from "./tables.ts";
@@ -95,6 +96,8 @@ export interface KernelDependencies {
   readonly embedder?: Embedder | undefined;
   readonly reranker?: Reranker | undefined;
   readonly slices: readonly Slice[];
+  /** What the migrations of these slices can leave to code, by name. */
+  readonly conversions?: Conversions;
   readonly authenticator: Authenticator;
   readonly tokens: TokenSealer;
   /** The keys for the columns that are encrypted. */
@@ -207,19 +210,25 @@ const asRead = (readAt: number) => readAt;
 export async function openKernel(given: KernelDependencies): Promise<Kernel> {
   const waiting = waitForTables(given.slices);
   const followed = storeFollowedBy(tracedStore(given.store), waiting);
+  const withKeys = storeWithTextKeys(followed, given.textKeys);
+  const migrations = migrationsOf(given.slices);
+  const isMain = given.mainProcess === undefined;
   const dependencies = {
     ...given,
     slices: waiting.slices,
-    store: storeWithTextKeys(followed, given.textKeys),
+    store: storeAfterConversions({ ...given, store: withKeys, migrations, mayConvert: isMain }),
   };
   const { store, blobs, tokens, limiter, documents, mailer, textIndex, publicUrl, clock, random } =
     dependencies;
   const registry = createRegistry(given.slices);
-  const migrations = migrationsOf(dependencies.slices);
-  const isMain = dependencies.mainProcess === undefined;
   if (isMain) await store.migrate(migrations);
-  // Slices wait until a read has seen their tables. A node that is catching up can't read yet, and learns of them later.
-  await store.read(async () => {}).catch(() => undefined);
+  // Slices wait until a read has seen their tables, and that read waits for conversions. A node that is catching up can't read
+  // yet, and learns of both later.
+  await store
+    .read(async () => {})
+    .catch((error: unknown) => {
+      if (error instanceof ConversionFailed) throw error;
+    });
   const restoredCopy = await watchRestoredCopy(store);
   const { cluster } = store;
   const group = dependencies.group ?? null;

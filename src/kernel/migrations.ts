@@ -199,4 +199,11 @@ export const migrations = [
       key: ["arrived_from", "expires_at"],
     },
   ]),
+  migration("kernel/0003-add-conversions", [
+    {
+      createTable: "conversions",
+      columns: { name: "text not null", item_id: "text not null", input: "json not null", cursor: "text" },
+      key: ["name", "item_id"],
+    },
+  ]),
 ];

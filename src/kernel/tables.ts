@@ -15,6 +15,7 @@ import { blobTables } from "./files/blob-holds.ts";
 import { sharedStorageTables } from "./files/shared/tables.ts";
 import { migrations } from "./migrations.ts";
 import { roomTables } from "./rooms/leases.ts";
+import { conversionTables } from "./schema/conversions.ts";
 
 /** The tables that the kernel creates. Idempotency records can contain names. They are kept for days and erased by actor. */
 export const kernelTables: DeclaredTables = {
@@ -28,6 +29,7 @@ export const kernelTables: DeclaredTables = {
   ...openingTables,
   ...roomTables,
   ...resultHoldTables,
+  ...conversionTables,
   /** The store keeps its `Move` here. It sits below the kernel, so it can't declare a table itself. */
   [moveTable]: table({
     columns: { only_row: integer, id: text, state: text, place: text },

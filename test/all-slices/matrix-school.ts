@@ -472,8 +472,6 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       setRubric: { assignmentId, version: 0, criteria: [] },
       copyRubric: { assignmentId: draftAssignmentId, fromAssignmentId: assignmentId, version: 0 },
       getRubric: { assignmentId },
-      previewLateDeductions: { assignmentId },
-      recalculateLateDeductions: { assignmentId, version: 1 },
       previewRubric: { assignmentId },
       applyRubric: { assignmentId, version: 2 },
       discardRubric: { assignmentId, version: 2 },
@@ -549,8 +547,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
     moderation: forum.moderation,
     grades: {
       getGradebook: { courseId },
-      listCorrections: { courseId },
-      acceptCorrections: { courseId },
+      unlockGrades: { courseId },
       listGradebookRows: { courseId },
       getStudentGrades: { courseId },
       updateGradingScheme: {

@@ -32,6 +32,7 @@ const notPersonal: Readonly<Record<string, string>> = {
   "language_model_servers.name": "the name of a model",
   "language_model_requests.name": "the name of a model",
   "jobs.name": "the name of a kind of job",
+  "conversions.name": "the name of a part of a migration",
   "part_deductions.title": "a kind of mistake, for any student",
   "courses.title": "what a course is called",
   "grade_imports.file_name": "a course's file of grades",

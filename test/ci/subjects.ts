@@ -68,7 +68,12 @@ export const reachedSlices: Readonly<Record<string, readonly string[]>> = {
   "src/app/journeys/restored-copy.test.ts": ["cluster", "webhooks", "notifications"],
   "src/app/open-embedder.test.ts": ["search"],
   "src/app/{demo/first-start,migrations/generate}.test.ts": [],
-  "src/app/releases/interrupted.test.ts": ["grades", "quizzes", "paper-exams", "autograders"],
+  "src/app/releases/{interrupted,kept-terms,locked-grades}.test.ts": [
+    "grades",
+    "quizzes",
+    "paper-exams",
+    "autograders",
+  ],
   "{src/engines,test/runner}/**": [],
 
   "test/all-slices/assign-to.test.ts": ["activities", "rosters"],

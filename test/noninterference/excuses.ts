@@ -9,9 +9,6 @@ export const uncoveredTables: Excuses = {
   "No read uses it. `test/all-slices/anonymous-grading.test.ts` compares what graders are offered.": [
     "grader_claims",
   ],
-  "Only the update from 0.4 writes it. `standingOf` treats a kept grade like the one that it replaces.": [
-    "kept_grades",
-  ],
   "Rules for the whole school, which everyone is meant to notice.": [
     "terms",
     "course_defaults",

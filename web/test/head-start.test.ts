@@ -21,7 +21,7 @@ const secondRounds = {
   "contents-student": [],
   "work-student": [],
   "assignment-to-do": ["get-my-submission", "get-test-terms"],
-  "grades-instructor": ["get-gradebook", "list-gradebook-rows", "list-group-sets", "list-corrections"],
+  "grades-instructor": ["get-gradebook", "list-gradebook-rows", "list-group-sets"],
 };
 /** No content waits for these. */
 const afterContent = ["list-groups"];

@@ -44,7 +44,7 @@ export interface LaterMoment {
   readonly until: Until;
 }
 
-/** Throws `OtherRelease` for a backup from before 0.4 or from a later release. Only reads its start. */
+/** Throws `OtherRelease` for a backup from before 0.3 or from a later release. Only reads its start. */
 export async function requireKnownBackup(file: BackupFile, known: readonly Migration[]): Promise<void> {
   const what = `The backup ${file.path}`;
   await readArchive(archiveIn(file), async ({ name, content }) => {

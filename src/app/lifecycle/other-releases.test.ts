@@ -1,4 +1,4 @@
-/** Data from before 0.4 or from a later release is refused in two sentences, and stays exactly as it was. */
+/** Data from before 0.3 or from a later release is refused in two sentences, and stays exactly as it was. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { hash } from "node:crypto";
@@ -8,7 +8,6 @@ import { Readable } from "node:stream";
 import { type TestContext, test } from "node:test";
 import { systemClock as clock } from "#base/clock.ts";
 import { systemRandom as random } from "#base/random.ts";
-import { requireKnownMigrations } from "#engines/store/other-release.ts";
 import { openPostgresStore } from "#engines/store/postgres/open.ts";
 import { openSqliteStore } from "#engines/store/sqlite/open.ts";
 import { notesMigration, smallLimits, temporaryFolder } from "#engines/store/sqlite/test-store.ts";
@@ -19,9 +18,7 @@ import { databaseName, migrationsName } from "../backup/manifest.ts";
 import { restore } from "../commands/restore.ts";
 import { masterKeyAt } from "../master-key.ts";
 import { move } from "../move/command.ts";
-import { unpack } from "../releases/kept-school.ts";
 import { readConfig } from "../settings/config.ts";
-import { slices } from "../slices.ts";
 import { bareEnvironment } from "../testing/environment.ts";
 import { requireKnownRelease } from "./other-releases.ts";
 
@@ -72,20 +69,6 @@ test("commands leave a folder from before 0.3 alone", async (t) => {
     message: earlier,
   });
   assert.deepEqual(bytesIn(data), before);
-});
-
-test("a school of 0.3 is left alone, and told to go through 0.4", async (t) => {
-  const folder = emptyFolder(t);
-  await unpack(join(import.meta.dirname, "testdata/0.3.0.zip"), folder);
-  const [data, before] = [join(folder, "data"), bytesIn(folder)];
-  assertRefused(["serve", "--data", data], /^The data in .* is from Lyceum 0\.3, .* Update it to 0\.4 first/);
-  assert.deepEqual(bytesIn(folder), before);
-});
-
-test("a new school whose first start was interrupted isn't taken for one of 0.3", () => {
-  const all = migrationsOf(slices);
-  const names = all.map(({ name }) => name);
-  for (const count of names.keys()) requireKnownMigrations("The data", names.slice(0, count), all);
 });
 
 test("a folder from a later release is left alone, however it was closed", async (t) => {

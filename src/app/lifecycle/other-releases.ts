@@ -10,7 +10,7 @@ import type { Config } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { slices } from "../slices.ts";
 
-/** Throws `OtherRelease` for a school from before 0.4 or from a later release. Only reads. */
+/** Throws `OtherRelease` for a school from before 0.3 or from a later release. Only reads. */
 export async function requireKnownRelease(config: Config): Promise<void> {
   const { store: folder } = dataPathsOf(config);
   const known = migrationsOf(slices);

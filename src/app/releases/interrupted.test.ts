@@ -11,8 +11,6 @@ import { join } from "node:path";
 import { DatabaseSync, StatementSync } from "node:sqlite";
 import { mock, test } from "node:test";
 import { isThorough } from "#base/thorough.ts";
-import type { Slice } from "#kernel/declare/slice.ts";
-import { slices } from "../slices.ts";
 import { afterUpdate, openSchool, unpack } from "./kept-school.ts";
 import { keptTerms } from "./kept-terms.ts";
 import type { KeptTerm } from "./term/kept-term.ts";
@@ -62,7 +60,13 @@ for (const term of keptTerms)
     const folder = await mkdtemp(join(tmpdir(), "lyceum-interrupted-"));
     t.after(() => rm(folder, { recursive: true, force: true }));
     const { kept, whileOpening, inAll } = await watchUpdate(term.zip, join(folder, "counted"), () => {});
-    const moments = [...sample(1, whileOpening, 4), ...sample(whileOpening + 1, inAll, 3)];
+    // The last commits while opening are those of conversions.
+    const converting = Math.max(1, whileOpening - 8);
+    const moments = [
+      ...sample(1, converting, 3),
+      ...sample(converting + 1, whileOpening, 2),
+      ...sample(whileOpening + 1, inAll, 1),
+    ];
     assert(moments.length > 1, "the commits of the first start are noticed");
 
     const first = join(folder, "first");
@@ -79,20 +83,4 @@ for (const term of keptTerms)
       await t.test(`at commit ${number} of ${inAll}`, () =>
         afterUpdate(copy, kept.now, (school) => term.compare(school, kept)),
       );
-  });
-
-for (const term of keptTerms)
-  test(`grades from ${term.release} are the same even before the update has compared them`, async (t) => {
-    const folder = await mkdtemp(join(tmpdir(), "lyceum-uncompared-"));
-    t.after(() => rm(folder, { recursive: true, force: true }));
-    const kept = await unpack<KeptTerm>(term.zip, folder);
-    const stalled = slices.map((slice: Slice) => ({
-      ...slice,
-      schedules: (slice.schedules ?? []).filter(({ name }) => name !== "activities.keepOldGrades"),
-    }));
-    const school = await openSchool(folder, kept.now, {}, stalled);
-    await school
-      .finishWork()
-      .then(() => term.compare(school, kept))
-      .finally(school.close);
   });

@@ -40,6 +40,12 @@ export function storedNames(): string[] {
 
 export type OpenSchool = Awaited<ReturnType<typeof openSchool>>;
 
+/** The settings of the school in `folder`, with `more`. */
+export function configOf(folder: string, more: NodeJS.ProcessEnv = {}) {
+  const flags = { data: join(folder, "data"), "public-url": "http://localhost" };
+  return readConfig({ flags, environment: { ...withoutModel, ...more }, file: null }).config;
+}
+
 /** Opens the school in `folder`. Its clock is stopped, so that sessions and imports never expire. `more` adds settings. */
 export async function openSchool(
   folder: string,
@@ -47,12 +53,10 @@ export async function openSchool(
   more: NodeJS.ProcessEnv = {},
   ownSlices: readonly Slice[] = slices,
 ) {
-  const flags = { data: join(folder, "data"), "public-url": "http://localhost" };
-  const { config } = readConfig({ flags, environment: { ...withoutModel, ...more }, file: null });
   const clock = new ManualClock(now);
   const errors: unknown[] = [];
   const { kernel, close } = await openNode({
-    config,
+    config: configOf(folder, more),
     clock,
     webRoot: null,
     slices: ownSlices,
@@ -84,8 +88,9 @@ export async function afterUpdate<Result>(
   folder: string,
   now: number,
   read: (school: OpenSchool) => Promise<Result>,
+  more: NodeJS.ProcessEnv = {},
 ): Promise<Result> {
-  const school = await openSchool(folder, now);
+  const school = await openSchool(folder, now, more);
   const result = await school
     .finishWork()
     .then(() => read(school))

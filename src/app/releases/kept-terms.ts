@@ -1,10 +1,10 @@
 /** The schools with a term's work that earlier releases have left. Every update of one must end with the same answers. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { gradedTermZip, gradeReadings, gradesFile } from "./graded-term/readings.ts";
 import type { OpenSchool } from "./kept-school.ts";
-import type { KeptTerm } from "./term/kept-term.ts";
+import { type KeptTerm, termFile } from "./term/kept-term.ts";
 import { readTerm } from "./term/read-term.ts";
+import { readingsOf } from "./term/readings.ts";
 import { differences } from "./term/tables.ts";
 
 export interface TermOfRelease {
@@ -16,16 +16,16 @@ export interface TermOfRelease {
   compare(school: Pick<OpenSchool, "call">, kept: KeptTerm): Promise<void>;
 }
 
-/**
- * The differences from 0.4 that are intended. None is a grade: the test score is now the best attempt's, and late days go to work
- * where they can matter, whatever its points.
- */
+/** A graded live game has its empty column before it's played, so that it can be given a category. */
+const isNewColumn = (difference: string) => /, Live game, \w+: new, /.test(difference);
+
+/** None is a grade: the test score is the best attempt's, and late days go to work where they can matter, whatever its points. */
 const intendedSince04 = [
   "CS autograders.listTestScores scores, Echo, Dev: score was 4, is 10",
   ...["getStudentGrades cells", "listGradebookRows items.cells"].flatMap((read) => [
-    `PHY grades.${read}, Sheet 1, cleo: lateDays was 2, is -`,
-    `PHY grades.${read}, Sheet 1, eli: lateDays was -, is 2`,
-    `PHY grades.${read}, Warm-up, ben: lateDays was 2, is -`,
+    `PHY grades.${read}, Sheet 1, cleo again: lateDays was 2, is -`,
+    `PHY grades.${read}, Sheet 1, eli again: lateDays was -, is 2`,
+    `PHY grades.${read}, Warm-up, ben again: lateDays was 2, is -`,
   ]),
 ];
 
@@ -44,18 +44,24 @@ function isOnlyNewCategory(difference: string): boolean {
   return withoutIt !== is && sorted(withoutIt.trim()) === sorted(was);
 }
 
-export const keptTerms: readonly TermOfRelease[] = [
-  {
-    release: "0.4",
-    commit: "8d7df5f05a180cf2998fe73a2ac712149d42a10b",
-    zip: gradedTermZip,
+function termOf(release: string, commit: string, intended: readonly string[] = []): TermOfRelease {
+  return {
+    release,
+    commit,
+    zip: termFile(release, "zip"),
     async compare(school, kept) {
-      const facts = await readTerm(school, kept, gradeReadings);
-      const found = differences(readFileSync(gradesFile, "utf8"), facts);
+      const answers = await readTerm(school, kept, readingsOf(release));
+      const found = differences(readFileSync(termFile(release, "txt"), "utf8"), answers);
       assert.deepEqual(
-        found.filter((line) => !isOnlyNewCategory(line)),
-        intendedSince04,
+        found.filter((line) => !isOnlyNewCategory(line) && !isNewColumn(line)),
+        intended,
       );
     },
-  },
+  };
+}
+
+export const keptTerms: readonly TermOfRelease[] = [
+  termOf("0.3.0", "8e5043cb9885039ab15a1e349ff5f19023c004ca"),
+  termOf("0.4.0", "8d7df5f05a180cf2998fe73a2ac712149d42a10b", intendedSince04),
+  termOf("0.5.0", "60552a8fd7f4e8b42b0809cb1eae608be700bd31"),
 ];

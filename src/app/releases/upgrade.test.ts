@@ -9,7 +9,12 @@ import type { JsonValue } from "#base/json.ts";
 import { keptFolder, openSchool, storedNames, unpack } from "./kept-school.ts";
 
 /** A migration finishes the work of these, and deletes their rows. */
-const converted = ["job games.dropPlayers", "job quizzes.rereadAnswers", "job surveys.dropResponses"];
+const converted = [
+  "job assignments.recalculateLateDeductions",
+  "job games.dropPlayers",
+  "job quizzes.rereadAnswers",
+  "job surveys.dropResponses",
+];
 
 for (const file of readdirSync(keptFolder))
   test(`a school of ${basename(file, ".zip")} loses no job, event or setting`, async (t) => {

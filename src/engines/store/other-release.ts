@@ -1,4 +1,4 @@
-/** Data that this version must not open, because it's from before 0.4 or from a later release. */
+/** Data that this version must not open, because it's from before 0.3 or from a later release. */
 import { DataFolderRefused } from "./folder-refused.ts";
 
 export class OtherRelease extends DataFolderRefused {}
@@ -9,9 +9,6 @@ export function earlierRelease(what: string): OtherRelease {
     `${what} is from a version of Lyceum before 0.3, so this version can't open it. Keep using it with the old version, or start a new school somewhere else.`,
   );
 }
-
-/** 0.3 has the first of these migrations. The second is the last that 0.4 runs, so data that has it has finished the update from 0.3. */
-const [migrationOf03, lastMigrationOf04] = ["assignments/0001-initial", "assignments/0005-add-seen-work"];
 
 /** `sign` is what this version doesn't know. */
 export function laterRelease(what: string, sign: string): OtherRelease {
@@ -27,7 +24,7 @@ export function requireFormat(what: string, format: number, own: number): void {
 }
 
 /**
- * Refuses data with a migration that this version doesn't know, and data of 0.3. The number of a release doesn't count, so a node
+ * Refuses data with a migration that this version doesn't know. The number of a release doesn't count, so a node
  * can go back as long as the new migrations haven't run.
  */
 export function requireKnownMigrations(
@@ -36,20 +33,10 @@ export function requireKnownMigrations(
   known: readonly { readonly name: string }[],
 ): void {
   const unknown = applied.find((each) => !known.some(({ name }) => name === each));
-  if (unknown === undefined && isFrom03(applied, known))
-    throw new OtherRelease(
-      `${what} is from Lyceum 0.3, so this version can't open it. Update it to 0.4 first, and then to this version.`,
-    );
   if (unknown === undefined) return;
   // Every release from 0.3 on starts with the same migration.
   const [first] = known;
   throw first === undefined || applied.includes(first.name)
     ? laterRelease(what, unknown)
     : earlierRelease(what);
-}
-
-function isFrom03(applied: readonly string[], known: readonly { readonly name: string }[]): boolean {
-  const isPending = applied.includes(migrationOf03) && !applied.includes(lastMigrationOf04);
-  // A new school whose first start was interrupted also lacks that migration, but has run the others in this version's order.
-  return isPending && !known.slice(0, applied.length).every(({ name }) => applied.includes(name));
 }

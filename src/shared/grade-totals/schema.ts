@@ -93,6 +93,12 @@ const CellFate = z.enum(cellFates).meta({
 /** Left out if it's false, because a large gradebook has 100,000 cells. */
 const mark = z.boolean().optional();
 
+export const LockReason = z.enum(["deduction", "late_days", "team", "review"]).meta({
+  id: "GradeLockReason",
+  description:
+    "`deduction`: the dates or the late policy changed after grading. `late_days`: they were spent on other work. `team`: the student changed groups. `review`: they missed the peer review of work that was excused or graded by hand.",
+});
+
 export const GradeCell = z
   .object({
     columnId: z.string(),
@@ -112,6 +118,10 @@ export const GradeCell = z
     }),
     isZeroForMissing: mark.meta({
       description: "True for a 0 that only counts while the work is missing. It isn't curved.",
+    }),
+    lock: LockReason.optional().meta({
+      description:
+        "For staff: why the result is locked, so that it doesn't follow dates and rules. See `grades.unlockGrades`.",
     }),
     hasNoPaper: mark.meta({
       description: "For staff: true if their date for an exam on paper has passed, and they have no paper.",

@@ -85,7 +85,6 @@ export { instructorSettings } from "./guards/assistant-limits.ts";
 export { awaitedWork } from "./guards/awaited-work.ts";
 export { wasReopened } from "./guards/reopened-work.ts";
 export { workContents } from "./guards/work-contents.ts";
-export { dropKeptGrades, loadKeptGrades } from "./kept-grades/kept-grades.ts";
 export {
   type ActivityChanges,
   type ActivityCommand,

@@ -71,13 +71,6 @@ export type OpenRegradeRequests = (
   }[]
 >;
 
-/** A student's facts in an activity as they would be without a fault of an earlier version. */
-export interface CorrectedFacts {
-  readonly activityId: string;
-  readonly studentId: string;
-  readonly facts: Partial<Facts>;
-}
-
 /** A transaction of a command or a job that emits events about grades. */
 export type Announcing = School & Pick<Step<never>, "emit">;
 
@@ -170,11 +163,6 @@ export interface ActivityKind {
   readonly openRegradeRequests?: OpenRegradeRequests;
   /** If grades were scored with a key that was edited since: reads the path of the page that regrades them. Otherwise null. */
   pathToRegrade?(database: Database, activity: ActivityRow): Promise<string | null>;
-  /** What 0.3 got wrong, and the update has left as it was. `accept` makes it right. */
-  readonly corrections?: {
-    find(database: Database, courseId: string): Promise<readonly CorrectedFacts[]>;
-    accept(tx: Database, courseId: string): Promise<void>;
-  };
 }
 
 /** Declares a kind of work. */

@@ -1,5 +1,5 @@
 /** Generated from tables.ts by `npm run migration`. A migration that was released never changes. */
-import { migration } from "#kernel/schema/migration.ts";
+import { dropColumns, migration } from "#kernel/schema/migration.ts";
 
 export const migrations = [
   migration("activities/0001-initial", [
@@ -207,5 +207,18 @@ export const migrations = [
     },
     { createIndex: "former_extensions_by_owner", on: "former_extensions", columns: ["owner_id"] },
     { createIndex: "former_extensions_by_course", on: "former_extensions", columns: ["course_id"] },
+  ]),
+  // It has this number so that it runs after `grades/0012`.
+  migration("activities/0013-drop-kept-grades", [
+    { dropIndex: "kept_grades_by_course" },
+    { dropIndex: "kept_grades_by_student" },
+    { dropTable: "kept_grades" },
+    { dropIndex: "activities_by_update_cursor" },
+    ...dropColumns("activities", [
+      "has_kept_grades",
+      "update_cursor",
+      "has_old_rules",
+      "skips_default_category",
+    ]),
   ]),
 ];

@@ -19,7 +19,6 @@ import { assistantGuard } from "./guards/assistant-guard.ts";
 import { hiddenActivityGuard } from "./guards/hidden-activity.ts";
 import { otherSectionsGuard } from "./guards/other-sections.ts";
 import { recordsReopening } from "./guards/reopened-work.ts";
-import { keepOldGrades } from "./kept-grades/update.ts";
 import { migrations } from "./migrations.ts";
 import { activitiesPerson } from "./person-life.ts";
 import { dropFactsJob } from "./standing/drop-facts.ts";
@@ -73,7 +72,7 @@ export const activitiesSlice = {
   migrations,
   tables: activitiesTables,
   person: activitiesPerson,
-  schedules: [recordFactsAgain, keepOldGrades],
+  schedules: [recordFactsAgain],
   jobs: [recordHistoryJob, dropFactsJob, announceGradesJob],
   contributes: [
     hiddenActivityGuard,

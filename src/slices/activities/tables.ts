@@ -7,12 +7,6 @@ import { declareTables, type RowsOf, table } from "#kernel/declare/table.ts";
 import type { CountedAttempt, LatePolicyKind, LateUnit } from "./activity/late-settings.ts";
 import { Replacement } from "./schema.ts";
 
-/**
- * Why an earlier version had another grade. `deduction`: it stored the late deduction, and the dates or the policy changed afterwards.
- * `late_days`: it spent them differently. `team` and `review`: it had other rules for missed group work and peer reviews.
- */
-export type KeptReason = "deduction" | "late_days" | "team" | "review";
-
 /** When students see a grade that its kind has released. */
 export type GradeRelease = "after_submit" | "after_close" | "on_release" | "never";
 
@@ -119,14 +113,6 @@ export const activitiesTables = declareTables({
       late_hundredths: integer.withDefault(0),
       /** For kinds whose facts have `attempts`. */
       counted_attempt: text.as<CountedAttempt>().withDefault("best"),
-      /** Whether `kept_grades` can have rows for it. Few activities do, and the others save a query. */
-      has_kept_grades: flag.withDefault(false),
-      /** Null unless the update from 0.4 is still comparing its grades. Then it's the last student who is done. */
-      update_cursor: text.orNull,
-      /** Only for that update: 0.3's rules decided who had missed this peer review or group work. */
-      has_old_rules: flag.withDefault(false),
-      /** Always false. The migrations from 0.3 and 0.4 need it. */
-      skips_default_category: flag.withDefault(false),
       /** False if someone chose to leave it out of the total. */
       in_total: flag.withDefault(true),
       /** It may name work that is gone, so read it with `replacementsIn`. */
@@ -178,7 +164,6 @@ export const activitiesTables = declareTables({
       activities_by_due_date: ["due_at"],
       activities_by_closing: ["closes_at"],
       activities_by_facts_cursor: ["facts_cursor"],
-      activities_by_update_cursor: { columns: ["update_cursor"], where: "update_cursor is not null" },
     },
     personal: ["updated_by"],
     person: { authored: ["updated_by"], inView: true },
@@ -243,33 +228,6 @@ export const activitiesTables = declareTables({
     },
   }),
 
-  /** A grade as an earlier version calculated it, where that differs from today's calculation. See `kept-grades/`. */
-  kept_grades: table({
-    columns: {
-      activity_id: text,
-      student_id: text,
-      course_id: text,
-      reason: text.as<KeptReason>(),
-      /** The old grade, with its late deduction and late days. Null for work without a grade. */
-      hundredths: integer.orNull,
-      late_percent: integer,
-      late_days: integer,
-      /** For work without a grade: whether it counted as missing. */
-      is_missing: flag,
-      /** The facts that it was calculated from. Once they are different, the work has been graded again. */
-      graded_at: integer.orNull,
-      given_hundredths: integer.orNull,
-    },
-    key: ["activity_id", "student_id"],
-    indexes: { kept_grades_by_course: ["course_id"], kept_grades_by_student: ["student_id"] },
-    personal: ["student_id", "hundredths", "given_hundredths"],
-    person: {
-      theirs: ["student_id"],
-      shown: { never: "how a grade was decided. The grade itself is included once it's released" },
-      inView: true,
-    },
-  }),
-
   /** More time or attempts for one student or group. A date only ever widens the window. */
   extensions: table({
     columns: {
@@ -278,7 +236,7 @@ export const activitiesTables = declareTables({
       extra_late_days: integer.withDefault(0),
       /** Always empty for timed work, where it's often medical. */
       reason: text,
-      /** False for one that was last saved by 0.4, which didn't keep the earlier versions. */
+      /** Whether its earlier versions are in `former_extensions`. */
       has_history: flag.withDefault(false),
       ...versioned,
     },
@@ -323,7 +281,6 @@ export const activitiesTables = declareTables({
 export type ActivitiesTables = RowsOf<typeof activitiesTables>;
 export type ActivityRow = ActivitiesTables["activities"];
 export type FactsRow = ActivitiesTables["activity_facts"];
-export type KeptGrade = ActivitiesTables["kept_grades"];
 export type ExtensionRow = ActivitiesTables["extensions"];
 /** What a current extension and a former one have in common. */
 export type ExtensionVersion = Omit<ActivitiesTables["former_extensions"], "until">;

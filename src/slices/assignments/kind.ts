@@ -17,7 +17,6 @@ import { changedGrades } from "./release/changed-grades.ts";
 import { assignmentSubject } from "./subjects.ts";
 import { assignmentFacts } from "./submissions/facts.ts";
 import { mayFollowGrade } from "./submissions/submitting.ts";
-import { teamCorrections } from "./submissions/take-part.ts";
 import type { AssignmentsTables } from "./tables.ts";
 
 const rowOf = (database: Database, { id }: ActivityRow) => assignmentRow(tablesOf(database), id);
@@ -41,7 +40,6 @@ export const assignmentKind = activityKind({
   gradableTask: gradableAssignment,
   openRegradeRequests,
   changedGrades,
-  corrections: teamCorrections,
   loadText: async (database, { id }) =>
     (
       await tablesOf<AssignmentsTables>(database)

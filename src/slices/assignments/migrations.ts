@@ -670,4 +670,14 @@ export const migrations = [
   migration("assignments/0011-needs-regrading", [
     { addColumn: "needs_regrading", to: "submissions", as: "flag not null default 0" },
   ]),
+  migration("assignments/0012-drop-marks-of-updates", [
+    { dropColumn: "is_from_update", from: "counted_submissions" },
+    // 0.4 scaled the scores first, and left the maximum to the job that applies the rubric.
+    {
+      moveRows: `update activities set points_max_hundredths = rubric.points_max_hundredths, facts_cursor = ''
+        from rubric_versions as rubric
+        where rubric.activity_id = activities.id and rubric.state = 'applying'
+          and rubric.points_max_hundredths <> activities.points_max_hundredths`,
+    },
+  ]),
 ];

@@ -23,11 +23,6 @@ import { listGradingComments } from "./comments/list-grading-comments.ts";
 import { removeGradingComment } from "./comments/remove-grading-comment.ts";
 import { saveGradingComment } from "./comments/save-grading-comment.ts";
 import { assignmentsLife } from "./course-life.ts";
-import {
-  lateDeductionsJob,
-  previewLateDeductions,
-  recalculateLateDeductions,
-} from "./deadlines/late-deductions.ts";
 import { addDeduction } from "./deductions/add-deduction.ts";
 import { deleteDeduction, updateDeduction } from "./deductions/change-deduction.ts";
 import { deductionJob } from "./deductions/deduction-job.ts";
@@ -108,8 +103,6 @@ export const assignmentsSlice = {
     submitDraft,
     withdrawSubmission,
     verifyReceipt,
-    previewLateDeductions,
-    recalculateLateDeductions,
     getMySubmission,
     getSubmittedAssignment,
     downloadSubmission,
@@ -248,7 +241,7 @@ export const assignmentsSlice = {
   tables: assignmentsTables,
   things: assignmentsThings,
   schedules: [dropUnsentAttachments],
-  jobs: [applyRubricJob, lateDeductionsJob, releaseJob, deductionJob],
+  jobs: [applyRubricJob, releaseJob, deductionJob],
   course: assignmentsLife,
   person: assignmentsPerson,
   contributes: [

@@ -198,8 +198,6 @@ export const assignmentsTables = declareTables({
       assignment_id: text,
       student_id: text,
       submission_id: text,
-      /** Whether the update from 0.3 decided it, by that version's rule, so that no total changed. */
-      is_from_update: flag,
     },
     key: ["assignment_id", "student_id"],
     parent: { table: "assignments", column: "assignment_id" },

@@ -120,8 +120,6 @@ export {
 export {
   everEnrolledIds,
   loadEnrollmentPeriods,
-  overwrittenStarts,
-  restoreStarts,
 } from "./members/periods.ts";
 export {
   enrollmentIn,

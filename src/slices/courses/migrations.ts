@@ -483,4 +483,8 @@ export const migrations = [
     { addColumn: "changed_at", to: "kept_activities", as: "integer" },
     { addColumn: "section_ids_before", to: "kept_activities", as: "json" },
   ]),
+  // It has this number so that it runs after `grades/0012`.
+  migration("courses/0013-drop-marks-of-updates", [
+    { dropColumn: "is_from_update", from: "former_group_members" },
+  ]),
 ];

@@ -70,7 +70,7 @@ export const coursesTables = declareTables({
       staged: flag.withDefault(false),
       archived_at: integer.orNull,
       archived_by: text.orNull,
-      /** When it was archived. What falls due later isn't missing. Null if 0.3 archived it, whose totals stay as they were. */
+      /** When it was archived. What falls due later isn't missing. Null if that isn't known, so that deadlines go on passing. */
       stopped_at: integer.orNull,
       trashed_at: integer.orNull,
       trashed_by: text.orNull,

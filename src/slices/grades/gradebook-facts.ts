@@ -90,7 +90,16 @@ export const factsOfGradebook = gradebookFacts({
   cells: (database, { courseIds, studentIds, columnId }) =>
     tablesOf<GradesTables>(database)
       .selectFrom("grade_cells")
-      .selectAll()
+      .select([
+        "column_id",
+        "student_id",
+        "hundredths",
+        "hundredths_max",
+        "is_for_missing",
+        "excused",
+        "lock",
+        "version",
+      ])
       .$if(studentIds !== null, (query) => query.where("student_id", "in", studentIds ?? []))
       .$call((all) => (columnId === undefined ? all : all.where("column_id", "=", columnId)))
       .where("course_id", "in", courseIds)

@@ -193,6 +193,7 @@ function cellOf(
     version: own.cellVersion,
     ...(isToGrade && { isToGrade }),
     ...(own.isZeroForMissing && { isZeroForMissing: true }),
+    ...(isStaff && own.lock && { lock: own.lock.reason }),
     ...(isStaff && own.hasNoPaper && { hasNoPaper: true }),
     ...(own.isLate && { isLate: true }),
     ...(canBeOwed && isOpen && !own.isSubmitted && isExpected && !own.isOptional && { isOwed: true }),

@@ -270,4 +270,47 @@ export const migrations = [
   migration("grades/0010-add-zeros-for-missing-work", [
     { addColumn: "is_for_missing", to: "grade_cells", as: "flag not null default 0" },
   ]),
+  // It has this number so that it runs after `activities/0011` and `assignments/0011`.
+  migration("grades/0012-lock-old-grades", [
+    { addColumn: "lock", to: "grade_cells", as: "json" },
+    // An instructor had asked for today's late deductions, and the job was still waiting.
+    {
+      moveRows: `update activities set has_kept_grades = 0, update_cursor = null
+        where has_kept_grades = 1 and exists (
+          select 1 from jobs where name = 'assignments.recalculateLateDeductions'
+            and state in ('waiting', 'running', 'parked') and input like '%' || activities.id || '%')`,
+    },
+    { moveRows: "delete from jobs where name = 'assignments.recalculateLateDeductions'" },
+    {
+      moveRows: `insert into grade_cells (column_id, student_id, course_id, excused, version, lock)
+        select activity_id, student_id, course_id, 0, 1,
+          '{"reason":"' || reason || '","hundredths":' || coalesce(cast(hundredths as text), 'null')
+          || ',"latePercent":' || late_percent || ',"lateDays":' || late_days
+          || ',"isMissing":' || case when is_missing = 1 then 'true' else 'false' end
+          || ',"gradedAt":' || coalesce(cast(graded_at as text), 'null')
+          || ',"givenHundredths":' || coalesce(cast(given_hundredths as text), 'null') || '}'
+        from kept_grades where activity_id in (select id from activities where has_kept_grades = 1)
+        on conflict (column_id, student_id) do update set lock = excluded.lock`,
+    },
+    // `src/app/migrations/grades-of-0.4/` does what needs each student's dates.
+    {
+      moveRows: `insert into conversions (name, item_id, input)
+        select 'grades-of-0.4', id,
+          '{"activityIds":[' || coalesce(activity_ids, '') || '],"oldRuleIds":[' || coalesce(old_rule_ids, '')
+          || '],"comparedUpTo":"' || coalesce(compared_up_to, '') || '","leftUntil":' || coalesce(left_until, 0) || '}'
+        from courses
+        left join (
+          select course_id, min(update_cursor) as compared_up_to,
+            string_agg('"' || id || '"', ',' order by id) as activity_ids,
+            string_agg(case when has_old_rules = 1 then '"' || id || '"' end, ',' order by id) as old_rule_ids
+          from activities where update_cursor is not null group by course_id
+        ) as work on work.course_id = courses.id
+        left join (
+          select course_id, max(until) as left_until
+          from former_group_members join group_sets on group_sets.id = group_set_id
+          where is_from_update = 1 group by course_id
+        ) as moves on moves.course_id = courses.id
+        where activity_ids is not null or left_until is not null`,
+    },
+  ]),
 ];

@@ -6,7 +6,6 @@ import { activityThing } from "#slices/activities/api.ts";
 import { addGradeColumn } from "./add-grade-column.ts";
 import { onNewMaximum } from "./changes/new-maximum.ts";
 import { gradeWatcher } from "./changes/watch-grades.ts";
-import { acceptCorrections, listCorrections } from "./corrections.ts";
 import { gradesLife } from "./course-life.ts";
 import { exportGradebook } from "./export-gradebook.ts";
 import { checkFinalGrades } from "./final/check-final-grades.ts";
@@ -37,6 +36,7 @@ import { portableCategories } from "./portable.ts";
 import { removeGradeColumn } from "./remove-grade-column.ts";
 import { setGradeCells } from "./set-grade-cells.ts";
 import { gradesTables } from "./tables.ts";
+import { unlockGrades } from "./unlock-grades.ts";
 import { updateGradeColumn } from "./update-grade-column.ts";
 import { updateGradingScheme } from "./update-grading-scheme.ts";
 import { gradesWebhooks } from "./webhooks.ts";
@@ -65,8 +65,7 @@ export const gradesSlice = {
     getFinalGrades,
     getFinalCalculation,
     exportFinalGrades,
-    listCorrections,
-    acceptCorrections,
+    unlockGrades,
     uploadGradeImport,
     getGradeImport,
     listGradeImports,

@@ -1,6 +1,7 @@
 /** The tables of the grades slice. Points and percentages are whole hundredths, so that sums are exact. */
 
 import { z } from "zod";
+import { GradeLock } from "#contributions/gradebook.ts";
 import { flag, integer, json, real, text } from "#kernel/declare/column.ts";
 import { courseLifeFor, coursePartFor } from "#kernel/declare/course-life.ts";
 import { operationFor } from "#kernel/declare/operation.ts";
@@ -67,7 +68,7 @@ export const gradesTables = declareTables({
       student_id: text,
       course_id: text,
       hundredths: integer.orNull,
-      /** The column's maximum when the grade was entered. Null for grades from before 0.4. */
+      /** The column's maximum when the grade was entered, if that's known. */
       hundredths_max: integer.orNull,
       excused: flag,
       version: integer,
@@ -75,10 +76,11 @@ export const gradesTables = declareTables({
       exact_share: real.orNull,
       /** Whether it's a 0 for missing work, which only counts while the work is missing. */
       is_for_missing: flag.withDefault(false),
+      lock: json(GradeLock).orNull,
     },
     key: ["column_id", "student_id"],
     indexes: { grade_cells_by_student: ["course_id", "student_id"] },
-    personal: ["student_id", "hundredths", "excused"],
+    personal: ["student_id", "hundredths", "excused", "lock"],
     person: { theirs: ["student_id"], shown: { by: "gradebook-grades" }, inView: true },
   }),
 

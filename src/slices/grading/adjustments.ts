@@ -1,6 +1,6 @@
 /**
  * A group member's own points, as a difference from the group's. Only each member's score is stored, so the group's points
- * follow from the chosen levels, or else from the members whose score isn't adjusted. For scores from 0.4, that is what most members got.
+ * follow from the chosen levels, or else from the members whose score isn't adjusted. If those differ, it's what most of them got.
  */
 
 import type { Database } from "#engines/store/port.ts";
@@ -25,10 +25,6 @@ export async function loadAdjustments(database: Database, activity: ActivityRow,
   const rubrics = scores.some((each) => each.rubric_version !== null)
     ? await selectRubrics(database).where("activity_id", "=", activity.id).execute()
     : [];
-  // Version 0.4 scaled the scores first and updated the activity's maximum later in a job, so the maximum can be out of date.
-  const isMaximumBehind = rubrics.some(
-    (each) => each.state === "applying" && each.points_max_hundredths !== activity.points_max_hundredths,
-  );
   const byAttempt = Map.groupBy(scores, attemptOf);
   return (score: Score): Adjustment => {
     const parts = byAttempt.get(attemptOf(score)) ?? [];
@@ -49,8 +45,7 @@ export async function loadAdjustments(database: Database, activity: ActivityRow,
     if (rubric !== undefined) {
       const { hundredths, matches } = pointsByLevels(score, rubric, testsOf(score));
       // A score that stayed with an earlier rubric doesn't say which later maximums it was scaled to.
-      const isScaleKnown = rubric.state !== "past" && !isMaximumBehind;
-      if (isScaleKnown || totals.length === 0 || totals.some(matches))
+      if (rubric.state !== "past" || totals.length === 0 || totals.some(matches))
         return { total, difference: matches(total) ? 0 : total - hundredths };
     }
     return { total, difference: total - (mostCommon(totals) ?? total) };

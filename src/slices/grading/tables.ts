@@ -33,7 +33,7 @@ export const gradingTables = declareTables({
       replaces_tests: flag,
       /** What a grader gave in place of the tests' score, out of the points that the rubric leaves to tests. It isn't in `hundredths`. */
       tests_by_hand: json(z.object({ hundredths: z.number(), hundredthsMax: z.number() })).orNull,
-      /** Whether the grader gave this member of a group other points than the group's. 0.4 didn't record it. */
+      /** Whether the grader gave this member of a group other points than the group's. */
       is_adjusted: flag.withDefault(false),
       /** Whether the grader has waived the attempt's late deduction. */
       waives_lateness: flag,

@@ -1,7 +1,8 @@
 /**
  * Each school with a term's work runs on the real release that made it: on one node, on three, and on PostgreSQL. It's then
  * updated as docs/operate/update.md says, and all its nodes are killed in the middle of that. After the next start, every node must
- * answer what that release did, and take new work. Needs this repository's history, and faketime to run on the school's own date.
+ * answer what that release did, and take new work. So must a school that is restored from that release's backup, on both databases.
+ * Needs this repository's history, and faketime to run on the school's own date.
  */
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -154,6 +155,46 @@ async function proveUpdate(term: TermOfRelease, { seed, print }: ProofOptions): 
       `${term.release}, ${size}: ${schemaKnown - before} migrations, ${killed}, and the same answers after the next start`,
     );
   }
+  for (const engine of ["SQLite", "PostgreSQL"] as const) {
+    await proveBackup(term, engine, { oldProgram, library });
+    print(`${term.release}, its backup restored on ${engine}: the same answers`);
+  }
+}
+
+async function proveBackup(
+  term: TermOfRelease,
+  engine: "SQLite" | "PostgreSQL",
+  { oldProgram, library }: { readonly oldProgram: string; readonly library: string },
+): Promise<void> {
+  await using cleanUp = new AsyncDisposableStack();
+  const parent = cleanUp.use(await mkdtempDisposable(join(tmpdir(), "lyceum-update-"))).path;
+  const kept = await unpack<KeptTerm>(term.zip, parent);
+  cleanUp.defer(shiftClockOfChildren(library, kept.now));
+  const [old, file, restored] = [
+    join(parent, "data"),
+    join(parent, "school.backup"),
+    join(parent, "restored"),
+  ];
+  await run(process.execPath, [oldProgram, "backup", file, "--data", old]);
+
+  const environment: NodeJS.ProcessEnv = { LYCEUM_EMBEDDING_MODEL: "off" };
+  if (engine === "PostgreSQL")
+    environment.LYCEUM_DATABASE_URL = cleanUp.adopt(await serverForTests(), (server) => server.stop()).url;
+  const restore = ["restore", file, "--data", restored, "--key-from", join(old, "master.key")];
+  await run(process.execPath, [join(root, "bin/lyceum.js"), ...restore], {
+    env: { ...process.env, ...environment },
+  });
+  const folder = await namedNodeFolder(parent, "restored", {
+    "web-root": parent,
+    "public-url": "http://localhost",
+  });
+  const node = cleanUp.adopt(
+    startChildNode(folder, environment, "serve"),
+    async (each) => void (await each.stop()),
+  );
+  await node.ready();
+  await (await adminOf(node))("system.openSchool", {});
+  await compareAnswers(term, node, kept);
 }
 
 /** Returns its program. Today's packages include all that it needs. */

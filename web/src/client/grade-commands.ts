@@ -35,6 +35,7 @@ export const gradeCommands: ReadonlySet<string> = new Set([
   "grades.applyGradeImport",
   "grades.curveGradeColumn",
   "grades.setGradeCells",
+  "grades.unlockGrades",
   "grades.updateGradeColumn",
   "grades.updateGradingScheme",
   "live-classes.deleteClass",

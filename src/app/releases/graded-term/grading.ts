@@ -1,4 +1,4 @@
-/** How staff grade in the school of 0.4. Whatever is graded here is noted, so that its history is compared too. */
+/** How staff grade in a term. Whatever is graded here is noted, so that its history is compared too. */
 import { Readable } from "node:stream";
 import { present } from "#base/assert.ts";
 import type { JsonObject } from "#base/json.ts";
@@ -6,9 +6,6 @@ import { buildPaper, buildPaperExam } from "#slices/paper-exams/fixtures.ts";
 import type { Course } from "../term/course.ts";
 import type { WorkKind } from "../term/kept-term.ts";
 import type { Student } from "../term/term.ts";
-
-/** The days of the second term. */
-export const [firstDay, lastDay] = [77, 120];
 
 export function grading({ term, courseId, work, note, idOf }: Course) {
   const { act, teach, person } = term;

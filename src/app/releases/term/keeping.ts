@@ -1,12 +1,10 @@
-/** What it takes to make a kept school: play its stories, pack it, and record what it answers. */
+/** What it takes to make a kept school: play its stories, and pack it. */
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { installSnapshot } from "#engines/store/sqlite/restore/restore.ts";
-import { afterUpdate, openSchool, pack, unpack } from "../kept-school.ts";
+import { openSchool, pack } from "../kept-school.ts";
 import type { Course } from "./course.ts";
 import type { KeptTerm } from "./kept-term.ts";
-import { readTerm } from "./read-term.ts";
-import type { Reading } from "./readings.ts";
 import { day, type Term } from "./term.ts";
 
 /** What happens in one course. It yields the day on which it goes on. */
@@ -52,11 +50,12 @@ interface Keeping {
   readonly courses: readonly Course[];
   /** The courses that the school had before this term. */
   readonly earlierCourses: KeptTerm["courses"];
-  readonly readings: readonly Reading[];
+  /** The people whose account was merged into another, so they can't sign in. */
+  readonly merged: readonly string[];
 }
 
-/** Closes the school and packs it. Returns what a copy from the ZIP file answers. */
-export async function keepTerm(term: Term, keeping: Keeping): Promise<string> {
+/** Closes the school and packs it. */
+export async function keepTerm(term: Term, keeping: Keeping): Promise<void> {
   const { folder, zip } = keeping;
   const courses = [
     ...keeping.earlierCourses,
@@ -66,7 +65,7 @@ export async function keepTerm(term: Term, keeping: Keeping): Promise<string> {
       students: students(),
       work,
     })),
-  ];
+  ].map((each) => ({ ...each, students: each.students.filter((name) => !keeping.merged.includes(name)) }));
   const people: Record<string, { id: string; token: string }> = {};
   for (const name of new Set(["grace", ...courses.flatMap(({ students }) => students)]))
     people[name] = { id: term.person(name).id, token: await term.tokenOf(name) };
@@ -78,8 +77,4 @@ export async function keepTerm(term: Term, keeping: Keeping): Promise<string> {
   };
   await closeAndShrink(term, folder);
   await pack(folder, kept, zip);
-
-  const copy = `${folder}-copy`;
-  await unpack(zip, copy);
-  return afterUpdate(copy, kept.now, (school) => readTerm(school, kept, keeping.readings));
 }

@@ -1,4 +1,9 @@
 /** Describes a fixture for upgrade tests: the people, courses and work of a term that an earlier release saved. */
+import { join } from "node:path";
+
+/** A release's school (`zip`), or what that release answered about it (`txt`). */
+export const termFile = (release: string, type: "zip" | "txt") =>
+  join(import.meta.dirname, "testdata", `${release}.${type}`);
 
 export type WorkKind =
   | "assignment"

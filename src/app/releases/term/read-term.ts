@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { present } from "#base/assert.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
-import { dayMs } from "#base/time-units.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { OpenSchool } from "../kept-school.ts";
 import type { KeptTerm, Work } from "./kept-term.ts";
@@ -35,13 +34,20 @@ export async function readTerm(
 
   const tables: string[] = [];
   const show = (item: Value, field: string) => shown(item, field, kept.names);
-  for (const course of kept.courses)
+  for (const course of kept.courses) {
+    const all = [...course.work];
+    for (const { id, title } of course.work.filter(({ kind }) => kind === "assignment")) {
+      const listed = await read("grace", "assignments.listSubmissions", { assignmentId: id, limit: 100 });
+      for (const { submissionId } of itemsAt(listed, "items"))
+        if (typeof submissionId === "string" && !all.some((each) => each.id === submissionId))
+          all.push({ kind: "submission", id: submissionId, title: `${title} ${submissionId.slice(-6)}` });
+    }
     for (const reading of wanted) {
       const found: { subject: string; who: string; item: Value }[] = [];
       const { operation, about, rows = "", key, student } = reading;
-      for (const work of about ? course.work.filter(({ kind }) => about.includes(kind)) : [null])
+      for (const work of about ? all.filter(({ kind }) => about.includes(kind)) : [null])
         for (const reader of readersOf(reading, course)) {
-          const answer = await read(reader, operation, inputOf(reading, course, work, kept.now));
+          const answer = await read(reader, operation, inputOf(reading, course, work));
           const title = work?.title ?? course.code;
           if (answer === null) found.push({ subject: title, who: reader, item: null });
           for (const item of itemsAt(answer, rows)) {
@@ -62,6 +68,7 @@ export async function readTerm(
       );
       tables.push(tableText(`${course.code} ${operation} ${rows}`.trim(), fields, lines));
     }
+  }
   return tables.join("\n");
 }
 
@@ -69,12 +76,11 @@ function readersOf({ by }: Reading, { students }: Course): string[] {
   return [...(by === "students" ? [] : ["grace"]), ...(by === "instructor" ? [] : students)];
 }
 
-function inputOf({ input }: Reading, { courseId }: Course, work: Work | null, now: number): JsonObject {
+function inputOf({ input }: Reading, { courseId }: Course, work: Work | null): JsonObject {
   const known: JsonObject = {
     courseId,
     limit: 100,
-    from: now - 71 * dayMs,
-    to: now + 20 * dayMs,
+    attempt: 1,
     ...work?.ids,
   };
   return Object.fromEntries(input.split(" ").map((field) => [field, known[field] ?? work?.id ?? null]));

@@ -27,7 +27,7 @@ export const formerExtensionsIn = oncePerSnapshot(async (database, courseIds: re
     .execute(),
 );
 
-/** For an extension from 0.4, we only know when it was first given and what it ended up as. */
+/** Without its history, we only know when it was first given and what it ended up as. */
 const givenAt = (row: AnyExtension) => (row.has_history ? row.updated_at : timeOfId(row.id));
 
 /** The times at which these extensions were given, changed or removed, in any order. */

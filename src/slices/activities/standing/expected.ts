@@ -1,7 +1,8 @@
 /** Whether a student had the chance to submit in time. Without it, their work is never missing. */
 
+import { hasCome, hasPassed, type Time } from "#base/time.ts";
 import type { Dates } from "#contributions/assigned.ts";
-import { isDue } from "../kind.ts";
+import { acceptsLateWork, isDue } from "../kind.ts";
 import type { Facts } from "../tables.ts";
 import { deadlineOf, shownDates } from "./dates.ts";
 import { passedInTrash } from "./lateness.ts";
@@ -9,6 +10,12 @@ import type { Situation } from "./standing.ts";
 
 /** Whether a time is past a deadline, by the rules of this work. Nothing is past a deadline of null. */
 type IsAfter = (at: number, limit: number | null) => boolean;
+
+/** A due date includes its last millisecond. A window that only closes doesn't. */
+export function isAfterIn({ kind, activity }: Situation): (at: Time, limit: number | null) => boolean {
+  const acceptsLate = acceptsLateWork(kind, activity);
+  return (at, limit) => limit !== null && (acceptsLate ? hasPassed(limit, at) : hasCome(limit, at));
+}
 
 /** Whether the work becomes missing if the student doesn't submit it. `dates` are their own. */
 export function isExpectedOf(situation: Situation, facts: Facts, dates: Dates, isAfter: IsAfter): boolean {
@@ -23,8 +30,7 @@ export function isExpectedOf(situation: Situation, facts: Facts, dates: Dates, i
     !passedInTrash(activity, deadline) &&
     !absences.some((away) => spans(away, deadline, isAfter) || spans(away, deadlineOf(dates), isAfter)) &&
     (followsParent || !isAfter(since, deadline));
-  // 0.4 only asked about the current deadline here, and the update must not give anyone a zero.
-  if (!couldMeetDeadline && missed.every((membership) => membership.is_from_update)) return false;
+  if (!couldMeetDeadline && missed.length === 0) return false;
   if (!followsParent) return !(activity.ended_at !== null && isAfter(dates.opensAt ?? 0, deadline));
   // A student who was given nothing to do has only missed it if they missed the work that it follows.
   const hasMissedParent =
@@ -35,31 +41,28 @@ export function isExpectedOf(situation: Situation, facts: Facts, dates: Dates, i
 }
 
 /** Whether the deadline passed during this period. */
-const spans = ({ from, until }: { from: number; until: number }, deadline: number | null, isAfter: IsAfter) =>
-  !isAfter(from, deadline) && isAfter(until, deadline);
+export const spans = (
+  { from, until }: { from: number; until: number },
+  deadline: number | null,
+  isAfter: IsAfter,
+) => !isAfter(from, deadline) && isAfter(until, deadline);
 
 /**
  * The former memberships during which the student missed the group's deadline. Leaving doesn't undo that, unless they came back
  * while the group had more time.
  */
 export function missedInFormerGroups(situation: Situation, isAfter: IsAfter): Situation["formerGroups"] {
-  const { activity, formerGroups, ownerId, since, termsOf, pastDatesOf } = situation;
+  const { activity, formerGroups, since } = situation;
   const inTime = formerGroups
     .map((each) => ({ ...each, deadline: usableDeadline(situation, each.group_id, each.until, isAfter) }))
     .filter((each) => !isAfter(each.since, each.deadline));
-  return inTime.filter(({ group_id, since: from, until, deadline, is_from_update }) => {
-    // 0.4 held students without a group to the dates as they are now, and the update must not give them a zero.
-    const wasMissedInOldVersion = () =>
-      spans({ from, until }, deadlineOf(pastDatesOf(group_id).inOldVersion()), isAfter) &&
-      isAfter(until, deadlineOf(termsOf(null).dates));
-    return (
+  return inTime.filter(
+    ({ group_id, until, deadline }) =>
       isAfter(until, deadline) &&
       !isAfter(since, deadline) &&
       !passedInTrash(activity, deadline) &&
-      !inTime.some((later) => later.group_id === group_id && later.until > until) &&
-      (!is_from_update || ownerId !== null || wasMissedInOldVersion())
-    );
-  });
+      !inTime.some((later) => later.group_id === group_id && later.until > until),
+  );
 }
 
 /**

@@ -56,14 +56,12 @@ export async function recordFacts(
     factsTable(tx).selectAll().where("activity_id", "=", activityId).where("owner_id", "in", ids).execute(),
     derive(tx, source, activity, ids),
   ]);
-  // 0.4 stored points after their late deduction, so replacing its facts changes no score.
-  const hasHistory = activity.update_cursor === null || activity.facts_cursor === null;
   const stale = new Map(rows.map((row) => [row.owner_id, { ...row }]));
   async function record(row: FactsRow): Promise<void> {
     const { activity_id, owner_id, course_id: _, ...columns } = row;
     const before = stale.get(owner_id);
     stale.delete(owner_id);
-    if (hasHistory) await recordScoreChanges(tx, before ?? null, row);
+    await recordScoreChanges(tx, before ?? null, row);
     if (before === undefined) await db.insertInto("activity_facts").values(row).execute();
     else if (!isDeepStrictEqual(before, row))
       await db
@@ -74,7 +72,7 @@ export async function recordFacts(
         .execute();
   }
   await Promise.all(derived.map(record));
-  if (hasHistory) for (const row of stale.values()) await recordScoreChanges(tx, row, null);
+  for (const row of stale.values()) await recordScoreChanges(tx, row, null);
   if (stale.size > 0)
     await db
       .deleteFrom("activity_facts")
@@ -174,7 +172,16 @@ export async function submittedActivityIds(
   return rows.map((row) => row.activity_id);
 }
 
-/** Records the facts of the next few owners of one activity that needs it. Also finishes the update from 0.4. */
+/** Records the facts of the next few owners of an activity that has a `facts_cursor`. */
+export async function recordNextFacts({ database, slices }: School, activity: ActivityRow): Promise<void> {
+  const source = kindOf(slices, activity).facts;
+  const left = (await ownersOf(database, activity)).filter((id) => id > (activity.facts_cursor ?? ""));
+  if (source !== undefined) await recordFacts(database, source, activity.id, left.slice(0, ownersPerStep));
+  const facts_cursor = left.length > ownersPerStep ? (left[ownersPerStep - 1] ?? null) : null;
+  await setActivity(database, activity.id, { facts_cursor });
+}
+
+/** Goes on with one activity whose facts are being recorded again. */
 export const recordFactsAgain = scheduleFor<ActivitiesTables>()({
   name: "activities.recordFacts",
   everyMs: 5_000,
@@ -190,12 +197,7 @@ export const recordFactsAgain = scheduleFor<ActivitiesTables>()({
     if ((await read(next)) === undefined) return restUntilChange;
     await write(async ({ tx }) => {
       const activity = await next(tx);
-      if (activity === undefined) return;
-      const source = kindOf(slices, activity).facts;
-      const left = (await ownersOf(tx, activity)).filter((id) => id > (activity.facts_cursor ?? ""));
-      if (source !== undefined) await recordFacts(tx, source, activity.id, left.slice(0, ownersPerStep));
-      const facts_cursor = left.length > ownersPerStep ? (left[ownersPerStep - 1] ?? null) : null;
-      await setActivity(tx, activity.id, { facts_cursor });
+      if (activity !== undefined) await recordNextFacts({ database: tx, slices }, activity);
     });
     return true;
   },

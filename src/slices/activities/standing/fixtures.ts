@@ -56,6 +56,7 @@ export function cellWith(given: Partial<GradebookCell>): GradebookCell {
     hundredths_max: 1000,
     is_for_missing: false,
     excused: false,
+    lock: null,
     version: 2,
     ...given,
   };
@@ -71,7 +72,6 @@ export interface Given extends Partial<Omit<Situation, "activity" | "facts" | "t
 /** "Assign to" is empty. */
 const forEveryone = {
   ids: new Set<string>(),
-  of: () => [],
   ofAt: () => [],
   changeTimes: () => [],
   allDates: () => [],
@@ -107,7 +107,6 @@ export function situationWith({ kind = essay, activity, facts, extensions = [], 
     stoppedAt: null,
     facts: { ...noFacts, ...facts },
     cell: undefined,
-    kept: undefined,
     timeZone: "UTC",
     shownFrom: 0,
     parent: undefined,

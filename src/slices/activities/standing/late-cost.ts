@@ -11,6 +11,7 @@ import type { ActivityRow, Facts } from "../tables.ts";
 import { coursesWithLateDays } from "./late-days.ts";
 import { latePolicyOf, passedInTrash, startedDaysLate } from "./lateness.ts";
 import { loadStandings, ownReader } from "./load-standings.ts";
+import { noFacts } from "./standing.ts";
 
 const OtherLateWork = z
   .object({
@@ -93,8 +94,11 @@ export async function lateCostOf(
   const activities = [activity, ...course.activities];
   const question = { studentIds: [studentId], reader: ownReader(asking.actor) };
   const before = await loadStandings(asking, activities, question);
-  const corrected = { facts: [{ activityId: activity.id, studentId, facts }] };
-  const after = await loadStandings(asking, activities, { ...question, corrected });
+  const after = await loadStandings(asking, activities, {
+    ...question,
+    suppose: (each) =>
+      each.activity.id === activity.id ? { ...each, facts: { ...noFacts, ...facts } } : each,
+  });
   const otherWork = course.activities.flatMap(({ id, title }) => {
     const { work, lateDays } = after({ id }, studentId);
     const loss =

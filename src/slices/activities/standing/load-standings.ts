@@ -20,8 +20,6 @@ import {
 import { topIdOf, withParents } from "../activity/visibility.ts";
 import { extensionsIn } from "../extensions/extensions.ts";
 import { type AnyExtension, formerExtensionsIn } from "../extensions/history.ts";
-import { loadKeptDuringUpdate } from "../kept-grades/old-calculation.ts";
-import type { CorrectedFacts } from "../kind.ts";
 import { kindsOf } from "../kind.ts";
 import type { ActivityRow, Facts, FactsRow } from "../tables.ts";
 import { closedForAllAt, datesOfAll, shownFrom, termsOf } from "./dates.ts";
@@ -35,24 +33,19 @@ import { noFacts, standingOf } from "./standing.ts";
 export interface StandingsQuestion {
   readonly studentIds: readonly string[];
   readonly reader: Reader;
-  /** Leaves out the grades that were kept from an earlier version, to show today's. */
-  readonly isCorrected?: boolean;
   /** Shows the standings as they would be if there were no make-ups. */
   readonly isWithoutMakeUps?: boolean;
   /** Shows the standings as they will be once a job has done this. */
   readonly forecast?: JobForecast | undefined;
-  /** Replaces what is stored, to preview a change: a late attempt, or the corrections after an update. */
-  readonly corrected?: {
-    readonly facts: readonly CorrectedFacts[];
-    readonly since?: ReadonlyMap<string, number>;
-  };
+  /** Shows the standings as they would be in another situation, such as after a late attempt. */
+  suppose?(situation: Situation, studentId: string): Situation;
 }
 
 /** Returns a function that gives the standing of each of the students in each of the activities. */
 export async function loadStandings(
   looking: Looking,
   activities: readonly ActivityRow[],
-  { studentIds, reader, isCorrected, isWithoutMakeUps, corrected, forecast }: StandingsQuestion,
+  { studentIds, reader, isWithoutMakeUps, suppose, forecast }: StandingsQuestion,
 ): Promise<(activity: Pick<ActivityRow, "id">, studentId: string) => Standing> {
   const { database, slices, now } = looking;
   const kinds = kindsOf(slices);
@@ -93,8 +86,6 @@ export async function loadStandings(
   const facts = new Map<string, Facts>(
     factRows.map((row) => [gradeKey(row.activity_id, row.owner_id), withForecast(row, forecast)]),
   );
-  for (const each of corrected?.facts ?? [])
-    facts.set(gradeKey(each.activityId, each.studentId), { ...noFacts, ...each.facts });
   const cellRows = await gather(courseIds.length === 0 ? [] : gradebookFacts.of(slices), (gradebook) =>
     gradebook.cells(database, {
       courseIds,
@@ -107,9 +98,9 @@ export async function loadStandings(
       ...cell,
       hundredths_max: null,
       is_for_missing: false,
+      lock: cells.get(gradeKey(cell.column_id, cell.student_id))?.lock ?? null,
       version: 1,
     });
-  const kept = await loadKeptDuringUpdate(looking, isCorrected ? [] : all, studentIds, loadStandings);
   const deducting = new Set(all.flatMap((row) => (row.late_policy === "none" ? [] : row.course_id)));
   const timeZones = new Map(
     await gather([...deducting].sort(), async (id) => [[id, await courseTimeZone(database, id)] as const]),
@@ -158,12 +149,11 @@ export async function loadStandings(
       ownerId,
       inGroupSince: group?.since ?? 0,
       formerGroups: setId === null ? [] : (formerGroups.get(gradeKey(setId, studentId)) ?? []),
-      since: Math.max(corrected?.since?.get(studentId) ?? since, assigned.since(topId, studentId)),
+      since: Math.max(since, assigned.since(topId, studentId)),
       absences,
       stoppedAt,
       facts: hasGroupDraft ? { ...own, is_in_progress: true } : own,
       cell: cells.get(gradeKey(id, studentId)),
-      kept: kept.get(gradeKey(id, studentId)),
       timeZone: timeZones.get(activity.course_id) ?? "UTC",
       shownFrom: shown,
       parent:
@@ -171,7 +161,7 @@ export async function loadStandings(
           ? undefined
           : standingIn(parentId, studentId, asReader),
     };
-    return standingOf(situation, asReader, now);
+    return standingOf(suppose?.(situation, studentId) ?? situation, asReader, now);
   }
   const standings = afterLateDays(
     lateDays,

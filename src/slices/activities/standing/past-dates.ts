@@ -10,8 +10,6 @@ export interface PastDates {
   readonly first: Dates;
   /** Their dates after each later change of extensions, sections or group members, oldest first. */
   readonly changes: readonly { readonly since: number; readonly dates: Dates }[];
-  /** The dates that 0.4 would use for any time in the past: those of today's members, with the extensions from before the update. */
-  inOldVersion(): Dates;
 }
 
 /**
@@ -21,7 +19,7 @@ export interface PastDates {
 export function pastDatesIn(
   kind: Timing,
   activity: DatedActivity,
-  assigned: Pick<AssignedWithReasons, "ids" | "of" | "ofAt" | "changeTimes" | "allDates">,
+  assigned: Pick<AssignedWithReasons, "ids" | "ofAt" | "changeTimes" | "allDates">,
   extensions: ReadonlyMap<string, readonly AnyExtension[]>,
 ): (ownerId: string) => PastDates {
   const { id, course_id } = activity;
@@ -31,8 +29,7 @@ export function pastDatesIn(
   );
   const datesWith = (given: readonly Dates[], own: readonly AnyExtension[]) =>
     termsOf(kind, activity, given, own).dates;
-  const usualDates = datesWith([], []);
-  const usual: PastDates = { first: usualDates, changes: [], inOldVersion: () => usualDates };
+  const usual: PastDates = { first: datesWith([], []), changes: [] };
 
   function pastDatesOf(ownerId: string): PastDates {
     const own = (extensions.get(ownerId) ?? []).filter(
@@ -46,11 +43,6 @@ export function pastDatesIn(
         .filter((at) => at > firstDeadline)
         .sort((one, other) => one - other)
         .map((since) => ({ since, dates: datesAt(since) })),
-      inOldVersion: () =>
-        datesWith(
-          assigned.of(id, ownerId),
-          own.filter((row) => !row.has_history),
-        ),
     };
   }
 

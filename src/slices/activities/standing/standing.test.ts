@@ -22,12 +22,7 @@ const standing = (given: Given, now = day(30), reader: Reader = "own") =>
 const submitted = (submitted_at: number) => ({ is_started: true, is_submitted: true, submitted_at });
 const graded = { ...submitted(day(2)), hundredths: 800, graded_at: day(3), graded_by: "grace" };
 const released = { ...graded, released_at: day(4) };
-const membership = (group_id: string, since: number, until: number, is_from_update = false) => ({
-  group_id,
-  since,
-  until,
-  is_from_update,
-});
+const membership = (group_id: string, since: number, until: number) => ({ group_id, since, until });
 const draft = { is_in_progress: true };
 const exam = { kind: quiz, activity: { due_at: null, closes_at: due } };
 
@@ -108,10 +103,8 @@ test("an extension only changes whether work is missing for students who could u
     }),
   });
   const old = { owner_id: "old team", due_at: day(9), has_history: false };
-  const fromUpdate = extensionWith(old, day(8.5));
   const joined = { ownerId: "new team", inGroupSince: day(8) };
   const moved = { ...joined, formerGroups: [membership("old team", day(0), day(8))] };
-  const movedIn04 = { ...joined, formerGroups: [membership("old team", day(0), day(8), true)] };
   const movedOn = { ownerId: "new team", inGroupSince: day(11) };
   const backFrom = (from: number) => ({
     ...movedOn,
@@ -140,15 +133,8 @@ test("an extension only changes whether work is missing for students who could u
       false,
     ],
     ["she has no other team since", { ...moved, ownerId: null, ...until("old team", day(8) + 1) }, true],
-    ["in 0.4, that wasn't a zero", { ...movedIn04, ownerId: null, extensions: [fromUpdate] }, false],
-    ["with another team, it was", { ...movedIn04, extensions: [fromUpdate] }, true],
     [
-      "she left in 0.4, and her team got it later",
-      { ...movedIn04, ownerId: null, ...until("old team", day(8.5)) },
-      true,
-    ],
-    [
-      "her team's from 0.4 was removed before she left",
+      "her team's, without its history, was removed before she left",
       { ...moved, ownerId: null, extensions: [{ ...extensionWith(old), until: day(1) }] },
       true,
     ],
@@ -166,11 +152,6 @@ test("an extension only changes whether work is missing for students who could u
     ],
     ["she was moved after it, to a deadline when she was away", { ...missedExtension, ...away }, true],
     ["she was moved after it, to a deadline before she joined", { ...missedExtension, since: day(8) }, true],
-    [
-      "that move was in 0.4",
-      { ...missedExtension, since: day(8), formerGroups: [membership("old team", day(8), day(11), true)] },
-      false,
-    ],
     [
       "she got it too late, after a deadline in the trash",
       { ...inTrash(6, 8), ...until("ada", day(10)) },
@@ -291,4 +272,25 @@ test("while names are hidden, all students look the same to staff, and counts ig
   const counted = (given: Given) => standing({ activity, ...given }, day(8), "counter").state;
   assert.equal(counted({ facts: submitted(due + 1) }), "late");
   assert.equal(counted({ cell: cellWith({ excused: true }) }), "missing");
+});
+
+test("a locked grade counts once it's released, and until the work is graded again", () => {
+  const lock = {
+    reason: "deduction",
+    ...{ hundredths: 400, latePercent: 50, lateDays: 0, isMissing: false },
+    ...{ gradedAt: graded.graded_at, givenHundredths: graded.hundredths },
+  } as const;
+  const cell = cellWith({ lock });
+  assert.partialDeepStrictEqual(standing({ cell, facts: graded }), {
+    state: "submitted",
+    hundredths: null,
+    lock: null,
+  });
+  assert.partialDeepStrictEqual(standing({ cell, facts: graded }, day(30), "staff"), {
+    hundredths: 400,
+    isReleased: false,
+  });
+  assert.partialDeepStrictEqual(standing({ cell, facts: released }), { hundredths: 400, isOverride: false });
+  assert.equal(standing({ cell, facts: { ...released, graded_at: day(5) } }).hundredths, 800);
+  assert.equal(standing({ cell: cellWith({ lock, hundredths: 900 }), facts: released }).hundredths, 900);
 });

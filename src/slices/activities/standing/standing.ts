@@ -3,10 +3,10 @@
  * calendar, forecast and export asks this function, and nothing else decides what is late or missing.
  */
 
-import { hasCome, hasPassed, type Time } from "#base/time.ts";
+import { hasCome, type Time } from "#base/time.ts";
 import { dayMs } from "#base/time-units.ts";
 import type { Dates } from "#contributions/assigned.ts";
-import type { GradebookCell } from "#contributions/gradebook.ts";
+import type { GradebookCell, GradeLock } from "#contributions/gradebook.ts";
 import type { LateDays } from "#shared/grade-totals/late-days.ts";
 import {
   gradeOfWork,
@@ -18,9 +18,9 @@ import type { Absence } from "#slices/courses/api.ts";
 import type { ActivityKind } from "../kind.ts";
 import { acceptsLateWork } from "../kind.ts";
 import type { WorkState } from "../schema.ts";
-import type { ActivityRow, Facts, KeptGrade } from "../tables.ts";
+import type { ActivityRow, Facts } from "../tables.ts";
 import { deadlineOf, dueAfterParent, shownDates } from "./dates.ts";
-import { isExpectedOf, missedInFormerGroups } from "./expected.ts";
+import { isAfterIn, isExpectedOf, missedInFormerGroups } from "./expected.ts";
 import { passedInTrash, workOf } from "./lateness.ts";
 import type { PastDates } from "./past-dates.ts";
 
@@ -52,8 +52,6 @@ export interface Situation {
     readonly group_id: string;
     readonly since: number;
     readonly until: number;
-    /** Whether they left before the update from 0.4. */
-    readonly is_from_update: boolean;
   }[];
   /** When they joined the course, or a change of sections gave them the activity. */
   readonly since: number;
@@ -63,7 +61,6 @@ export interface Situation {
   readonly stoppedAt: number | null;
   readonly facts: Facts;
   readonly cell: GradebookCell | undefined;
-  readonly kept: KeptGrade | undefined;
   /** The course's. It only matters with a late policy. */
   readonly timeZone: string;
   /** From when the class sees its grades. */
@@ -92,8 +89,8 @@ export interface Standing extends Dates {
   /** Their attempts with the rules for them, and the steps to the work's own grade. Both are null if its points simply count. */
   readonly work: Work | null;
   readonly steps: WorkGrade | null;
-  /** Set while the grade is the one from an earlier version. */
-  readonly kept: KeptGrade | null;
+  /** Set while the result is locked in the gradebook. */
+  readonly lock: GradeLock | null;
   /** Null unless the course has late days, and this work takes them. */
   readonly lateDays: LateDays | null;
   readonly isExcused: boolean;
@@ -157,9 +154,7 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   const { dates, isExtended } = own;
   const deadline = deadlineOf(dates);
   const acceptsLate = acceptsLateWork(kind, activity);
-  // A due date includes its last millisecond. A window that only closes doesn't.
-  const isAfter = (at: Time, limit: number | null) =>
-    limit !== null && (acceptsLate ? hasPassed(limit, at) : hasCome(limit, at));
+  const isAfter = isAfterIn(situation);
   const isWaived =
     !kind.isInPerson &&
     passedInTrash(activity, deadline) &&
@@ -171,11 +166,11 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   const isShown =
     facts.hundredths !== null && facts.released_at !== null && hasCome(situation.shownFrom, now);
   const seesGrade = !isStudents || isShown;
-  const kept =
-    isConcealed || (!seesGrade && facts.hundredths !== null) ? null : keptFor(facts, situation.kept);
+  const lock =
+    isConcealed || (!seesGrade && facts.hundredths !== null) ? null : lockFor(facts, situation.cell);
   const isExpected =
-    kept?.hundredths === null
-      ? kept.is_missing
+    lock?.hundredths === null
+      ? lock.isMissing
       : !isConcealed && !isWaived && isExpectedOf(situation, facts, dates, isAfter);
   // Work that is done in person can be graded on its day, and a day without a time is stored as its end.
   const wasOwed = kind.isInPerson
@@ -197,12 +192,12 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   const { dueAt } = held.dates;
   const isLate = acceptsLate && facts.submitted_at !== null && isAfter(facts.submitted_at, dueAt);
   // Most cells of a gradebook need none of this.
-  const isPlain = activity.late_policy === "none" && facts.attempts === null && kept === null;
+  const isPlain = activity.late_policy === "none" && facts.attempts === null && lock === null;
   const lateAfter = passedInTrash(activity, dueAt) ? null : dueAt;
   const work = isPlain
     ? null
     : workOf(activity, facts, { dueAt: lateAfter, timeZone: situation.timeZone, seesGrade });
-  const steps = work && stepsOf(work, 0, kept);
+  const steps = work && stepsOf(work, 0, lock);
 
   // The order of the checks matters.
   function stateOf(): WorkState {
@@ -235,7 +230,7 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
     usualDueAt: held.usualDueAt,
     work,
     steps,
-    kept,
+    lock,
     lateDays: null,
     isExcused,
     isDone,
@@ -260,13 +255,13 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
 
 /** The standing once its work has these late days. */
 export function withLateDays(standing: Standing, lateDays: LateDays): Standing {
-  const { work, kept, hundredths } = standing;
-  const steps = work && stepsOf(work, lateDays.spent, kept);
+  const { work, lock, hundredths } = standing;
+  const steps = work && stepsOf(work, lateDays.spent, lock);
   return {
     ...standing,
     steps,
     hundredths: hundredths === null ? null : (steps?.hundredths ?? hundredths),
-    lateDays: { ...lateDays, spent: kept?.late_days ?? lateDays.spent },
+    lateDays: { ...lateDays, spent: lock?.lateDays ?? lateDays.spent },
   };
 }
 
@@ -275,24 +270,21 @@ export function lateDeductionIn({ steps }: Standing): LateDeduction | undefined 
   return steps?.attempts.find(({ attempt }) => attempt === steps.countedAttempt);
 }
 
-/** A kept grade ends when the work is graded again. */
-function keptFor(facts: Facts, kept: KeptGrade | undefined): KeptGrade | null {
-  return kept?.graded_at === facts.graded_at && kept.given_hundredths === facts.hundredths ? kept : null;
+/** A lock ends when the work is graded again. */
+function lockFor(facts: Facts, cell: GradebookCell | undefined): GradeLock | null {
+  const lock = cell?.lock;
+  return lock?.gradedAt === facts.graded_at && lock.givenHundredths === facts.hundredths ? lock : null;
 }
 
-/** A kept grade takes the place of the latest graded attempt's. */
-function stepsOf(work: Work, lateDays: number, kept: KeptGrade | null): WorkGrade {
+/** A locked grade takes the place of the latest graded attempt's. */
+function stepsOf(work: Work, lateDays: number, lock: GradeLock | null): WorkGrade {
   const steps = gradeOfWork(work, lateDays);
   const latest = steps.attempts.findLast(({ hundredths }) => hundredths !== null);
-  if (kept === null || latest === undefined) return steps;
-  const old = {
-    ...latest,
-    latePercent: kept.late_percent,
-    lateHundredths: null,
-    hundredths: kept.hundredths,
-  };
-  const attempts = steps.attempts.map((each) => (each === latest ? old : each));
-  return { attempts, countedAttempt: old.attempt, hundredths: old.hundredths };
+  if (lock === null || latest === undefined) return steps;
+  const { latePercent, hundredths } = lock;
+  const locked = { ...latest, latePercent, lateHundredths: null, hundredths };
+  const attempts = steps.attempts.map((each) => (each === latest ? locked : each));
+  return { attempts, countedAttempt: locked.attempt, hundredths };
 }
 
 function ownDates({ kind, activity, parent, termsOf }: Situation, facts: Facts, ownerId: string | null) {

@@ -75,7 +75,6 @@ eachCourse("late deductions", [materialsSlice, assignmentsSlice], (built) => {
     }
     await buildExtension(built(), assignment, { dueAt: later });
     assert.equal(await pointsIn(assignment), 10);
-    assert.partialDeepStrictEqual(await teach("previewLateDeductions", { assignmentId }), { changes: 0 });
   });
 
   test("graders can open and grade every attempt, and the best after deductions counts", async () => {

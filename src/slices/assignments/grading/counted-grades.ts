@@ -125,7 +125,7 @@ export async function loadCountedGrades(looking: Looking, places: readonly Grade
     const countedId = counting.get(gradeKey(assignment_id, student_id))?.submissionId ?? submission_id;
     const standing =
       countedId === submission_id ? (hidesNames ? hidden : named)(assignment, student_id) : null;
-    return count({ assignment, standing, hidesNames }, scoresOf(place), standing?.kept && standing.steps);
+    return count({ assignment, standing, hidesNames }, scoresOf(place), standing?.lock && standing.steps);
   };
 }
 

@@ -20,7 +20,6 @@ import { rubricChanged } from "../events.ts";
 import { changeScores } from "../grading/change-scores.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { makeCurrent } from "./regrading.ts";
-import { takePoints } from "./rubric-change.ts";
 import { choicesOf } from "./rubrics.ts";
 
 /** Grades per step. Each takes up to three rows and an event. */
@@ -157,14 +156,12 @@ async function moveProvisionalGrades(
 
 async function flip(
   { tx, now, emit }: Step<AssignmentsTables>,
-  { assignmentId, version, by }: Input,
+  { assignmentId, version }: Input,
 ): Promise<void> {
   const row = await rubricRow(tx, { assignmentId, version });
   if (row.state !== "applying") return;
   await makeCurrent(tx, row, now);
   const assignment = await assignmentRow(tx, assignmentId);
-  // `applyRubric` has set the points already, unless this job was waiting in a school of 0.4.
-  await takePoints(tx, assignment, { best: row.points_max_hundredths, by, now });
   emit(rubricChanged, { assignmentId, courseId: assignment.course_id });
 }
 

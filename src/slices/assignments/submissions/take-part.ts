@@ -3,18 +3,14 @@
 import type { Kysely } from "kysely";
 import { sql } from "kysely";
 import { gradeKey } from "#contributions/grades.ts";
-import { tablesOf } from "#engines/store/port.ts";
-import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import type { ActivityKind, ActivityRow } from "#slices/activities/api.ts";
-import { activitiesIn } from "#slices/activities/api.ts";
+import type { ActivityRow } from "#slices/activities/api.ts";
 import { rolesIn } from "#slices/courses/api.ts";
 import { scoresOfWork } from "#slices/grading/api.ts";
 import { peopleOfAttempt } from "../assignment/whom-it-concerns.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
 import type { CountedWork } from "./belonging.ts";
 import { byTimes, partsOf, workThatCounts } from "./belonging.ts";
-import { loadFactsOfWork, recordWork } from "./facts.ts";
 
 type Db = Kysely<AssignmentsTables>;
 type Work = Pick<SubmissionsTable, "id" | "assignment_id" | "student_id" | "group_id" | "attempt">;
@@ -141,7 +137,7 @@ export async function countFor(
   { assignmentId, studentId, submissionId }: Pick<CountedWork, "assignmentId" | "studentId" | "submissionId">,
   leftId: string | undefined,
 ): Promise<void> {
-  const decision = { submission_id: submissionId, is_from_update: false };
+  const decision = { submission_id: submissionId };
   await tx
     .insertInto("counted_submissions")
     .values({ assignment_id: assignmentId, student_id: studentId, ...decision })
@@ -181,41 +177,6 @@ export async function countFor(
   if (student_id !== undefined)
     await tx.updateTable("submissions").set({ student_id }).where("id", "=", leftId).execute();
 }
-
-/** The work that should count for the students to whom 0.3 gave another group's, by the order of grading. */
-async function wrongDecisions(db: Db, courseId: string) {
-  const assignments = (await activitiesIn(db, [courseId])).filter((row) => row.group_set_id !== null);
-  return gather(assignments, async (assignment) => {
-    const assignmentId = assignment.id;
-    const rows = await decisionsIn(db, assignmentId).selectAll().where("is_from_update", "=", true).execute();
-    const parts = await partsOf(db, {
-      assignments: [assignmentId],
-      studentIds: rows.map((row) => row.student_id),
-    });
-    return rows.flatMap((row) => {
-      const all = parts.get(gradeKey(assignmentId, row.student_id)) ?? [];
-      const right = all.length > 1 ? byTimes(all) : undefined;
-      return right === undefined || right.submissionId === row.submission_id
-        ? []
-        : { assignment, right, wrongId: row.submission_id };
-    });
-  });
-}
-
-export const teamCorrections: NonNullable<ActivityKind["corrections"]> = {
-  find: async (database, courseId) =>
-    gather(await wrongDecisions(tablesOf(database), courseId), async ({ assignment, right }) => {
-      const factsOf = await loadFactsOfWork(database, assignment, [right]);
-      return [{ activityId: assignment.id, studentId: right.studentId, facts: factsOf(right) }];
-    }),
-  async accept(database, courseId) {
-    const tx = tablesOf<AssignmentsTables>(database);
-    for (const { right, wrongId } of await wrongDecisions(tx, courseId)) {
-      await countFor(tx, right, wrongId);
-      await recordWork(tx, right.assignmentId, [right.studentId]);
-    }
-  },
-};
 
 /** Call it after a group has withdrawn its work. Members who took part in an earlier group's work have that again. */
 export async function returnToEarlierWork(tx: Db, work: Pick<Work, "id" | "assignment_id">): Promise<void> {

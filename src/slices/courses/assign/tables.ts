@@ -79,7 +79,7 @@ export const assignTables = declareTables({
       student_id: text,
       /** One row has them all, so that moving a whole section fits in a command. */
       activities: json(z.array(KeptActivity).readonly()),
-      /** When the change was made. Null for one from 0.4, which counts for all of the past. */
+      /** When the change was made. Null if it counts for all of the past. */
       changed_at: integer.orNull,
       /** For a change of sections: the sections that the student was in until then. */
       section_ids_before: json(z.array(z.string()).readonly()).orNull,

@@ -120,7 +120,6 @@ export async function addFormerMembers(
         since,
         until: now,
         ended_by: by,
-        is_from_update: false,
       })),
     )
     .execute();
@@ -163,7 +162,7 @@ export async function formerMemberships(
   if (setIds.length === 0 || personIds.length === 0) return [];
   return tablesOf<CoursesTables>(database)
     .selectFrom("former_group_members")
-    .select(["group_set_id", "group_id", "person_id", "since", "until", "ended_by", "is_from_update"])
+    .select(["group_set_id", "group_id", "person_id", "since", "until", "ended_by"])
     .where("person_id", "in", personIds)
     .where("group_set_id", "in", setIds)
     .execute();

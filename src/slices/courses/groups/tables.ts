@@ -62,8 +62,6 @@ export const groupTables = {
       since: integer,
       until: integer,
       ended_by: text,
-      /** Whether they left before the update from 0.4, which had other rules for missing work. */
-      is_from_update: flag.withDefault(false),
     },
     assistantsMay: "do anything",
     key: ["id"],

@@ -17,6 +17,10 @@ export const cellsSection = personSectionFor<GradesTables>()({
       .selectFrom("grade_cells")
       .select(["course_id", "column_id as id", "hundredths", "excused"])
       .where("student_id", "=", personId)
+      // A cell with only a lock would tell of a grade that may not be released.
+      .where((each) =>
+        each.or([each("lock", "is", null), each("hundredths", "is not", null), each("excused", "=", true)]),
+      )
       .orderBy("column_id")
       .execute();
     const rows = (await withActivities(db, cells, { inTrash: true }))

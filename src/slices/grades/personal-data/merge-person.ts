@@ -32,20 +32,22 @@ export async function mergeInGradebooks(
       .where("column_id", "=", from.column_id)
       .where("student_id", "=", from.student_id)
       .execute();
+    const update = tx
+      .updateTable("grade_cells")
+      .where("column_id", "=", key.column_id)
+      .where("student_id", "=", key.student_id);
+    if (into.lock === null && from.lock !== null) await update.set({ lock: from.lock }).execute();
     // A typed 0 stays a grade, whichever account had it.
     const isForMissing =
       after.hundredths === 0 && [into, from].every((cell) => cell.hundredths === null || cell.is_for_missing);
     const isSameGrade = after.hundredths === into.hundredths && after.excused === into.excused;
     if (isSameGrade && isForMissing === into.is_for_missing) continue;
-    await tx
-      .updateTable("grade_cells")
+    await update
       .set((each) => ({
         ...after,
         is_for_missing: isForMissing,
         version: each("version", "+", 1),
       }))
-      .where("column_id", "=", key.column_id)
-      .where("student_id", "=", key.student_id)
       .execute();
     await tx
       .insertInto("grade_cell_changes")

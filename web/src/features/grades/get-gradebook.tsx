@@ -12,7 +12,6 @@ import { Button } from "../../ui/button.tsx";
 import { EmptyState } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import { GradebookTable } from "./gradebook-table.tsx";
-import { Corrections } from "./list-corrections.tsx";
 import "./grades.css";
 import "./messages.ts";
 
@@ -92,7 +91,6 @@ function Gradebook({ courseId }: { readonly courseId: string }) {
           )}
         </div>
       </div>
-      {mayManage && isOpenCourse && <Corrections courseId={courseId} />}
       <Loaded of={book}>
         {(data) =>
           data.columns.length === 0 ? (

@@ -65,6 +65,7 @@ export function wordsOf(cell: Cell | undefined, pending?: CellChange): CellWords
           : text(`gradebook.state.${state}`),
       ),
       ...(cell.isZeroForMissing ? [text("gradebook.state.missing")] : []),
+      ...(cell.lock ? [text("gradebook.locked")] : []),
       ...(isUnassigned ? [text("gradebook.unassigned")] : []),
     ],
   };

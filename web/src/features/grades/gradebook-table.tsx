@@ -25,6 +25,7 @@ const OneStudent = lazyPart(async () => (await import("./one-student.tsx")).OneS
 const SetGradeCellDialog = lazyPart(async () => (await import("./set-grade-cells.tsx")).SetGradeCellDialog);
 const ColumnDialog = lazyPart(async () => (await import("./columns/column-dialog.tsx")).ColumnDialog);
 const EarlierMaximums = lazyPart(async () => (await import("./earlier-maximums.tsx")).EarlierMaximums);
+const LockedGrades = lazyPart(async () => (await import("./unlock-grades.tsx")).LockedGrades);
 const FigureDialog = lazyPart(async () => (await import("./figure-dialog.tsx")).FigureDialog);
 
 /** On a phone, the table would only have room for two columns. */
@@ -58,6 +59,10 @@ export function GradebookTable({
     () => isWhole && all.some(({ cells }) => cells.some((cell) => cell.earlierPointsMax !== undefined)),
     [all, isWhole],
   );
+  const hasLocks = useMemo(
+    () => isWhole && all.some(({ cells }) => cells.some(({ lock }) => lock)),
+    [all, isWhole],
+  );
   const saver = useCellSaver(book, all.length);
   const isNarrow = useMedia(narrow);
   const isOpenCourse = useIsOpen();
@@ -76,6 +81,9 @@ export function GradebookTable({
   return (
     <>
       {mayManage && isOpenCourse && hasEarlierMaximums && <EarlierMaximums book={book} rows={all} />}
+      {mayManage && isOpenCourse && hasLocks && !isFiltered && (
+        <LockedGrades courseId={courseId} rows={all} />
+      )}
       <div className="progress-filters gradebook-filters">
         <TextField label={text("progress.search")} type="search" value={typed} onChange={setTyped} />
         <Select

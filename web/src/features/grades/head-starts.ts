@@ -7,13 +7,12 @@ import { rowsInput } from "./rows-input.ts";
 export const headStarts = [
   headStart("/courses/$courseId/grades", ({ courseId }, { read, pages }) => [
     ...loadCourseLayout(courseId, { read, pages }),
-    read("courses.getCourse", { courseId }).then<unknown>(({ mayTeach, mayManage }) =>
+    read("courses.getCourse", { courseId }).then<unknown>(({ mayTeach }) =>
       mayTeach
         ? Promise.all([
             read("grades.getGradebook", { courseId }),
             pages("grades.listGradebookRows", rowsInput({ courseId, search: "" })),
             read("courses.listGroupSets", { courseId }),
-            mayManage && read("grades.listCorrections", { courseId }),
           ])
         : Promise.all([read("grades.getStudentGrades", { courseId }), import("./get-student-grades.tsx")]),
     ),

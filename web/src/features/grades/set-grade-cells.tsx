@@ -15,6 +15,7 @@ import { text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
 import { type Column, isAboveMax, type Row, takesZeroForMissing } from "./book.ts";
 import { wordsOf } from "./grade-text.ts";
+import { LockNotice } from "./unlock-grades.tsx";
 import "./messages.ts";
 import { pointsText } from "../../shared/numbers.ts";
 import { formFor, type ValuesOf } from "../../ui/forms/form-for.ts";
@@ -77,6 +78,16 @@ export function SetGradeCellDialog({
           </span>
           <PlaceLink href={column.work.gradingPath}>{text("cell.open")}</PlaceLink>
         </p>
+      )}
+      {cell.lock && (
+        <LockNotice
+          of={{ courseId, columnId: column.columnId, studentId: student.personId }}
+          title={text("lock.one", { reason: text(`lock.reason.${cell.lock}`) })}
+          label={text("lock.unlock")}
+          onDone={onClose}
+        >
+          {text("lock.meaning")}
+        </LockNotice>
       )}
       <IfOpen>
         <Form

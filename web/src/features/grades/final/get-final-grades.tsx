@@ -21,7 +21,7 @@ import { type Book, differsFromRecord, type Row } from "../book.ts";
 import { CsvDownload } from "../csv-download.tsx";
 import { EarlierMaximums } from "../earlier-maximums.tsx";
 import { gradeText } from "../grade-text.ts";
-import { Corrections } from "../list-corrections.tsx";
+import { LockedGrades } from "../unlock-grades.tsx";
 import { useRows } from "../use-rows.ts";
 import { CheckList, CountedWork, type Finding } from "./checks.tsx";
 import { CurveDialog } from "./curve-grade-column.tsx";
@@ -83,7 +83,7 @@ function Steps(props: Props) {
           <RefreshButton of={check} />
         </div>
         <IfOpen>
-          <Corrections courseId={book.course.courseId} />
+          <LockedGrades courseId={book.course.courseId} rows={rows} />
           <EarlierMaximums book={book} rows={rows} />
         </IfOpen>
         <Loaded of={check}>{({ findings }) => <CheckList findings={findings} />}</Loaded>
