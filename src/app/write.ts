@@ -37,7 +37,7 @@ const removedList = join(protoFolder, "removed.txt");
 /** The contents of every generated file, by path. Null for files to delete. */
 async function wantedFiles(): Promise<Map<string, string | null>> {
   const wanted = new Map<string, string | null>([
-    ["docs/operate/settings.md", settingsPage()],
+    ["docs/reference/settings.md", settingsPage()],
     ["docs/teach/closed-book.md", closedBookPage(slices)],
     ["docs/design/contributions.md", await contributionsPage(slices)],
     ["web/src/app/frame/feature-routes.ts", featureRoutesFile()],

@@ -22,7 +22,7 @@ image:
 masterKeySecret: lyceum-master-key
 # A Secret with environment variables, such as LYCEUM_SMTP_URL. A fleet needs one with LYCEUM_DATABASE_URL.
 settingsSecret: ""
-# Any setting that isn't secret, by its name in docs/operate/settings.md, such as {mail-from: lyceum@school.example}.
+# Any setting that isn't secret, by its name in docs/reference/settings.md, such as {mail-from: lyceum@school.example}.
 # SCORM packages need content-url. The Ingress serves its host too, with a certificate in the Secret NAME-content-tls.
 settings: {}
 # Other environment variables, such as {OTEL_EXPORTER_OTLP_ENDPOINT: "http://collector:4318"}.

@@ -122,8 +122,8 @@ async function readCli(machine: Machine, shell: Shell): Promise<string[]> {
       before: () => writeLevels(shell, path("levels.json")),
     },
   ];
-  const faults = await follow("docs/operate/cli.md", shell, notes);
-  writeFileSync(path("submit.mjs"), blockOf("docs/operate/cli.md", "js"));
+  const faults = await follow("docs/reference/cli.md", shell, notes);
+  writeFileSync(path("submit.mjs"), blockOf("docs/reference/cli.md", "js"));
   const { status, said } = await shell.run("node submit.mjs");
   return status === 0 && said.trim() !== "" ? faults : [...faults, `cli.md: submit.mjs: ${said}`];
 }
