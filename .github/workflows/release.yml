@@ -1,4 +1,4 @@
-# A tag such as v0.3.0 publishes the package, the image and the chart. See "Make a release" in CONTRIBUTING.md.
+# A tag such as v0.3.0 publishes the package, the image and the chart. See docs/design/releases.md.
 name: Release
 on:
   push:

@@ -46,7 +46,7 @@ export async function contributionsPage(slices: Contributors): Promise<string> {
 
 A contribution point is a typed list that slices add to without knowing who reads it. There are ${points.length} of them.
 To find a slice's entry, start at \`contributes\` in its \`slice.ts\`. To add one, see
-[Add a slice](../../CONTRIBUTING.md#add-a-slice).
+[Add a slice](add-a-slice.md).
 
 ## Points for things in a course
 

@@ -9,7 +9,7 @@ import { differenceOf } from "#kernel/schema/difference.ts";
 import { kernelTables } from "#kernel/tables.ts";
 import { talksSlice } from "../all-slices/talks/slice.ts";
 
-/** People copy the example from CONTRIBUTING.md, so it must pass too. */
+/** People copy the example from docs/design/recipes.md, so it must pass too. */
 const slices = [...product, talksSlice];
 
 /** Columns that sound personal. If one is not marked as personal, it needs a reason here. */

@@ -55,6 +55,6 @@ export interface Slice {
   readonly timeZone?: (database: Database, courseId: string | null) => Promise<string>;
   /** The names of its things. */
   readonly things?: readonly ThingKind[];
-  /** What it adds to the features of other slices. CONTRIBUTING.md lists the contribution points. */
+  /** What it adds to the features of other slices. docs/design/add-a-slice.md lists the contribution points. */
   readonly contributes?: readonly Contribution[];
 }

@@ -16,7 +16,7 @@ export function isPostgres(database: Database): boolean {
 }
 
 /**
- * Whether a migration has run. Code that checks this is only needed for one release (see CONTRIBUTING.md). On PostgreSQL, a node
+ * Whether a migration has run. Code that checks this is only needed for one release (see docs/design/releases.md). On PostgreSQL, a node
  * runs all migrations before it starts.
  */
 export async function hasMigration(database: Database, name: string): Promise<boolean> {

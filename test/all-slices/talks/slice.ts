@@ -1,4 +1,4 @@
-/** A small slice that isn't part of the product: the example for "Add a slice" in CONTRIBUTING.md. */
+/** A small slice that isn't part of the product: the example in docs/design/add-a-slice.md. */
 import type { Slice } from "#kernel/declare/slice.ts";
 import { talkNames, talksContributions } from "./contributions.ts";
 import { migrations } from "./migrations.ts";

@@ -1,6 +1,6 @@
 /**
  * Connects fields to the input of an operation. The compiler checks their names, and the build fills in their limits and
- * choices (`src/app/input-rules.ts`). "Add a page" in CONTRIBUTING.md has an example.
+ * choices (`src/app/input-rules.ts`). docs/design/add-a-page.md has an example.
  */
 import type { FieldRule, Inputs } from "../../client/contract.ts";
 import type { OwnKinds, OwnValues, PathIn, ValuesAt } from "./input-paths.ts";
