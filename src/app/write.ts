@@ -38,7 +38,7 @@ const removedList = join(protoFolder, "removed.txt");
 async function wantedFiles(): Promise<Map<string, string | null>> {
   const wanted = new Map<string, string | null>([
     ["docs/reference/settings.md", settingsPage()],
-    ["docs/teach/closed-book.md", closedBookPage(slices)],
+    ["docs/reference/closed-book.md", closedBookPage(slices)],
     ["docs/design/contributions.md", await contributionsPage(slices)],
     ["web/src/app/frame/feature-routes.ts", featureRoutesFile()],
     ["web/src/client/grade-commands.ts", gradeCommandsFile(slices)],

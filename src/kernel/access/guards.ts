@@ -42,7 +42,7 @@ export const changeGuards =
 
 type Named = readonly { readonly name: string }[];
 
-/** What students can still use during closed-book work. `docs/teach/closed-book.md` is written from these. */
+/** What students can still use during closed-book work. `docs/reference/closed-book.md` is written from these. */
 export interface StaysOpen {
   /** What it is, and why it stays open. For instructors. */
   readonly reason: string;
