@@ -1,4 +1,4 @@
-/** A player or host who follows `docs/operate/live.md`, and keeps their own record of the game. */
+/** A player or host who follows `docs/reference/live.md`, and keeps their own record of the game. */
 import type { LiveView } from "#slices/games/live/views.ts";
 import { type GameMessage, type Protocol, type ProtocolName, protocols } from "./protocols.ts";
 import { ClientSocket } from "./socket.ts";

@@ -1,4 +1,4 @@
-/** How a player talks to each server. What they send is turned into the messages of `docs/operate/live.md`. */
+/** How a player talks to each server. What they send is turned into the messages of `docs/reference/live.md`. */
 import type { RoomMessage } from "#kernel/rooms/protocol.ts";
 import type { LiveView, PersonalView } from "#slices/games/live/views.ts";
 

@@ -1,4 +1,4 @@
-/** The player that `docs/operate/live.md` prints plays a whole game, while its node is killed and started again. */
+/** The player that `docs/reference/live.md` prints plays a whole game, while its node is killed and started again. */
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { writeFile } from "node:fs/promises";
@@ -19,7 +19,7 @@ export async function prove({ print }: ProofOptions): Promise<void> {
     async ({ games: [game], nodes, urls, report, restart }) => {
       const node = present(nodes[0], "a node");
       const file = `${node.folder.path}-player.mjs`;
-      await writeFile(file, blockOf("docs/operate/live.md", "js"));
+      await writeFile(file, blockOf("docs/reference/live.md", "js"));
       const playing = promisify(execFile)(process.execPath, [file, node.url, game.code, "Robot"], {
         timeout: 120_000,
       });

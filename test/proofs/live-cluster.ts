@@ -117,7 +117,7 @@ async function killLeader(school: LiveSchool, count: number, print: ProofOptions
   }
 }
 
-/** A client that follows `docs/operate/live.md`. */
+/** A client that follows `docs/reference/live.md`. */
 function openClient({ topic, courseId }: LiveSchool, token: string, first: string, next: string) {
   let position: string | undefined;
   const client = {

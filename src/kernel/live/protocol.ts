@@ -1,4 +1,4 @@
-/** What clients and nodes send each other on `/api/v1/live`, as JSON. See `docs/operate/live.md`. */
+/** What clients and nodes send each other on `/api/v1/live`, as JSON. See `docs/reference/live.md`. */
 import { hash } from "node:crypto";
 import { z } from "zod";
 import type { JsonObject, JsonValue } from "#base/json.ts";

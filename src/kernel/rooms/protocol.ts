@@ -1,4 +1,4 @@
-/** What clients and nodes send each other on `/api/v1/rooms`, as JSON. See `docs/operate/live.md`. */
+/** What clients and nodes send each other on `/api/v1/rooms`, as JSON. See `docs/reference/live.md`. */
 import { z } from "zod";
 import type { InputLimits } from "../run/input-limits.ts";
 

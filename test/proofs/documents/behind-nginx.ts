@@ -46,7 +46,7 @@ export async function readBehindNginx({ a, b, c }: Nodes): Promise<string[]> {
     },
   });
   const client = `NODE_EXTRA_CA_CERTS=~/cert.pem timeout 60 node ${program}/test/proofs/documents/live-client.ts`;
-  const live = await check("docs/operate/live.md", {
+  const live = await check("docs/reference/live.md", {
     "the example gets an announcement through nginx, by WebSocket and by server-sent events": () =>
       done(shell, `${client} ${school} ${token}`),
   });

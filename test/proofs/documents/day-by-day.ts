@@ -35,7 +35,9 @@ export function readDayByDay({ a, b, c }: Nodes): Promise<string[]> {
         a.shell,
         "curl -sS --cacert ~/cert.pem 'https://{a,b,c}.school.example/metrics'",
       );
-      const named = textOf(page).match(/\blyceum_\w+/g);
+      const table = textOf("docs/operate/monitoring.md");
+      const [, rows = ""] = /\| everywhere \|(.*)\| PostgreSQL \|/s.exec(table) ?? [];
+      const named = rows.match(/\blyceum_\w+/g);
       assert.deepEqual(
         named?.filter((name) => !metrics.includes(`\n${name} `)),
         [],

@@ -41,7 +41,7 @@ const created = await post("courses/create-course", {
 });
 const { courseId } = (await created.json()) as { courseId: string };
 const example = {
-  ...JSON.parse(blockOf("docs/operate/live.md", "json").replace("COURSE_ID", courseId)),
+  ...JSON.parse(blockOf("docs/reference/live.md", "json").replace("COURSE_ID", courseId)),
   // As the page says. Without it, a node that is a moment behind doesn't know the course.
   position: present(created.headers.get("lyceum-position"), "a position"),
 };

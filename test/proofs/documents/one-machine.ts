@@ -50,19 +50,19 @@ export async function readOnOneMachine(machine: Machine): Promise<string[]> {
 
 /** Commands that the pages only mention, and what they must print. */
 const mentioned = {
-  backup: { "lyceum system check-files": /checked/i },
-  cli: {
+  "operate/backup": { "lyceum system check-files": /checked/i },
+  "reference/cli": {
     "lyceum --help": /assignments/,
     "lyceum assignments --help": /create-assignment/,
     "lyceum use": /^\* rowan/m,
     "lyceum completion bash": /complete /,
   },
-  search: {
+  "operate/search": {
     "lyceum search get-index-state": /event log position/,
     "lyceum cluster get-cluster": /laptop .* http:\S+:8080 +\S+:50051 +\d+\.\d+\.\d+/,
     "lyceum search rebuild-index": /\S/,
   },
-  settings: { "lyceum config": /^http-port +8080 +default$/m },
+  "reference/settings": { "lyceum config": /^http-port +8080 +default$/m },
 };
 
 async function readSentences(shell: Shell): Promise<string[]> {
@@ -72,7 +72,7 @@ async function readSentences(shell: Shell): Promise<string[]> {
       assert.match(await done(shell, "npm run bench -- processes --sample"), /home.*course/s),
   });
   for (const [page, commands] of Object.entries(mentioned))
-    faults.push(...(await checkMentioned(`docs/operate/${page}.md`, shell, commands)));
+    faults.push(...(await checkMentioned(`docs/${page}.md`, shell, commands)));
   return faults;
 }
 

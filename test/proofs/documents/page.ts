@@ -1,12 +1,11 @@
 /** The shell commands of a page, in their order. */
-import { readdirSync, readFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
 export const repository = join(import.meta.dirname, "../../..");
 
 export function operatingPages(): readonly string[] {
-  const files = readdirSync(join(repository, "docs/operate"));
-  return files.filter((file) => file.endsWith(".md")).map((file) => `docs/operate/${file}`);
+  return globSync("docs/{operate,reference}/*.md", { cwd: repository });
 }
 
 export const textOf = (page: string) => readFileSync(join(repository, page), "utf8");

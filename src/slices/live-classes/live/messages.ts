@@ -1,4 +1,4 @@
-/** What people send to the room of a class. `docs/operate/live.md` describes them for other clients. */
+/** What people send to the room of a class. `docs/reference/live.md` describes them for other clients. */
 import { z } from "zod";
 import { lineField } from "#kernel/declare/line-field.ts";
 import { BoardShape, boardPagesMax, pollOptionsMax, shapeIdField, slidesMax, stageKinds } from "../schema.ts";

@@ -1,4 +1,4 @@
-/** The connection to a room. It imports no code, so that small pages can use it. See `docs/operate/live.md`. */
+/** The connection to a room. It imports no code, so that small pages can use it. See `docs/reference/live.md`. */
 
 import type { RoomMessage, RoomName, RoomRequest, Rooms } from "../contract.ts";
 import { language } from "../language.ts";
