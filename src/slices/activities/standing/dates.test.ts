@@ -1,4 +1,4 @@
-/** The dates of one student, as docs/teach/work.md and docs/teach/assign-to.md promise them. */
+/** The dates of one student, as docs/reference/dates.md promises them. */
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -44,7 +44,7 @@ interface PartFacts {
   readonly ownPart: StoredPart | undefined;
 }
 
-/** The columns of the grader's score for one student. docs/teach/programming.md has the rules. */
+/** The columns of the grader's score for one student. docs/reference/code-tests.md has the rules. */
 export function graderPart(
   { grade, waivesLateness, adjusted }: GraderDecision,
   studentId: string,

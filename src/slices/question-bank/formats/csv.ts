@@ -1,4 +1,4 @@
-/** Questions in a table, one in each row. docs/teach/question-files.md explains the columns. */
+/** Questions in a table, one in each row. docs/reference/questions.md explains the columns. */
 
 import { excerpt, Unconvertible } from "#engines/xml/unconvertible.ts";
 import { foldTitle, readCsvText } from "#kernel/csv/csv-file.ts";
