@@ -58,7 +58,7 @@ export function areKeysValid({ p256dh, auth }: Omit<PushTarget, "endpoint">): bo
 }
 
 export async function sendPush(sender: PushSender, target: PushTarget, push: Push): Promise<PushOutcome> {
-  const { default: ece } = await import("http_ece");
+  const ece = await import("http_ece");
   const privateKey = createECDH(curve);
   privateKey.generateKeys();
   const body = ece.encrypt(Buffer.from(push.content), {
