@@ -8,6 +8,7 @@
  *   npm run bench -- pages --against DIR    compares with another checkout, installed and built
  *   npm run bench -- costs --keep DIR       keeps the generated schools there, for the next run
  *   npm run bench -- crowd --url URL        a load test of a running school (docs/operate/load-test.md)
+ *   npm run bench -- tutor --book DIR       the tutor on a textbook (eval/README.md says where to get it)
  *   npm run -s bench -- game --players 5000 --json    one line of JSON, and nothing else
  */
 import { readdirSync } from "node:fs";
@@ -28,6 +29,8 @@ export interface BenchOptions {
   /** For the crowd: a running school, and the addresses of this machine to send from. */
   readonly url: string | null;
   readonly from: readonly string[];
+  /** For the tutor: the folder of a textbook. */
+  readonly book: string | null;
   readonly isJson: boolean;
   readonly print: (line: string) => void;
 }
@@ -47,6 +50,7 @@ const { values, positionals } = parseArgs({
     layout: { type: "string" },
     url: { type: "string" },
     from: { type: "string", multiple: true },
+    book: { type: "string" },
     json: { type: "boolean" },
   },
 });
@@ -89,6 +93,7 @@ for (const name of names) {
     layout: values.layout ?? null,
     url: values.url === undefined ? null : new URL(values.url).origin,
     from: values.from ?? [],
+    book: values.book ?? null,
     isJson,
     print: (line) => console.log(isJson ? line : `  ${line}`),
   });

@@ -1,32 +1,39 @@
 /**
  * The tutor on a real server, without a chat model: how soon a textbook is found, and how fast students get answers.
- * `BENCH_BOOK` is the folder with the book's Markdown files. Its PDF has the same name with `.pdf`. `BENCH_STUDENTS`
- * sets how many ask at the same time.
+ * `--book` is a folder with a Markdown file for each section of OpenStax's Python book: see "Public data" in eval/README.md.
+ * A PDF with the folder's name and `.pdf` is measured too. `BENCH_STUDENTS` sets how many ask at the same time.
  */
 import { existsSync } from "node:fs";
 import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { milliseconds, quantile } from "./cluster/figures.ts";
 import { type RunningSchool, startSchool } from "./pages/school.ts";
+import type { BenchOptions } from "./run.ts";
 import { type Classroom, openClassroom, type Timing } from "./tutor/classroom.ts";
 
 type Print = (line: string) => void;
 
 const root = join(import.meta.dirname, "..");
-const book = process.env.BENCH_BOOK ?? join(root, "../shared/data/openstax-python");
 const students = Number(process.env.BENCH_STUDENTS ?? 50);
 const indexingMsMax = 20 * 60_000;
 
-export async function bench({ sample, print }: { sample: boolean; print: Print }): Promise<void> {
+export async function bench({ sample, book: typed, print }: BenchOptions): Promise<void> {
   if (sample) return print("skipped: reading the book takes too long for a sample");
-  if (!existsSync(book)) return print("skipped: set BENCH_BOOK to the folder of the book");
-  const sections = (await readdir(book))
+  if (typed === null) return print("skipped: add --book DIR. eval/README.md says where to get the book");
+  const book = resolve(typed);
+  const sections = (await readdir(book).catch(() => []))
     .filter((name) => /^\d.*\.md$/.test(name))
     .map((name) => join(book, name));
+  if (sections.length === 0)
+    throw new RangeError("--book takes a folder with files such as 01-03-variables.md.");
   const forms = { [`${sections.length} Markdown files`]: sections, "one PDF": [`${book}.pdf`] };
   for (const [form, files] of Object.entries(forms)) {
+    if (!files.every((file) => existsSync(file))) {
+      print(`${form}: skipped, because ${files[0]} doesn't exist`);
+      continue;
+    }
     print(form);
     // A new school each time, so that nothing is cached.
     const folder = await mkdtemp(join(tmpdir(), "lyceum-tutor-"));

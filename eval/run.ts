@@ -1,6 +1,5 @@
 /** `npm run eval` measures the tutor and proposed grades. See README.md in this folder. */
 
-import { existsSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { Command, Option } from "commander";
 import { courses } from "#app/demo/school.ts";
@@ -31,7 +30,6 @@ import { evaluateUsage } from "./usage.ts";
 import { asShipped, variants } from "./variants.ts";
 
 const root = resolve(import.meta.dirname, "..");
-const book = resolve(root, "../shared/data/openstax-python");
 const gradedAnswers = join(root, "eval/sets/graded-answers.csv");
 const setOf = (name: string) => join(root, "eval/sets", `${name}.jsonl`);
 /** npm runs scripts in the project's folder, but paths are meant from where it was called. */
@@ -39,14 +37,15 @@ const path = (typed: string) =>
   resolve((process.env.npm_lifecycle_event === "eval" && process.env.INIT_CWD) || "", typed);
 
 const options = new Command("npm run eval --")
-  .description("Measures the tutor's answers, and proposed grades. Without a set, it uses its own.")
+  .description("Measures the tutor's answers, and proposed grades. Without a set, it uses the demo school.")
+  .addHelpText("after", "\neval/README.md says where to get public data.")
   .option("--collection <dir>", "a collection in BEIR's layout", path)
   .option("--course <dir>", "a folder of course files", path)
   .option("--questions <file>", "JSON lines with question, kind and files, for --course", path)
   .option("--conversations <file>", "JSON lines with question and isFollowUp, for --course", path)
   .option("--squad <file>", "a reading test in SQuAD's format", path)
   .option("--grading <file>", "a CSV file with the columns question, reference, answer and score", path)
-  .option("--items [dir]", "generate questions from a folder of course files", path)
+  .option("--items [dir]", "generate questions from a folder of course files (default: a demo course)", path)
   .option(
     "--study <dir>",
     "the topics, cards and questions that students get from a folder without review",
@@ -170,7 +169,7 @@ async function* reports(): AsyncGenerator<Report> {
   for await (const [name, report] of ownSets()) yield { ...report, json: { [name]: report.json } };
 }
 
-/** The demo school as its students see it, and the book and the collection if they are next to the project. */
+/** The demo school as its students see it, and the model-written graded answers. */
 async function* ownSets(): AsyncGenerator<[string, Report]> {
   for await (const { name, title, documents, file } of demoSets()) {
     yield [name, await evaluateCourse(title, documents, file)];
@@ -179,11 +178,6 @@ async function* ownSets(): AsyncGenerator<[string, Report]> {
   }
   if (options.firstWord) return;
   yield ["grading", await evaluateGrades(gradedAnswers)];
-  const file = setOf("python-book");
-  if (existsSync(book))
-    yield ["python-book", await evaluateCourse(basename(book), await readFolder(book, file), file)];
-  const cranfield = resolve(root, "../shared/data/cranfield");
-  if (existsSync(cranfield)) yield ["cranfield", await evaluateCollection(cranfield, embedder, rows)];
 }
 
 async function* demoSets() {
@@ -226,7 +220,7 @@ async function evaluateMessages(folder: string, file: string): Promise<Report> {
 }
 
 async function evaluateGenerated(folder: string | true): Promise<Report> {
-  const own = existsSync(book) ? book : join(root, "src/app/demo/content/data");
+  const own = join(root, "src/app/demo/content/data");
   const chat = options.modelUrl === undefined ? null : chatOf(options);
   const documents = await readFolder(folder === true ? own : folder, "");
   return evaluateItems(documents, embedder, { chat, limit: options.limit, show: options.show === true });

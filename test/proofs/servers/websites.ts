@@ -1,7 +1,7 @@
 /**
  * A book as a local website: added by one address, with the node killed during the first run, then answered from with
  * citations, and checked again after one page has changed and one is gone. BOOK is a folder with a Markdown file for each
- * section of OpenStax's Python book. Default: the one that `npm run eval` uses. Screenshots stay in `tmp/websites`.
+ * section of OpenStax's Python book. See "Public data" in eval/README.md. Screenshots stay in `tmp/websites`.
  */
 
 import assert from "node:assert/strict";
@@ -42,9 +42,11 @@ type Print = ProofOptions["print"];
 const pathOf = (file: string) => `/book/${file.replace(/\.md$/, ".html")}`;
 
 export async function prove({ print }: ProofOptions): Promise<void> {
-  const folder = process.env.BOOK ?? resolve(root, "../shared/data/openstax-python");
-  if (!existsSync(folder))
-    throw new CannotRun("Set BOOK to a folder with the book's sections as Markdown files.");
+  const folder = process.env.BOOK;
+  if (folder === undefined || !existsSync(folder))
+    throw new CannotRun(
+      "Set BOOK to the folder of OpenStax's Python book. eval/README.md says where to get it.",
+    );
   const files = readdirSync(folder).filter((file) => /^\d.*\.md$/.test(file));
   const book: Book = new Map(files.sort().map((file) => [file, readFileSync(join(folder, file), "utf8")]));
   await using site = await serveSite({
