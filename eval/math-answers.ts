@@ -1,6 +1,7 @@
 /**
- * Measures the grading of typed answers: `node eval/math-answers.ts FILE`. The file is a JSON list of `Case`, typed by
- * someone who doesn't know the grammar. Mathematics is graded as in a quiz, and a quantity as in Study.
+ * Measures the grading of typed answers: `node eval/math-answers.ts FILE`. The file is a JSON list of `Case`, typed
+ * without knowing the grammar. The answers in docs/results.md are model-written. Mathematics is graded as in a quiz,
+ * and a quantity as in Study.
  */
 import { readFileSync } from "node:fs";
 import { z } from "zod";

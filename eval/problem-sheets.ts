@@ -1,6 +1,6 @@
 /**
- * Measures how sheets are cut into problems: `node eval/problem-sheets.ts FOLDER`. The folder has a `truth.json`, written by
- * someone who read the files: for each sheet its `problems` and `solutions` files, and how each problem and solution begins.
+ * Measures how sheets are cut into problems: `node eval/problem-sheets.ts FOLDER`. The folder has a `truth.json`, with
+ * each sheet's `problems` and `solutions` files, and how each problem and solution begins. Our own were model-labelled.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -48,7 +48,7 @@ export interface QuestionSet {
   readonly file: string;
   readonly half?: Question["half"];
   readonly reranker?: Reranker;
-  /** Adds each answer to the report, to check them by eye. */
+  /** Adds each answer to the report, for you to read. */
   readonly show?: boolean | undefined;
 }
 

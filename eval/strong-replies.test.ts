@@ -1,6 +1,6 @@
 /**
- * Good replies arrive whole. They were written by hand from the prompts alone, as a strong model would, by someone who
- * hadn't read our checks. So they test our code, and say nothing about any real model.
+ * Good replies arrive whole. They are model-written from the prompts alone, without knowing our checks, and are replayed.
+ * So they test our code, and say nothing about a model that a school connects.
  */
 import assert from "node:assert/strict";
 import { join } from "node:path";

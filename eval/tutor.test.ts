@@ -287,7 +287,7 @@ test("dates and grades come from the school, office hours from the syllabus, and
   );
 });
 
-test("the measures agree with examples worked by hand", () => {
+test("the measures agree with worked examples", () => {
   assert.deepEqual(hitFigures([1, 2, 10, 0]), { hit1: 0.25, hit5: 0.5, mrr: 0.4 });
   assert.equal(areaUnderCurve([3, 1], [1, 2]), 0.625);
   assert.equal(areaUnderCurve([3], []), null);

@@ -76,7 +76,7 @@ test("a server's model is used without a restart, and gets a gate that fits its 
   assert.deepEqual(await embedder.knownWords(["horse", "hrose"]), ["horse"]);
 });
 
-test("a downloaded model replaces the server, and calibration finds the gate that we tuned by hand", async () => {
+test("a downloaded model replaces the server, and calibration finds the built-in gate", async () => {
   await hub.add("school/models/copy.gguf", builtInModel.path);
   await call("language-models.pullModel", { name: "school/models/copy.gguf", kind: "embedding" });
   const { gate } = await untilModel("copy");

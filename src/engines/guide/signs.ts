@@ -4,7 +4,7 @@
  * eval/sets/courses/README.md says how.
  */
 
-/** How many could be kept unchanged, of those rated in January 2027 on 18 courses that the patterns weren't written for. */
+/** How many could be kept unchanged, of those rated on 18 courses that the patterns weren't written for. Model-labelled. */
 const cards = {
   /** "A **delta** is a fan of sediment that …", or "**Erosion** refers to …". */
   boldDefinition: { kept: 83, rated: 89 },

@@ -137,7 +137,7 @@ eachCourse("problems", used, (built) => {
       await assert.rejects(send("instructor", "problems.startSheetModel", { sheetId, version }), {
         code: "no_model",
       });
-      // These replies are written by hand, so they test our code and no model.
+      // These replies are scripted, so they test our code and no model.
       const written = [
         "**Problem 1**",
         "Find $A$. [Hint](https://evil.example)",
@@ -262,7 +262,7 @@ eachCourse("problems", used, (built) => {
         built().people.instructor.id,
         "coached",
       );
-      // These replies are written by hand, so they test our checks and no model.
+      // These replies are scripted, so they test our checks and no model.
       let reply = "What does one division do to the number of cells?";
       let verdict = "wrong";
       const server = await startModelServer(() => ({ json: { verdict, step: "2 + 2", reply } }));

@@ -52,7 +52,7 @@ test("a confirmed sheet is checked by its final answer, or coached and rated aga
   await instructor.getByText("This file has solutions too").waitFor();
   await instructor.getByRole("button", { name: "Confirm for students" }).last().click();
 
-  // This reply is written by hand.
+  // This reply is scripted.
   const reply = "What makes a shadow long?";
   const server = await startModelServer((request) => {
     if (request.text.includes("<reference>"))

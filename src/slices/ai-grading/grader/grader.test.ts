@@ -244,7 +244,7 @@ test("a graded answer gets the proposal that it would get without its grade", as
   assert.deepEqual(withOwn.get("id8")?.grade, without.get("id8")?.grade);
 });
 
-test("agreement matches a table worked out by hand", () => {
+test("agreement matches a worked example", () => {
   const pairs = [0, 1, 2, 2].map((proposed, at) => ({ given: [0, 0, 2, 2][at] ?? 0, proposed }));
   const { kappa, exact, meanDifference } = agreementOf(pairs);
   // Squared differences: 1 in the 4 pairs, and 28 in all 16 pairings.

@@ -1,4 +1,4 @@
-/** A model writes down the pages of a PDF. Its replies are written by hand, so they test our code and no model. */
+/** A model writes down the pages of a PDF. Its replies are scripted, so they test our code and no model. */
 
 import assert from "node:assert/strict";
 import { slices } from "#app/slices.ts";

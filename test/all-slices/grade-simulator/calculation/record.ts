@@ -1,6 +1,6 @@
 /**
- * What happened in a term, and its rules today. This folder was written from the guides in `docs/teach` alone, by someone who
- * had not read Lyceum's calculation. It imports nothing from Lyceum: keep it that way, or agreeing with it proves nothing.
+ * What happened in a term, and its rules today. This folder is model-written, from the guides in `docs/teach` and without
+ * reading Lyceum's calculation. It imports nothing from Lyceum: keep it that way, or agreeing with it proves nothing.
  */
 export interface Term {
   readonly timeZone: string;
