@@ -89,7 +89,7 @@ const sizes: Record<string, (stage: Stage) => Promise<OldSchool>> = {
 };
 
 export async function prove(options: ProofOptions): Promise<void> {
-  for (const term of keptTerms.toReversed()) await proveUpdate(term, options);
+  for (const term of keptTerms) await proveUpdate(term, options);
 }
 
 async function proveUpdate(term: TermOfRelease, { seed, print }: ProofOptions): Promise<void> {
@@ -192,8 +192,9 @@ async function proveBackup(
     startChildNode(folder, environment, "serve"),
     async (each) => void (await each.stop()),
   );
-  await node.ready();
-  await (await adminOf(node))("system.openSchool", {});
+  // A restored school isn't ready until it's opened.
+  const admin = await eventually(() => adminOf(node).catch(() => undefined));
+  await admin("system.openSchool", {});
   await compareAnswers(term, node, kept);
 }
 
