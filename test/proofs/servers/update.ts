@@ -198,7 +198,7 @@ async function proveBackup(
   await compareAnswers(term, node, kept);
 }
 
-/** Returns its program. Today's packages include all that it needs. */
+/** Returns its program. Today's packages are enough to start it, move it and back it up. */
 async function checkOutOldRelease(commit: string, folder: string): Promise<string> {
   const archive = join(folder, "release.tar");
   await run("git", ["archive", "--output", archive, commit], { cwd: root }).catch((cause: unknown) => {
