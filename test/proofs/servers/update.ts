@@ -89,7 +89,7 @@ const sizes: Record<string, (stage: Stage) => Promise<OldSchool>> = {
 };
 
 export async function prove(options: ProofOptions): Promise<void> {
-  for (const term of keptTerms) await proveUpdate(term, options);
+  for (const term of keptTerms.toReversed()) await proveUpdate(term, options);
 }
 
 async function proveUpdate(term: TermOfRelease, { seed, print }: ProofOptions): Promise<void> {
@@ -245,13 +245,15 @@ async function adminOf({ url }: ChildNode) {
 /** Asks with the sessions that people had before the update. */
 async function compareAnswers(term: TermOfRelease, { url }: ChildNode, kept: KeptTerm): Promise<void> {
   const clients = new Map(Object.values(kept.people).map(({ token }) => [token, schoolClient([url], token)]));
-  async function call<Output>(token: string | null, operation: string, input: JsonObject) {
+  async function call<Output>(token: string | null, operation: string, input: JsonObject): Promise<Output> {
     try {
       return (await present(clients.get(token ?? ""), "a client")(operation, input)) as Output;
     } catch (error) {
       if (error instanceof CliFailure && refusedStatuses.includes(error.exitStatus))
         throw new Refusal("forbidden", error.message);
-      throw error;
+      if (!(error instanceof CliFailure && error.code === "rate_limited")) throw error;
+      await sleep(5_000);
+      return call(token, operation, input);
     }
   }
   await term.compare({ call }, kept);
