@@ -172,3 +172,12 @@ test("a domain brings its address and ports, and refuses what contradicts it", (
   assert.throws(() => read({ "public-url": "https://other.example" }), /Leave out LYCEUM_PUBLIC_URL/);
   assert.throws(() => read({ "database-url": "postgres://db/school" }), /on one server/);
 });
+
+test("a setting with names and values is shown as it's written", () => {
+  const described = (flags: ConfigSources["flags"]) => {
+    const { config, provenance } = readConfig({ ...nothing, flags });
+    return describeConfig(config, provenance);
+  };
+  assert.match(described({}), /runner-images +\(not set\)/);
+  assert.match(described({ "runner-images": "python=ours/python" }), /runner-images +python=ours\/python/);
+});

@@ -123,10 +123,12 @@ export function dataFolderOf(sources: ConfigSources): string {
 export function describeConfig(config: Config, provenance: Provenance): string {
   const rows = settingKeys.map((key) => {
     const value = config[key];
+    const isMap = typeof value === "object" && value !== null && !Array.isArray(value);
+    const written = isMap ? Object.entries(value).map((pair) => pair.join("=")) : value;
     const text =
-      value === null || (Array.isArray(value) && value.length === 0)
+      written === null || (Array.isArray(written) && written.length === 0)
         ? "(not set)"
-        : shown(key, String(value));
+        : shown(key, String(written));
     return { name: settings[key].name, text, source: provenance[key] };
   });
   const width = (pick: (row: (typeof rows)[number]) => string) =>
