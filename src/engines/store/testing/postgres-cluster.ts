@@ -6,7 +6,7 @@ import { after } from "node:test";
 import pg from "pg";
 import type { Migration } from "../port.ts";
 import { type PostgresServer, serverForTests } from "./postgres-server.ts";
-import { fitTogether, partsOf, type SchemaParts, sliceOf } from "./schema-parts.ts";
+import { canCatchUp, fitTogether, partsOf, type SchemaParts, sliceOf } from "./schema-parts.ts";
 
 let server: Promise<PostgresServer> | null = null;
 let databases = 0;
@@ -74,7 +74,7 @@ end $$`;
  */
 export async function borrowTestDatabase(migrations: readonly Migration[]): Promise<TestDatabase> {
   const wanted = partsOf(migrations);
-  const fitting = [...idle].find(([, parts]) => fitTogether(wanted, parts));
+  const fitting = [...idle].find(([, parts]) => fitTogether(wanted, parts) && canCatchUp(parts, migrations));
   const [database, parts] = fitting ?? [await createTestDatabase(), new Map<string, string>()];
   if (idle.delete(database)) {
     const applied = migrations.filter((migration) => parts.has(sliceOf(migration)));

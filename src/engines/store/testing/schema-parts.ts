@@ -6,6 +6,7 @@ import { compileMigration, hashOf } from "../sqlite/schema/migration.ts";
 export type SchemaParts = ReadonlyMap<string, string>;
 
 const created = /^create (?:table|index|unique index) "(\w+)"/;
+const movesRows = /^(?:insert|update|delete)\b/;
 
 /** The part of a schema that this migration belongs to. */
 export function sliceOf({ name }: Migration): string {
@@ -27,6 +28,13 @@ export function partsOf(migrations: readonly Migration[]): SchemaParts {
 /** Whether one database can hold both schemas. */
 export function fitTogether(one: SchemaParts, other: SchemaParts): boolean {
   return [...one].every(([name, text]) => (other.get(name) ?? text) === text);
+}
+
+/** Whether the migrations that `parts` lacks can still run. One that moves rows needs other slices' tables as they were at its turn. */
+export function canCatchUp(parts: SchemaParts, migrations: readonly Migration[]): boolean {
+  return migrations
+    .filter((migration) => !parts.has(sliceOf(migration)))
+    .every((migration) => !compileMigration(migration).statements.some((each) => movesRows.test(each)));
 }
 
 export function isPartOf(smaller: SchemaParts, larger: SchemaParts): boolean {
