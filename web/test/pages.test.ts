@@ -48,8 +48,9 @@ test("every page can be read by everyone: wide and light, narrow and dark", { co
 test("every feature has a page among those that are checked", () => {
   const features = join(import.meta.dirname, "../src/features");
   const checked = allPages.map(({ path }) => new URL(path, demo.url).pathname);
-  // SCORM's only page needs an imported package.
-  const missing = globSync("**/routes.ts", { cwd: features, exclude: ["scorm"] }).flatMap((file) => {
+  // SCORM's only page needs an imported package. Those of problems need a cut sheet, so `practice/problems.test.ts` checks them.
+  const exclude = ["scorm", "problems"];
+  const missing = globSync("**/routes.ts", { cwd: features, exclude }).flatMap((file) => {
     const routes = readFileSync(join(features, file), "utf8").match(/(?<=path: ")[^"]+/g) ?? [];
     const pattern = new RegExp(
       `/(${routes.join("|").replaceAll("/{-$section}", "").replaceAll(/\$\w+/g, "[^/]+")})$`,
