@@ -124,7 +124,7 @@ test("a PDF's passage is a picture with highlights, which can be enlarged and ha
   await soon(async () => assert((await large.getAttribute("src")) !== first));
 });
 
-test("while the tutor is closed, it shows the line of help and the school's contact", async (t) => {
+test("while the tutor is closed, the line of help and the school's contact are one press away", async (t) => {
   async function setRules(rules: { enabled: boolean; supportContact: string }) {
     const { version } = await demo.call<{ version: number }>("rowan", "tutor.getSchoolRules", {});
     await demo.call("rowan", "tutor.updateSchoolRules", { version, ...rules });
@@ -132,6 +132,10 @@ test("while the tutor is closed, it shows the line of help and the school's cont
   await setRules({ enabled: false, supportContact: "Room 4" });
   t.after(() => setRules({ enabled: true, supportContact: "" }));
   const page = await demo.openAs("mira", `/courses/${courseId}/tutor`);
+  const offer = page.getByText(say("chat.needSupport"));
+  await offer.waitFor();
+  assert(!(await page.getByText(say("chat.support")).isVisible()));
+  await offer.click();
   await page.getByRole("link", { name: say("chat.findHelpline") }).waitFor();
   await page.getByText("Room 4").waitFor();
 });

@@ -142,10 +142,11 @@ function spokenText(markdown: string): string {
   return blocks.join("\n\n");
 }
 
-/** While the tutor is closed, it can't recognize a student in distress. So everyone is told where to get help. */
+/** While the tutor is closed, it can't recognize a student in distress. So everyone can look up where to get help. */
 function Support({ contact }: { readonly contact: string }) {
   return (
-    <>
+    <details>
+      <summary>{text("chat.needSupport")}</summary>
       <p>
         {text("chat.support")}{" "}
         <a href="https://findahelpline.com" target="_blank" rel="noreferrer">
@@ -153,7 +154,7 @@ function Support({ contact }: { readonly contact: string }) {
         </a>
       </p>
       {contact !== "" && <p>{text("chat.supportContact", { contact })}</p>}
-    </>
+    </details>
   );
 }
 
