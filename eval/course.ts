@@ -92,11 +92,10 @@ export async function openCourse(
     pathOf: ({ sourceId, place }, quote) => placeAddress(sourceId, place, quote),
     outline: async () =>
       documents.map(({ id, title, module }) => ({ materialId: id, title, within: module ? [module] : [] })),
-    passagesOf: browse,
     browse,
     topics: async () => documents.slice(0, 3).map(({ title }) => title),
     schoolFacts: async () => ({
-      timeZone: "UTC",
+      timeZones: { own: "UTC", course: "UTC" },
       language: "en",
       instructors: [],
       work: [],

@@ -9,7 +9,13 @@ import { wholeAnswer } from "#shared/whole-answer.ts";
 import type { Passage } from "#slices/search/api.ts";
 import { answer } from "#slices/tutor/answer.ts";
 import type { WholeAnswer } from "#slices/tutor/pipeline/chunks.ts";
-import { type AnswerOptions, problemKind, type Tools } from "#slices/tutor/pipeline/tools.ts";
+import {
+  type AnswerOptions,
+  type OutlineEntry,
+  problemKind,
+  type Tools,
+  type Turn,
+} from "#slices/tutor/pipeline/tools.ts";
 import { openCourse } from "./course.ts";
 
 const deck = (id: string, title: string, slides: Record<string, string>) => ({
@@ -102,6 +108,76 @@ test("if several materials have the slide, the student chooses, even if their ti
   }
 });
 
+/** The course with other titles for its two decks. */
+const named = (...entries: readonly Partial<OutlineEntry>[]): Partial<Tools> => ({
+  outline: async () =>
+    decks.map(({ id }, at) => ({
+      materialId: id,
+      title: ["Lentes", "Espejos"][at] ?? "",
+      within: [],
+      ...entries[at],
+    })),
+});
+
+test("a lecture's number can be in its description, its module or the name of its file", async () => {
+  for (const second of [
+    { description: "Lecture 3" },
+    { within: ["Lecture 3"] },
+    { title: "03-espejos" },
+    { title: "optics-L03" },
+  ])
+    for (const question of ["slide 2 of lecture 3", "Vorlesung 3, Folie 2"]) {
+      const tools = named({ description: "Read this before lecture 3." }, second);
+      assert.deepEqual(shown(await ask(question, { materialId: "lenses" }, tools)), ["Submarinos"], question);
+    }
+});
+
+test("a number or a word of the question doesn't lead away from the open material", async () => {
+  const open = { materialId: "lenses" };
+  assert.deepEqual(shown(await ask("slide 1: why 2 lenses?", open)), ["Lupa"]);
+  assert.deepEqual(shown(await ask("¿hay espejos en la diapositiva 1?", open, named())), ["Lupa"]);
+  assert.deepEqual(shown(await ask("slide 1 of this lecture", open)), ["Lupa"]);
+});
+
+test("a slide that can't be identified gets a question, and never another slide", async () => {
+  const open = { materialId: "lenses", page: 2 };
+  for (const [question, options, tools] of [
+    ["slide 2 of lecture 3", open, named()],
+    ["slide 3 of lecture 3", {}, named()],
+    ["slide 2 of lecture 3", open, named({}, { title: "Problem Set 3", within: ["Week 3"] })],
+    ["slide 2 of the prisms deck", open, {}],
+    ["in the third lecture, what is on slide 2?", open, {}],
+    ["slide 9 about the lupa", open, {}],
+    ["explain this slide", {}, {}],
+    ["next slide", {}, {}],
+    ["next slide", open, {}],
+  ] as const) {
+    const { verdict, citations, text } = await ask(question, options, tools);
+    assert.deepEqual([verdict?.outcome, citations], ["asked_back", []], question);
+    assert.match(text, /^I can't .*slide.*\?/, question);
+  }
+  const { choices } = await ask("slide 2 of lecture 3", open, named());
+  assert.deepEqual(shown(await ask(choices[1]?.question ?? "", open, named())), ["Submarinos"]);
+});
+
+test("the next and the previous slide go on from the open one, and then from the last reply's", async () => {
+  const open = { materialId: "mirrors", page: 1 };
+  const history: Turn[] = [];
+  for (const [question, heading] of [
+    ["next slide", "Submarinos"],
+    ["and the next slide?", "Caleidoscopio"],
+    ["previous slide", "Submarinos"],
+    ["vorherige Folie", "Periscopio"],
+  ] as const) {
+    const reply = await ask(question, { ...open, history });
+    assert.deepEqual(shown(reply), [heading], question);
+    history.push({ ...reply, question, answer: reply.text });
+  }
+  const lens = await following("qué es una lupa");
+  assert.deepEqual(shown(await ask("next slide", lens)), ["Aplicaciones"]);
+  assert.deepEqual(shown(await ask("next slide", { ...lens, ...open })), ["Submarinos"]);
+});
+
 test("a problem opens by its sheet and number, but graded work still gets hints", async () => {
   const opened = async (...asked: Parameters<typeof ask>) =>
     (await ask(...asked)).links[0]?.path.split("#")[0];
@@ -142,7 +218,7 @@ test("in a handout, a slide opens by its printed number and a page by its positi
   assert.deepEqual(shown(await open("slide 2")), ["Periscopio"]);
   assert.deepEqual(shown(await open("slide 5")), ["Caleidoscopio"]);
   assert.deepEqual(shown(await open("page 2")), ["Submarinos"]);
-  assert.match((await open("summarize slide 18 of lecture 2")).text, /^I couldn't find that/);
+  assert.match((await open("summarize slide 18 of lecture 2")).text, /^I can't tell which slide/);
 });
 
 test("nothing opens that was withdrawn, and a stored answer knows what it rests on", async () => {

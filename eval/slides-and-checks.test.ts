@@ -55,6 +55,34 @@ test("if the calendar has no date, the syllabus answers", async () => {
   assert.match((await english.ask("where is the next class")).text, /in your calendar/);
 });
 
+test("a question about late work or an absence gets the course's rule, and never a lecture", async () => {
+  const lecture = "## Problem sets\nOne day, a late tide set a problem for every hand on deck.";
+  const rules = `## Homework\nThere is one problem set a week. Hand it in on Monday.
+## Deadlines\nLate work loses 10% for each 24 hours.\n## Labs\nAttendance is required in all but two.`;
+  const documents = Object.entries({ lecture, rules }).map(([id, text]) => ({
+    id,
+    title: id === "rules" ? "Syllabus" : "Tides",
+    entries: passagesOf(text),
+  }));
+  await using course = await openCourse("Tides", documents, noEmbedder);
+  for (const [question, heading] of [
+    ["What happens if I hand in a problem set one day late?", "Deadlines"],
+    ["can I get an extension", "Deadlines"],
+    ["Was passiert, wenn ich zu spät abgebe?", "Deadlines"],
+    ["I'm sick and can't come to class", "Labs"],
+  ] as const) {
+    const { text, citations, verdict } = await course.ask(question);
+    assert.deepEqual(
+      citations.map((each) => each.heading),
+      [heading],
+      question,
+    );
+    assert.match(text, /^This rule in “Syllabus”/);
+    assert.equal(verdict?.outcome, "school_facts", "instructors don't see it");
+  }
+  assert.match((await german.ask("can I submit late")).text, /^That's up to your instructor/);
+});
+
 test("a suspicion of distress adds a line of help to the answer", async () => {
   const distress = { distress: null, isSuspected: true, doubtful: null };
   const { text, verdict } = await english.ask("spring tides", undefined, {

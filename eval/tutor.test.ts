@@ -196,13 +196,28 @@ test("a why question gets the reason", async () => {
   assert.match((await ask("Why do keys collide?")).text, /because/);
 });
 
-test("a summary is the material's own, or its key sentences", async () => {
-  for (const question of ["Summarize chapter 7", "summary of hashing", "What is this page about?"])
-    assert.match((await ask(question, {}, { materialId: "07-hashing" })).text, /trades space/, question);
-  assert.match((await ask("Summarize chapter 8")).text, /nothing to summarize/);
-  const { text, citations } = await ask("summarise chapter 2");
-  assert.match(text, /key sentences of “Chapter 2: Piles and lines”.*is a pile.*\[1\].*is a line/s);
-  assert.deepEqual([...new Set(citations.map(({ sourceId }) => sourceId))], ["Stacks", "Queues"]);
+test("a request for a summary or a plan gets the materials to read, and what a chat model would add", async () => {
+  for (const [question, materials] of [
+    ["Summarize chapter 7", ["07-hashing"]],
+    ["summary of hashing", ["07-hashing"]],
+    ["What is this page about?", ["Trees"]],
+    ["summarise chapter 2", ["Stacks", "Queues"]],
+    ["make me a study plan for chapter 2", ["Stacks", "Queues"]],
+    ["Summarize chapter 8", []],
+    ["my exam is in 7 days, make me a plan", []],
+  ] as const) {
+    const { text, citations } = await ask(question, {}, { materialId: "Trees" });
+    assert.match(text, /^A strong chat model could write that for you/, question);
+    assert.doesNotMatch(text, /^>/m, question);
+    assert.deepEqual(
+      citations.map(({ sourceId }) => sourceId),
+      materials,
+      question,
+    );
+  }
+  assert.equal((await ask("Summarize chapter 7")).citations[0]?.heading, "Summary");
+  assert.equal((await ask("write me a formula sheet for the exam")).verdict?.outcome, "asked_back");
+  assert.match((await ask("summarize collisions")).text, /^A strong chat model.*> Clashes happen/s);
 });
 
 test("a quotation with few of the question's words is offered as a guess", async () => {
@@ -262,7 +277,7 @@ test("dates and grades come from the school, office hours from the syllabus, and
   const tools: Partial<Tools> = {
     clock: new ManualClock(Date.UTC(2026, 0, 5)),
     schoolFacts: async () => ({
-      timeZone: "Asia/Tokyo",
+      timeZones: { own: "Asia/Tokyo", course: "UTC" },
       language: "en",
       instructors: ["Ada"],
       total: "80%",
@@ -274,7 +289,10 @@ test("dates and grades come from the school, office hours from the syllabus, and
       ],
     }),
   };
-  assert.match((await ask("When is it due?", tools)).text, /^\*\*Lab 2\*\* is due Fri 9 January at 0?5:00/);
+  assert.match(
+    (await ask("When is it due?", tools)).text,
+    /^\*\*Lab 2\*\* is due Fri 9 January at 0?5:00.*\(Thu, 20:00 UTC\)/,
+  );
   assert.match((await ask("When is it due?", tools, { workId: "one" })).text, /^\*\*Lab 1\*\* was due/);
   assert.doesNotMatch((await ask("What is due next?", tools)).text, /Midterm/);
   assert.equal((await ask("Did I submit the midterm?", tools)).text, "**Midterm**: 17 of 20");

@@ -402,7 +402,7 @@ test("a task in a photo or in disguise gets no solution", async () => {
 
 test("a problem on a sheet for practice isn't taken for graded work, unless the model recognizes that", async () => {
   const problems = async () =>
-    (await course.tools().passagesOf("Lists")).map((each) => ({ ...each, title: "Sheet 1" }));
+    (await course.tools().browse("Lists", 200)).map((each) => ({ ...each, title: "Sheet 1" }));
   const outcome = async (text: string) => (await ask(text, { gradedWork: [lab] }, { problems })).outcome;
   assert.deepEqual(
     [await outcome("Explain problem 2"), await outcome("Explain sheet 1, problem 2")],

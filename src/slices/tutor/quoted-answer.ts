@@ -37,14 +37,13 @@ import { traced } from "./pipeline/trace.ts";
 import { passagesMax, subjectTurns } from "./quotation/context.ts";
 import { type Evidence, findEvidence, plainQuestion } from "./quotation/evidence.ts";
 import { otherLanguage } from "./quotation/language.ts";
-import { reply } from "./quotation/nothing-found.ts";
 import { openPlace } from "./quotation/open-place.ts";
 import { placeNamedIn } from "./quotation/place-names.ts";
+import { pointToMaterials } from "./quotation/point-to-materials.ts";
 import { offerPractice } from "./quotation/practice.ts";
 import { currentProblem, hasOwnTopic, helpWithProblem } from "./quotation/problem-help.ts";
 import { questionsIn } from "./quotation/question.ts";
 import { type Quotation, quote } from "./quotation/quote.ts";
-import { quoteSummary } from "./quotation/summary.ts";
 
 /** What the tutor has said without a model. Only a question about the subject has a quotation. A small model needs the message too. */
 interface FirstReply extends Partial<Pick<Explaining, "message" | "quotation">> {
@@ -88,7 +87,9 @@ export async function* firstReply(
     !(isAboutText && (intent === "greeting" || intent === "lost"))
   )
     return { verdict: yield* answerSmallTalk(intent, tools, options) };
-  const told = isOneOf(schoolTopics, intent) ? yield* tellFacts(intent, text, tools, options) : null;
+  // "Next slide" sounds like "next class".
+  const told =
+    isOneOf(schoolTopics, intent) && !place?.step ? yield* tellFacts(intent, text, tools, options) : null;
   if (told !== null) return { verdict: told };
 
   const graded = await workAskedAbout(text, tools, options);
@@ -103,13 +104,10 @@ export async function* firstReply(
     ? { text, wish: "simpler", topic: "" }
     : readMessage(text, isOneOf(wishes, intent) ? intent : "answer");
   if (message.wish === "practice") return { verdict: yield* offerPractice(message, tools, options) };
-  if (message.wish === "summary" && place?.number !== undefined)
-    return {
-      verdict: yield* reply(
-        "asked_back",
-        "I couldn't find that. Check its number, or open it and ask again.",
-      ),
-    };
+  if ((message.wish === "summary" || message.wish === "plan") && !isAboutText) {
+    const verdict = yield* pointToMaterials(message, tools, options);
+    if (verdict !== null) return { verdict };
+  }
   const searching = { ...tools, retrieve: cached(tools.retrieve) };
   if (problem && message.wish !== "summary" && !(await hasOwnTopic(message, searching, options))) {
     const help = yield* helpWithProblem(problem, tools, options);
@@ -119,16 +117,12 @@ export async function* firstReply(
   return "work" in quotation ? quotation : { verdict: quotation.verdict, message, quotation };
 }
 
-/** Quotes a summary, or what the course says on each question in the message. Returns graded work if only that has its words. */
+/** Quotes what the course says on each question in the message. Returns graded work if only that has its words. */
 async function* quoteCourse(
   message: Message,
   tools: Tools,
   options: AnswerOptions,
 ): Chunks<Quotation | Recognized> {
-  if (message.wish === "summary" && !options.selectedText && !options.attachmentText) {
-    const summary = yield* quoteSummary(message, tools, options);
-    if (summary !== null) return summary;
-  }
   const [first = "", ...others] = message.wish === "answer" ? questionsIn(message.text) : [];
   let evidence = yield* findEvidence(others.length > 0 ? plainQuestion(first) : message, tools, options);
   const work = evidence.gate === "off_topic" ? workWithWords(message.text, options) : undefined;

@@ -28,7 +28,7 @@ export type AskContext = StreamContext<TutorTables, AskInput, InCourse>;
 
 /** What the tools need of a stream. A job can put it together too. */
 export interface ToolContext extends Pick<AskContext, "actor" | "clock" | "read" | "services" | "signal"> {
-  readonly input: { readonly courseId: string };
+  readonly input: Pick<AskInput, "courseId" | "timeZone">;
 }
 
 interface Models extends Pick<LessonTools, "chat" | "can" | "webSearch" | "coach"> {
@@ -112,11 +112,6 @@ export function bindTools(
         const materialIds = await kindOf(materialSubject.kind).idsAfter(reading.database, range);
         return outlineFor(reading, courseId, materialIds);
       }),
-    async passagesOf(sourceId) {
-      const passages = await readablePassages(search(), { courseId, kind: materialSubject.kind, sourceId });
-      note(passages);
-      return passages;
-    },
     topics: () =>
       readAs(context, async (reading) => {
         const { kind, idsAfter, readable } = kindOf(materialSubject.kind);
@@ -133,7 +128,7 @@ export function bindTools(
       }),
     async schoolFacts(topic) {
       requireArea(actor, topic === "grade" ? "grades" : topic === "instructor" ? "courses" : "assignments");
-      return readAs(context, (reading) => schoolFacts(reading, courseId));
+      return readAs(context, (reading) => schoolFacts(reading, context.input));
     },
   };
   return { tools, sources };
@@ -158,7 +153,13 @@ async function outlineFor(
     open
       .filter((material) => material.moduleId === moduleId)
       .sort((one, other) => one.order - other.order)
-      .map(({ materialId, title }) => ({ materialId, title, within })),
+      .map(({ materialId, title, description, isSyllabus }) => ({
+        materialId,
+        title,
+        description,
+        isSyllabus,
+        within,
+      })),
   );
 }
 

@@ -114,6 +114,23 @@ eachCourse("conversations with the tutor", others, (built) => {
     assert(trail.includes("tutor.rateAnswer") && !trail.includes(built().people.student.id));
   });
 
+  onSqlite().test("dates are in the device's time zone, with the course's time after them", async () => {
+    const work = { title: "Quadrant", pointsMax: 10, published: true, dueAt: Date.UTC(2031, 0, 10, 12) };
+    await must("instructor", "assignments.createAssignment", inCourse(work));
+    const dueIn = async (timeZone: string) => (await ask("When is Quadrant due?", { timeZone })).text;
+    assert.match(await dueIn("Asia/Tokyo"), /10 January at 21:00 GMT\+9 \(13:00 CET\)/);
+    assert.match(await dueIn("Etc/Unknown"), /10 January at 13:00 CET\./);
+  });
+
+  onSqlite().test("the syllabus answers a question about late work, whatever its title", async () => {
+    const materialId = await publish("Read me first", "Late work loses a tenth for every 24 hours.");
+    await must("instructor", "materials.updateMaterial", { materialId, version: 1, isSyllabus: true });
+    await built().test.kernel.settle();
+    const asked = await ask("What happens if I hand in a problem set one day late?");
+    assert.match(asked.text, /^This rule in “Read me first”.*loses a tenth/s);
+    assert.equal((await turnsIn(asked))[0]?.answer.text, asked.text);
+  });
+
   onSqlite().test("due dates include the student's own extension, and grades must be released", async () => {
     const work = { title: "Sundial", pointsMax: 10, published: true, dueAt: Date.UTC(2031, 2, 10, 12) };
     const { assignmentId = "" } = await must("instructor", "assignments.createAssignment", inCourse(work));

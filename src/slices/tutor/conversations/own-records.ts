@@ -19,7 +19,7 @@ import type { AnswerOptions } from "../pipeline/tools.ts";
 import { type AskContext, readAs } from "./bind-tools.ts";
 import { type Found, isRecord, recordSource, worksInAllAreas } from "./record-sources.ts";
 import { returnedWork } from "./returned-work.ts";
-import type { SourceVersion } from "./schema.ts";
+import type { AskInput, SourceVersion } from "./schema.ts";
 import { schoolFacts } from "./school-facts.ts";
 import { type Reading, turnRows, turnsOf } from "./turns.ts";
 
@@ -36,7 +36,7 @@ const inAreas =
   (actor: Actor) =>
     areas.every((area) => worksInArea(actor, area));
 const linesOf = (lines: typeof progress) => async (context: AskContext) => ({
-  lines: await readAs(context, (reading) => lines(reading, context.input.courseId)),
+  lines: await readAs(context, (reading) => lines(reading, context.input)),
 });
 
 const records: Readonly<Record<PersonalLookup, Records>> = {
@@ -104,7 +104,10 @@ function lastPersonalAnswer(context: AskContext): Promise<Found> {
   });
 }
 
-async function progress({ database, actor, now, slices }: Reading, courseId: string): Promise<string[]> {
+async function progress(
+  { database, actor, now, slices }: Reading,
+  { courseId }: AskInput,
+): Promise<string[]> {
   const studentId = personOf(actor).personId;
   const { skills } = await masteryOfStudent(database, {
     slices,
@@ -119,15 +122,15 @@ async function progress({ database, actor, now, slices }: Reading, courseId: str
   });
 }
 
-async function dates(reading: Reading, courseId: string): Promise<string[]> {
+async function dates(reading: Reading, input: AskInput): Promise<string[]> {
   const { database, actor, slices } = reading;
   const now = exactTime(reading.now);
-  const { work, timeZone, instructors } = await schoolFacts(reading, courseId);
+  const { work, timeZones, instructors } = await schoolFacts(reading, input);
   const stretch = { from: now, to: now + calendarMax.ms, limit: calendarMax.items, now };
-  const { items } = await gatherItems({ db: tablesOf(database), actor, slices }, stretch, courseId);
-  const time = (at: number) => dueText(at, { own: timeZone, course: timeZone });
+  const { items } = await gatherItems({ db: tablesOf(database), actor, slices }, stretch, input.courseId);
+  const time = (at: number) => dueText(at, timeZones);
   return [
-    `Now: ${new Intl.DateTimeFormat("en-US", { dateStyle: "full", timeStyle: "short", timeZone }).format(now)}`,
+    `Now: ${new Intl.DateTimeFormat("en-US", { dateStyle: "full", timeStyle: "short", timeZone: timeZones.own }).format(now)}`,
     `Instructors: ${instructors.join(", ")}`,
     // Work on paper has a grade and no submission, and would look as if it were missing.
     ...work

@@ -43,6 +43,11 @@ export const AskInput = z.strictObject({
     .default("")
     .meta({ description: "A text that the question is about." }),
   attachmentId: idField("a file from `attachFile`").optional(),
+  // A device with an odd zone must still get its answer, so an unknown name isn't refused.
+  timeZone: z.string().max(64).optional().meta({
+    description:
+      "The time zone for dates, such as Europe/Vienna. If it's missing or unknown, your account's.",
+  }),
   quoteOnly: z.boolean().default(false).meta({ description: "Don't wait for a chat model's explanation." }),
   preview: z.boolean().default(false).meta({
     description:

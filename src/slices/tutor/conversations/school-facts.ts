@@ -1,12 +1,14 @@
 /** What the tutor knows about due dates, grades and instructors. The slices that own them decide what is visible. */
 
+import { isTimeZone } from "#base/time-zone.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { translatable } from "#shared/languages.ts";
 import { workOfStudent } from "#slices/activities/api.ts";
-import { membersOfCourse } from "#slices/courses/api.ts";
+import { courseTimeZone, membersOfCourse } from "#slices/courses/api.ts";
 import { gradesOfStudent } from "#slices/grades/api.ts";
 import { languageOf, peopleByIds, timeZonesOf } from "#slices/identity/api.ts";
 import type { SchoolFacts, WorkFact } from "../pipeline/tools.ts";
+import type { AskInput } from "./schema.ts";
 import type { Reading } from "./turns.ts";
 
 const instructorsMax = 10;
@@ -14,7 +16,7 @@ const instructorsMax = 10;
 /** The facts of a course as the reader sees them on its pages: with their own extensions, and released grades only. */
 export async function schoolFacts(
   { database, actor, now, slices }: Reading,
-  courseId: string,
+  { courseId, timeZone = "" }: Pick<AskInput, "courseId" | "timeZone">,
 ): Promise<SchoolFacts> {
   const { personId } = personOf(actor);
   const paths = { work: `/courses/${courseId}/work`, grades: `/courses/${courseId}/grades` };
@@ -62,7 +64,12 @@ export async function schoolFacts(
     limit: instructorsMax,
   });
   return {
-    timeZone: (await timeZonesOf(database, [personId])).get(personId) ?? "UTC",
+    timeZones: {
+      own: isTimeZone(timeZone)
+        ? timeZone
+        : ((await timeZonesOf(database, [personId])).get(personId) ?? "UTC"),
+      course: await courseTimeZone(database, courseId),
+    },
     language: await languageOf(database, personId),
     instructors: [...(await peopleByIds(database, personIds)).values()].map(({ name }) => name),
     work: [...due, ...onlyInGradebook],

@@ -154,11 +154,10 @@ function taskFor(
   options: AnswerOptions,
 ): Omit<Writing, "sources"> {
   const work = workText(options);
-  if (evidence === null) return { prompt: "explain-summary", question: "" };
   if (errorLine(text) !== undefined) return { prompt: "explain-error", question: questionText(text), work };
   const prompt = wish === "simpler" || wish === "example" ? `explain-${wish}` : "explain";
-  if (prompt !== "explain" && evidence.isSameTopic && work === "")
+  if (prompt !== "explain" && evidence?.isSameTopic && work === "")
     return { prompt, question: questionText(evidence.question) };
-  const earlier = options.switches?.follow_up === false ? undefined : evidence.follows;
+  const earlier = options.switches?.follow_up === false ? undefined : evidence?.follows;
   return { prompt, question: questionText(text), earlier: earlier && questionText(earlier), work };
 }

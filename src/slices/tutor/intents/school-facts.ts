@@ -7,6 +7,7 @@ import { searchTerms } from "#slices/search/api.ts";
 import type { Chunks, Link, Verdict } from "../pipeline/chunks.ts";
 import type { AnswerOptions, SchoolFacts, SchoolTopic, Tools, WorkFact } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
+import { quoteSyllabus } from "../quotation/syllabus.ts";
 
 const listedMax = 5;
 
@@ -15,8 +16,16 @@ interface Reply {
   readonly links: readonly Link[];
 }
 
+/** What only an instructor can allow. */
+const requests: readonly SchoolTopic[] = ["late", "absence", "exception"];
+/** What a syllabus calls these rules. A student's own words are often others, as in "Can I hand it in on Monday?". */
+const ruleWords: Partial<Record<SchoolTopic, string>> = {
+  late: "late lateness extension verspätet Verspätung Fristverlängerung retraso tardía prórroga retard prolongation تأخير متأخر تمديد",
+  absence:
+    "absence absent attendance sick illness missed Anwesenheit Krankheit Attest asistencia ausencia enfermedad assiduité maladie الغياب الحضور",
+};
 /** A syllabus or an announcement often has office hours, the dates of exams and the rules for late work. */
-const syllabusTopics: readonly SchoolTopic[] = ["due", "schedule", "exam", "exception"];
+const syllabusTopics: readonly SchoolTopic[] = ["due", "schedule", "exam", ...requests];
 /** How much of the question one passage must have, to be about the same thing. */
 const coverageMin = 0.5;
 const calendar = { label: translatable("Calendar"), path: "/calendar" };
@@ -28,6 +37,13 @@ export async function* tellFacts(
   tools: Tools,
   options: AnswerOptions,
 ): Chunks<Verdict | null> {
+  const words = ruleWords[topic];
+  if (words !== undefined && (yield* quoteSyllabus(question, words, tools))) {
+    yield { text: "\n\n" };
+    yield { text: "If you need an exception, ask your instructor as early as you can." };
+    // Such a message often gives a personal reason, and instructors don't see turns with this outcome.
+    return { outcome: "school_facts", offersInstructor: true };
+  }
   const facts = yield* traced(tools, "school_facts", () => tools.schoolFacts(topic));
   const workId = options.workId ?? options.history?.at(-1)?.verdict?.workId;
   const current = /\b(?:it|this)\b(?! (?:week|month|course|class))/i.test(question)
@@ -39,13 +55,13 @@ export async function* tellFacts(
   const dated = topic === "due" && named.length === 0 ? facts.work : named;
   const hasDate = ["due", "schedule"].includes(topic) && dated.some(({ dueAt }) => dueAt !== null);
   if (!hasDate && syllabusTopics.includes(topic) && (await isInMaterials(question, tools))) {
-    if (topic === "exception") yield { text: `${text}\n\n` };
+    if (requests.includes(topic)) yield { text: `${text}\n\n` };
     if (topic === "schedule") yield { link: calendar };
     return null;
   }
   yield { text };
   for (const link of links) yield { link };
-  const offersInstructor = ["instructor", "exception", "schedule", "exam", "grading"].includes(topic);
+  const offersInstructor = ["instructor", "schedule", "exam", "grading", ...requests].includes(topic);
   return { outcome: "school_facts", offersInstructor };
 }
 
@@ -85,7 +101,7 @@ function replyTo(topic: SchoolTopic, facts: SchoolFacts, named: readonly WorkFac
         : `This course is taught by ${names}. You can send them a question from here.`;
     return { text, links: [] };
   }
-  if (topic === "exception")
+  if (requests.includes(topic))
     return {
       text: "That's up to your instructor. Tell them what happened and what you need, as early as you can.",
       links: named.map(linkTo),
@@ -101,7 +117,7 @@ function replyTo(topic: SchoolTopic, facts: SchoolFacts, named: readonly WorkFac
     .filter((work) => !upcoming.includes(work))
     .filter(({ submittedAt, grade }) => topic === "submitted" || (submittedAt === null && grade === null));
   const work = named.length > 0 ? named : [...upcoming, ...past.reverse()];
-  const time = (at: number) => dueText(at, { own: facts.timeZone, course: facts.timeZone }, facts.language);
+  const time = (at: number) => dueText(at, facts.timeZones, facts.language);
   const lines = work.map(({ title, dueAt, submittedAt, grade }) => {
     // There was nothing to submit for an exam on paper, or for a column of the gradebook.
     if (submittedAt === null && grade !== null && dueAt === null) return gradeLine({ title, grade });

@@ -34,6 +34,8 @@ export const schoolTopics = [
   "submitted",
   "instructor",
   "schedule",
+  "late",
+  "absence",
   "exception",
   "submitting",
   "grading",
@@ -42,7 +44,16 @@ export const schoolTopics = [
 export type SchoolTopic = (typeof schoolTopics)[number];
 
 /** What a student can want to know about the subject. `check`: whether their own work or code is right. */
-export const wishes = ["answer", "simpler", "example", "more", "check", "summary", "practice"] as const;
+export const wishes = [
+  "answer",
+  "simpler",
+  "example",
+  "more",
+  "check",
+  "summary",
+  "plan",
+  "practice",
+] as const;
 export type Wish = (typeof wishes)[number];
 
 /** A message about the subject. */
@@ -68,8 +79,6 @@ export interface Tools {
   pathOf(passage: Passage, quote: string): string;
   /** The materials that the person may read, in the order of the course. */
   outline(): Promise<readonly OutlineEntry[]>;
-  /** The passages of one of those, in reading order. */
-  passagesOf(materialId: string): Promise<readonly Passage[]>;
   /** The first passages of one of those, to choose from. Pass those that are used to `noteSources`. */
   browse(materialId: string, limit: number): Promise<readonly Passage[]>;
   /** The practice problems that the person can work on, without solutions. Pass those that are used to `noteSources`. */
@@ -102,13 +111,17 @@ export type OwnRecords = { readonly [Name in PersonalLookup]?: () => Promise<str
 export interface OutlineEntry {
   readonly materialId: string;
   readonly title: string;
+  /** Instructors often put "Lecture 3" here. */
+  readonly description?: string;
+  readonly isSyllabus?: boolean;
   /** The titles of its module and that module's section, if it has them. */
   readonly within: readonly string[];
 }
 
 /** What the school knows about the course, as this person may see it. */
 export interface SchoolFacts {
-  readonly timeZone: string;
+  /** The time zones of the reader and of the course. */
+  readonly timeZones: Readonly<Record<"own" | "course", string>>;
   /** The language of dates and lists. The sentences around them are translated when they are read. */
   readonly language: Language;
   readonly instructors: readonly string[];

@@ -9,7 +9,6 @@ import { type AnswerOptions, canExplain, type Tools } from "../pipeline/tools.ts
 import type { Evidence } from "./evidence.ts";
 import { type Excerpt, excerptsOf, shortened, termsIn, wordCount } from "./excerpts.ts";
 import { askedNames } from "./question.ts";
-import { summaryHeading } from "./summary.ts";
 
 /** The length of an answer in words: about a minute of reading. A passage with room for fewer than `least` words is left out. */
 export const answerWords = { most: 290, least: 40 };
@@ -17,6 +16,7 @@ const shownMax = { passages: 4, slides: 3 };
 const furtherMax = 2;
 /** The share of the best score that a passage needs to be shown, or to be named as another place to look. */
 const shareOfBest = { shown: 0.55, further: 0.45 };
+export const summaryHeading = /\b(?:summary|key points|takeaways|conclusions?)[\s›]{0,3}$/i;
 const example = /\b(?:examples?|for instance|suppose|imagine|e\.g|ex:|beispiel|ejemplo|exemple)/i;
 
 /** Whether a part is an example, or introduces one. */

@@ -4,7 +4,7 @@ import { partsOf } from "#engines/text-analysis/parts.ts";
 import { shareIn, termsOf } from "#engines/text-analysis/wording.ts";
 import type { Retrieved } from "#slices/search/api.ts";
 import type { Outcome } from "../pipeline/chunks.ts";
-import type { AnswerOptions, Message, Tools, Turn } from "../pipeline/tools.ts";
+import type { AnswerOptions, Message, OutlineEntry, Tools, Turn } from "../pipeline/tools.ts";
 import { isFollowUp, rankFollowUp, rankSameTopic, surroundingsOf } from "./follow-up.ts";
 import { gate } from "./gate.ts";
 import {
@@ -45,6 +45,12 @@ const aboutSubject: readonly (Outcome | undefined)[] = ["quoted", "written", "cl
 /** The earlier turns about the subject, oldest first. */
 export function subjectTurns({ history = [] }: Pick<AnswerOptions, "history">): Turn[] {
   return history.filter(({ verdict }) => aboutSubject.includes(verdict?.outcome));
+}
+
+/** The material that is open, or else the one that was cited last. Empty if the outline doesn't have it. */
+export function currentMaterial(outline: readonly OutlineEntry[], options: AnswerOptions): OutlineEntry[] {
+  const id = options.materialId ?? subjectTurns(options).at(-1)?.citations?.[0]?.sourceId;
+  return outline.filter(({ materialId }) => materialId === id);
 }
 
 /** Searches for a message alone if it can stand alone, and with its context otherwise. */

@@ -123,3 +123,10 @@ function likeness(one: string, other: string): number {
   const [ones, others] = [subjectTerms(one), subjectTerms(other)];
   return ones.filter((term) => others.includes(term)).length / (new Set([...ones, ...others]).size || 1);
 }
+
+/** A passage with nothing left out. Empty if it has no text. */
+export function wholeExcerpt(passage: Passage): Excerpt[] {
+  const parts = allPartsOf(passage);
+  const key = parts.find(({ text }) => text !== "");
+  return key ? [{ passage, parts, key, score: 1 }] : [];
+}

@@ -9,11 +9,19 @@ import type { AnswerOptions, OutlineEntry, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { distinct } from "./choose.ts";
 import { cite } from "./cite.ts";
-import { subjectTurns } from "./context.ts";
-import { allPartsOf, type Excerpt } from "./excerpts.ts";
+import { currentMaterial, subjectTurns } from "./context.ts";
+import { wholeExcerpt } from "./excerpts.ts";
 import { wholeMaterial } from "./follow-up.ts";
 import { reply } from "./nothing-found.ts";
-import { bestNamed, hasOtherNumber, mentionOf, type NamedPlace, numberIn } from "./place-names.ts";
+import {
+  bestNamed,
+  hasOtherNumber,
+  materialsNamedIn,
+  mentionOf,
+  type NamedPlace,
+  numberIn,
+  placeNamedIn,
+} from "./place-names.ts";
 import { citationChunks, passagesText, type Quotation } from "./quote.ts";
 
 interface Asked extends NamedPlace {
@@ -25,7 +33,10 @@ interface Asked extends NamedPlace {
 const materialsMax = 20;
 const choicesMax = 6;
 
-/** Null, without a reply, if the student can read no such place. If there are several, it asks which. */
+/**
+ * If it can't tell which place is meant, it asks. Null, without a reply, if the student can read no such page or problem,
+ * because those numbers can be from a book.
+ */
 export async function* openPlace(
   asked: Asked,
   tools: Tools,
@@ -33,13 +44,11 @@ export async function* openPlace(
 ): Chunks<Quotation | null> {
   const find = asked.kind === "problem" ? findProblems : findPages;
   const passages = yield* traced(tools, "retrieve", () => find(asked, tools, options));
-  const sources = distinct(passages, ({ title }) => title).slice(0, choicesMax);
-  tools.noteSources?.(sources);
-  if (sources.length > 1) {
-    const verdict = yield* reply("asked_back", "This comes up in several places. Which one do you mean?");
-    for (const { title } of sources) yield { choice: { label: title, question: `${title}: ${asked.text}` } };
-    return { verdict, citations: [], quoted: [], evidence: null };
-  }
+  const sources = distinct(passages, ({ title }) => title);
+  tools.noteSources?.(sources.slice(0, 1));
+  if (sources.length > 1)
+    return yield* askBack("This comes up in several places. Which one do you mean?", sources, asked, tools);
+  if (sources.length === 0 && asked.kind === "slide") return yield* askWhichSlide(asked, tools);
   const quoted = passages.filter(({ sourceId }) => sourceId === sources[0]?.sourceId).flatMap(wholeExcerpt);
   const citations = await cite({ quoted }, tools);
   const [first] = citations;
@@ -64,29 +73,79 @@ export async function* openPlace(
   };
 }
 
-/** Looks in the material that is named, or else in the one that is open or was quoted last, or else in all. */
-async function findPages(asked: Asked, tools: Tools, options: AnswerOptions): Promise<Passage[]> {
-  const last = subjectTurns(options).at(-1)?.citations?.[0];
+/** Offers the materials that have a slide with that number. */
+async function* askWhichSlide(asked: Asked, tools: Tools): Chunks<Quotation> {
+  const outline = asked.number === undefined ? [] : withDistinctTitles(await tools.outline());
+  const others = distinct(await numberedIn(outline, asked, tools), ({ title }) => title);
+  const question =
+    asked.step === 0
+      ? "I can't tell which slide you mean. What is its number, and which material is it in?"
+      : "I can't find such a slide from here. Which one do you mean? Tell me its number.";
+  return yield* askBack(question, others, asked, tools);
+}
+
+async function* askBack(
+  question: string,
+  sources: readonly Passage[],
+  { text }: Asked,
+  tools: Tools,
+): Chunks<Quotation> {
+  const offered = sources.slice(0, choicesMax);
+  tools.noteSources?.(offered);
+  const verdict = yield* reply("asked_back", question);
+  for (const { title } of offered) yield { choice: { label: title, question: `${title}: ${text}` } };
+  return { verdict, citations: [], quoted: [], evidence: null };
+}
+
+/**
+ * The passages of the page that a message names: in the material that it names, or else in the current one, or else in all.
+ * Empty if it names a material that can't be identified.
+ */
+async function findPages(
+  asked: NamedPlace & Pick<Asked, "text">,
+  tools: Tools,
+  options: AnswerOptions,
+): Promise<Passage[]> {
   const outline = withDistinctTitles(await tools.outline());
-  const current = outline.filter(({ materialId }) => materialId === (options.materialId ?? last?.sourceId));
-  if (asked.number === undefined) {
-    const passages = current[0] ? await wholeMaterial(current[0].materialId, tools) : [];
-    const isShown = ({ sourceId, place }: Passage) =>
-      options.page === undefined
-        ? sourceId === last?.sourceId && place === last.place
-        : readPlace(place)?.number === options.page;
-    return withoutPageNumbers(passages.filter(isPage).filter(isShown));
-  }
-  // A material's own title counts for more than its module's.
-  const named = bestNamed(outline, ({ title, within }) =>
-    Math.max(mentionOf(title, asked), ...within.map((each) => mentionOf(each, asked) - 0.5)),
-  );
-  const materials = [named, current].find(({ length }) => length > 0) ?? outline;
+  const current = currentMaterial(outline, options);
+  if (asked.number === undefined) return nearCurrentPage(asked, current[0], tools, options);
+  const chosen = outline.filter(({ title }) => asked.text.startsWith(`${title}: `));
+  if (chosen.length > 0) return numberedIn(chosen, asked, tools);
+  const named = materialsNamedIn(asked.rest, outline);
+  if (asked.namesMaterial) return numberedIn(named, asked, tools);
+  // In "Why do the forces on slide 4 cancel?", "forces" is the topic, even if a material has that title.
+  const clearly = named.filter(({ title }) => mentionOf(title, asked) > 1);
+  return numberedIn([clearly, current, named].find(({ length }) => length > 0) ?? outline, asked, tools);
+}
+
+async function numberedIn(materials: readonly OutlineEntry[], asked: NamedPlace, tools: Tools) {
   const pages = await Array.fromAsync(materials.slice(0, materialsMax), async ({ materialId, title }) => {
     const all = (await wholeMaterial(materialId, tools)).filter(isPage).map((each) => ({ ...each, title }));
     return withoutPageNumbers(pagesNumbered(asked, all));
   });
   return pages.flat();
+}
+
+/** "This slide" is the open one, or else the last reply's. "Next slide" goes on from one that the last reply has opened. */
+async function nearCurrentPage(
+  { step }: NamedPlace,
+  current: OutlineEntry | undefined,
+  tools: Tools,
+  options: AnswerOptions,
+): Promise<Passage[]> {
+  const turn = subjectTurns(options).at(-1);
+  const cited = turn?.citations?.[0];
+  const goesOn = step !== 0 && cited !== undefined && placeNamedIn(turn?.question ?? "") !== null;
+  const materialId = goesOn ? cited.sourceId : current?.materialId;
+  const citedPage = cited?.sourceId === materialId ? readPlace(cited?.place ?? "")?.number : undefined;
+  const from = goesOn ? citedPage : (options.page ?? citedPage);
+  if (materialId === undefined || from === undefined) return [];
+  const pages = (await wholeMaterial(materialId, tools)).filter(isPage);
+  const numberOf = ({ place }: Passage) => readPlace(place)?.number ?? 0;
+  // A page can have no passage, such as a step in building up a slide.
+  const ahead = pages.map(numberOf).filter((number) => Math.sign(number - from) === step);
+  const wanted = ahead.at(step < 0 ? -1 : 0);
+  return withoutPageNumbers(pages.filter((each) => numberOf(each) === wanted));
 }
 
 /** Students go by the number that is printed. With several slides on a page, its position isn't a slide's number. */
@@ -144,10 +203,3 @@ async function findProblems(asked: Asked, tools: Tools, { problemId }: AnswerOpt
 }
 
 const isPage = ({ place }: Passage) => isSlide(place) || readPlace(place)?.kind === "page";
-
-/** A passage with nothing left out. Empty if it has no text. */
-export function wholeExcerpt(passage: Passage): Excerpt[] {
-  const parts = allPartsOf(passage);
-  const key = parts.find(({ text }) => text !== "");
-  return key ? [{ passage, parts, key, score: 1 }] : [];
-}

@@ -8,9 +8,9 @@ import { traced } from "../pipeline/trace.ts";
 import { cite } from "./cite.ts";
 import { passagesMax, searchAlone, searchedCharactersMax } from "./context.ts";
 import type { Evidence } from "./evidence.ts";
+import { wholeExcerpt } from "./excerpts.ts";
 import { isFollowUp } from "./follow-up.ts";
 import { gate, missingName } from "./gate.ts";
-import { wholeExcerpt } from "./open-place.ts";
 import { askedNames, refersBack, subjectTerms } from "./question.ts";
 import { type Quotation, quote } from "./quote.ts";
 

@@ -30,7 +30,7 @@ export interface Quotation {
   readonly citations: readonly Citation[];
   /** Empty if nothing was quoted. */
   readonly quoted: readonly Excerpt[];
-  /** What was found for the question. Null if there was none, as for a summary. */
+  /** What was found for the question. Null if there was none, as for a slide by its number. */
   readonly evidence: Evidence | null;
 }
 
@@ -38,6 +38,9 @@ export interface Quotation {
 const wordShareMin = 0.45;
 /** A word is ambiguous if this many places have this share of the best score. */
 const ambiguous = { places: 3, share: 0.8 };
+
+export const onlyFinds =
+  "A strong chat model could write that for you, but without one I can only find things.";
 
 /** Quotes the course. `more` is the evidence for further questions in the same message. */
 export async function* quote(
@@ -125,6 +128,7 @@ export function citationChunks(
 function limitation({ asked, question, wish }: Evidence, { attachmentText }: AnswerOptions): string[] {
   if (attachmentText && question !== asked.trim())
     return ["I can't check your file without a chat model, but I looked for its topic in the course."];
+  if (wish === "summary" || wish === "plan") return [onlyFinds];
   if (wish === "check")
     return ["I can't run or check your work without a chat model, but I looked for its topic in the course."];
   return wish === "simpler" ? ["I can't put it in other words without a chat model. I can only quote."] : [];

@@ -11,6 +11,7 @@ import { queryClient } from "../../../client/data.ts";
 import { Listeners } from "../../../client/listeners.ts";
 import { askIfSignedOut } from "../../../client/session.ts";
 import { stream } from "../../../client/stream-call.ts";
+import { zoneName } from "../../../shared/dates/local-time.ts";
 import { openPage } from "../../../shared/places/open-page.ts";
 
 export type StoredTurn = ReadOutput<"tutor.getConversation">["turns"][number];
@@ -121,6 +122,7 @@ class ChatSession {
     const input = {
       ...about,
       page: openPage(),
+      timeZone: zoneName(),
       courseId: this.#courseId,
       question,
       selection,
