@@ -88,7 +88,11 @@ test("the text of a PDF comes in passages with page and heading, and stops when 
       },
     });
   const real = fileURLToPath(import.meta.resolve("../../app/demo/content/sky/02-light-as-a-messenger.pdf"));
-  assert.deepEqual(await read(real), { hasScans: false, isCut: false, remarks: { hasHiddenText: false } });
+  assert.partialDeepStrictEqual(await read(real), {
+    hasScans: false,
+    isCut: false,
+    remarks: { hasHiddenText: false },
+  });
   assert.deepEqual([...new Set(passages.map(({ place }) => place))].slice(0, 2), ["page=1", "page=2"]);
   assert(passages.some(({ heading, body }) => /^Light.* › /.test(heading) && /brightness/i.test(body)));
   const locked = join(folder, "locked");

@@ -132,7 +132,8 @@ export function createDocumentReader(
       };
       const outcome = await limiter.take(sentBy, () => run(localPath, task));
       if (outcome.kind !== "read") throw problemOf(outcome, type);
-      return { hasScans: outcome.hasScans, isCut: outcome.isCut, remarks: outcome.remarks ?? {} };
+      const { kind: _, ...read } = outcome;
+      return { remarks: {}, ...read };
     },
     async readWith(localPath, reader, signal) {
       const task: Task = { does: "read", type: "", durationMsMax: limits.readMsMax, reader, signal };

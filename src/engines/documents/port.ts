@@ -99,10 +99,12 @@ export interface ReadOutcome {
   /** Whether only the beginning was read. */
   readonly isCut: boolean;
   readonly remarks?: FileRemarks;
+  /** The pages of a PDF with a formula whose text we can't be sure of. */
+  readonly formulaPages?: readonly number[];
 }
 
 /** Increase this after improving a reader. All materials are then converted and indexed again in the background. */
-export const readerVersion = 9;
+export const readerVersion = 10;
 
 /** The rest of a longer text isn't read. */
 export const textBytesMax = 8 * 1024 ** 2;

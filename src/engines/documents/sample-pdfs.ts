@@ -75,6 +75,9 @@ export function pdfWith(...pages: readonly SamplePage[]): Buffer {
 /** Text at a distance from the top left corner, or drawing commands. Each character is half as wide as its font is high. */
 export type Printed = readonly [x: number, y: number, text: string, size?: number] | string;
 
+/** For drawing commands, as `/X`. Its glyphs are as wide as the font is high. */
+const largeSignsFont = `<< /Type /Font /Subtype /Type1 /BaseFont /CMEX10 /FirstChar 0 /LastChar 127 /Widths [${"1000 ".repeat(128)}] >>`;
+
 /** A PDF that draws any characters in this order. `catalog` has more entries for it, such as labels of pages. */
 export function printedPdf(pages: readonly (readonly Printed[])[], catalog = ""): Buffer {
   const texts = pages.flat().map((each) => (typeof each === "string" ? "" : each[2]));
@@ -97,7 +100,7 @@ export function printedPdf(pages: readonly (readonly Printed[])[], catalog = "")
       `<< /Type /Font /Subtype /Type1 /BaseFont /Helvetica /Encoding /WinAnsiEncoding /FirstChar 32 /LastChar 255 /Widths [${"500 ".repeat(224)}] /ToUnicode 4 0 R >>`,
       stream("", Buffer.from(characterMap)),
       ...pages.flatMap((page, at) => [
-        `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources << /Font << /F 3 0 R >> >> /Contents ${6 + 2 * at} 0 R >>`,
+        `<< /Type /Page /Parent 2 0 R /MediaBox [0 0 595 842] /Resources << /Font << /F 3 0 R /X ${largeSignsFont} >> >> /Contents ${6 + 2 * at} 0 R >>`,
         stream("", Buffer.from(page.map(commandsOf).join("\n"))),
       ]),
     ],

@@ -96,8 +96,9 @@ export function withFractions(
     }
     const parts = [...(root ? [root] : above), ...below];
     const size = Math.max(...parts.map((part) => part.size));
+    const { sign: _, ...plain } = first;
     const joined: PlacedText = {
-      ...first,
+      ...plain,
       text: root ? `√${operand(below)}` : `${operand(above)}/${operand(below)}`,
       left: root?.left ?? left,
       right,

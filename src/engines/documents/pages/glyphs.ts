@@ -1,6 +1,7 @@
 /** Turns the glyphs that a page draws into the characters that a person sees. */
 import { inFont } from "../passages/formatting.ts";
 import type { Box } from "../visible/pdf-paths.ts";
+import { extensionFont, type LargeSign } from "./extension-font.ts";
 
 export interface Font {
   /** Without the prefix of a subset. */
@@ -25,6 +26,8 @@ export interface PlacedText {
   /** Whether a space was drawn just before it. */
   readonly isAfterSpace: boolean;
   readonly isStruck?: boolean;
+  /** For a large operator or bracket. */
+  readonly sign?: LargeSign;
   /** Its area, if `text` may not be what the page shows. */
   readonly doubt?: Box;
 }
@@ -32,8 +35,8 @@ export interface PlacedText {
 export const rightToLeftLetter = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/;
 /** What a font without a table of its characters turns into. */
 export const garbled = /[\p{Cc}\p{Co}\ufffd\uffff]/u;
-/** TeX's fonts of large operators and brackets, whose glyphs hang below their baseline. */
-const hangingFont = /cmex|mathextension|[tp]xex|\bmtex|\besint/i;
+/** Further fonts of large operators, whose layout we don't know. */
+const otherHangingFont = /[tp]xexa|\besint/i;
 /** TeX's font of extra symbols has none of the characters that it may be read as. */
 const extraSymbolFont = /^msam/i;
 /** Common signs of TeX's fonts, by the characters in their places. */
@@ -52,7 +55,7 @@ const accents = new Map(
 
 /** `rules` are the thin lines of the page. */
 export function charactersOf(glyphs: readonly PlacedText[], rules: readonly Box[]): PlacedText[] {
-  const single = withoutOverprint(withType3Sizes(glyphs).map(decoded));
+  const single = withoutOverprint(withStackedSigns(withType3Sizes(glyphs)).map(decoded));
   return withStrikes(withAccents(single).map(withoutDropCap), rules);
 }
 
@@ -77,9 +80,36 @@ function withType3Sizes(glyphs: readonly PlacedText[]): PlacedText[] {
   });
 }
 
+/** Joins the pieces of a tall bracket, which are drawn from top to bottom. */
+function withStackedSigns(glyphs: readonly PlacedText[]): PlacedText[] {
+  const joined: PlacedText[] = [];
+  for (const glyph of glyphs) {
+    const top = joined.at(-1);
+    if (top?.sign?.isPiece && glyph.sign?.isPiece && Math.abs(top.left - glyph.left) < 0.1 * glyph.size) {
+      const depth = (glyph.baseline - top.baseline) / top.size + glyph.sign.depth;
+      joined[joined.length - 1] = { ...top, text: top.text || glyph.text, sign: { ...top.sign, depth } };
+    } else joined.push(glyph);
+  }
+  return joined;
+}
+
+/** A large sign is centered on the height of a minus sign, which tells the line that it belongs to. */
+function onItsLine(glyph: PlacedText, { depth }: LargeSign): PlacedText {
+  const { text, left, right, baseline: top, size } = glyph;
+  if (depth === 0 && text !== "") return glyph;
+  // A root is found by the bar that begins at its top.
+  const drop = text === "√" ? 0.8 : depth / 2 + 0.25;
+  return {
+    ...glyph,
+    baseline: top + drop * size,
+    doubt: [left, top - 0.05 * size, right, top + depth * size],
+  };
+}
+
 function decoded(glyph: PlacedText): PlacedText {
   const { font, left, right, baseline, size } = glyph;
-  if (hangingFont.test(font.name)) {
+  if (glyph.sign !== undefined) return onItsLine(glyph, glyph.sign);
+  if (extensionFont.test(font.name) || otherHangingFont.test(font.name)) {
     const doubt: Box = [left, baseline - 0.1 * size, right, baseline + 1.5 * size];
     // Without a table of characters, a sum would read as "X".
     return {

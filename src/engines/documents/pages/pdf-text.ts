@@ -5,6 +5,7 @@ import { type Figure, figuresIn } from "./figures.ts";
 import { areaOf, asPicture, isMath, isWordless, withFractions } from "./formulas.ts";
 import { type Fragment, fragmentsOf } from "./fragments.ts";
 import { boxOf, charactersOf, type PlacedText } from "./glyphs.ts";
+import { withLimits, withMatrices } from "./large-signs.ts";
 import { type Line, titleKey, usualSize } from "./layout.ts";
 import { lineOf, type PageFacts } from "./line-text.ts";
 import { inReadingOrder, withInset } from "./reading-order.ts";
@@ -28,7 +29,8 @@ export function linesOf(
     const page = { number: angle === 0 ? number : null, isRightToLeft: isRightToLeft(some) };
     const layout = { rules: angle === 0 ? rules : [], isRightToLeft: page.isRightToLeft };
     const write = (part: readonly PlacedText[]) => lineOf(part, page).text;
-    return { page, layout, characters: withFractions(charactersOf(some, layout.rules), layout.rules, write) };
+    const signs = withLimits(charactersOf(some, layout.rules), layout.rules, write);
+    return { page, layout, characters: withMatrices(withFractions(signs, layout.rules, write), write) };
   });
   const upright = directions.find(({ page }) => page.number !== null);
   const all = directions.flatMap(({ characters }) => characters);

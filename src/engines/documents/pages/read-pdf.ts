@@ -12,6 +12,9 @@ import { outlineOf } from "./pdf-text.ts";
 
 export const charactersIn = (lines: readonly Line[]) => lines.reduce((sum, { text }) => sum + text.length, 0);
 
+const hasFormula = ({ picture, markdown, cells = [] }: Line) =>
+  picture !== "figure" && [markdown, ...cells.flat()].some((text) => text.includes("](image:page-"));
+
 /** Sends the passages to the parent. If a page can't be read, the others still are. */
 export async function readPdf(pdf: OpenPdf, withOcr: boolean, pagesMax: number): Promise<Read> {
   const document = pdf.withoutPictures;
@@ -50,5 +53,6 @@ export async function readPdf(pdf: OpenPdf, withOcr: boolean, pagesMax: number):
         await handOver([]);
       }
   }
-  return sendPassages(blocksOfPdf(pages), { hasScans, isCut, remarks: { hasHiddenText } });
+  const formulaPages = pages.filter(({ lines }) => lines.some(hasFormula)).map(({ number }) => number);
+  return sendPassages(blocksOfPdf(pages), { hasScans, isCut, remarks: { hasHiddenText }, formulaPages });
 }

@@ -11,7 +11,11 @@ export async function passagesOf(
   catalog = "",
   size?: PrintedPage["size"],
 ) {
-  const loading = getDocument({ data: new Uint8Array(printedPdf(pages, catalog)), verbosity: 0 });
+  const loading = getDocument({
+    data: new Uint8Array(printedPdf(pages, catalog)),
+    fontExtraProperties: true,
+    verbosity: 0,
+  });
   const document = await loading.promise;
   const pdf = { withoutPictures: document, withPictures: async () => document };
   const read = pageReader(pdf, await document.getOptionalContentConfig());

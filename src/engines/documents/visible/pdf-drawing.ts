@@ -204,7 +204,7 @@ export async function drawingOf(
         continue;
       }
       const { advance, ...placed } = place(glyph, line.x);
-      const isBlank = glyph.unicode.trim() === "";
+      const isBlank = placed.sign === undefined && placed.text.trim() === "";
       if (!isBlank && drawing.glyphs.length < glyphsMax)
         drawing.glyphs.push({
           ...placed,

@@ -1,12 +1,14 @@
 /** Where a glyph lands on the page (ISO 32000-1, 9.4.4). */
 
 import { isMonospaceFont } from "#shared/html/characters.ts";
+import { extensionFont, largeSignOf } from "../pages/extension-font.ts";
 import type { Font } from "../pages/glyphs.ts";
 import { pointAt } from "./pdf-paths.ts";
 
 /** A glyph as pdf.js describes it. Widths are in the font's units. */
 export interface DrawnGlyph {
   readonly unicode: string;
+  readonly originalCharCode: number;
   readonly width: number;
   readonly isSpace: boolean;
 }
@@ -14,6 +16,8 @@ export interface DrawnGlyph {
 interface LoadedFont {
   readonly name?: string;
   readonly fallbackName?: string;
+  /** The names of the glyphs that the file lists, by their codes. */
+  readonly differences?: ReadonlyMap<number, string>;
   readonly fontMatrix?: readonly number[];
   readonly isType3Font?: boolean;
   readonly vertical?: boolean;
@@ -51,7 +55,12 @@ export function placedText(loaded: LoadedFont | null, matrix: readonly number[],
   // Spaced-out letters are still a word. A wider gap is some programs' way to reach the next column.
   const spacing = letterGap > 0 && letterGap < 0.35 * fontSize ? letterGap * stretch : 0;
 
+  const isExtension = extensionFont.test(font.name);
+
   return (glyph: DrawnGlyph, offset: number) => {
+    const sign = isExtension
+      ? largeSignOf(glyph, loaded?.differences?.get(glyph.originalCharCode))
+      : undefined;
     const width = isVertical
       ? fontSize
       : glyph.width * (loaded?.fontMatrix?.[0] ?? 0.001) * fontSize * stretch;
@@ -61,7 +70,8 @@ export function placedText(loaded: LoadedFont | null, matrix: readonly number[],
     // Slanting can flatten a letter without making its sides shorter.
     const area = height * Math.abs(a * d - b * c);
     return {
-      text: glyph.unicode,
+      text: sign?.text ?? glyph.unicode,
+      ...(sign && { sign }),
       left,
       right,
       baseline,
