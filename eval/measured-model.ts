@@ -1,5 +1,4 @@
 /** The model of `--measure`: with its window, and a count of what it costs. */
-import { looksHosted } from "#engines/language-models/addresses.ts";
 import { isOutage } from "#engines/language-models/breaker.ts";
 import { chatModel } from "#engines/language-models/chat-model.ts";
 import { costOf } from "#engines/language-models/cost.ts";
@@ -45,8 +44,7 @@ export async function openMeasuredModel(options: MeasureOptions): Promise<Measur
     tokensMax: 4,
   } as const;
   await plain.text({ ...greeting, thinking: "none", mayBeCut: true, signal }).catch(unusable);
-  const contextTokens =
-    window ?? (await askWindow(server, signal)) ?? assumedWindow(looksHosted(server.url, server.model));
+  const contextTokens = window ?? (await askWindow(server, signal)) ?? assumedWindow;
   let millionths = 0;
   let outage: ModelFailure | null = null;
   const counted: Complete = async function* (completion, own) {

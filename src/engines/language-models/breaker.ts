@@ -7,7 +7,14 @@ export const pauseMs = 15_000;
 /** How many calls in a row have to fail. */
 export const failuresMax = 3;
 
-const outages: readonly FailureKind[] = ["down", "slow", "rate_limited", "unauthorized"];
+const outages: readonly FailureKind[] = [
+  "down",
+  "slow",
+  "rate_limited",
+  "unauthorized",
+  "no_credit",
+  "no_model",
+];
 
 /** Whether the server is at fault. Other failures can be caused by one request, which must not lock out everyone. */
 export function isOutage({ kind }: ModelFailure): boolean {

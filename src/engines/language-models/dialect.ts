@@ -25,9 +25,12 @@ export const jsonForms: readonly ((schema: JsonObject) => JsonObject | undefined
 /** What a request can do without, and how a refusal names it. */
 const refusals = {
   stream_options: /stream_options/,
+  cacheMarks: /prompt_cache_breakpoint|cache_control/,
   temperature: /temperature/,
   // The answer must keep a limit, so `max_tokens` is only dropped if the refusal names its replacement, `max_completion_tokens`.
   max_tokens: /max_tokens.*max_completion_tokens|max_completion_tokens.*max_tokens/s,
+  // Groq counts the limit of the answer against the tokens that a plan allows in a minute.
+  longThoughts: /tokens per minute/i,
   roomForThoughts: /max(imum)?[_ ]?(completion|output|new)?[_ ]?tokens/i,
   // Some models can think less, but not stop.
   noThinking: /reasoning|think/i,
@@ -44,7 +47,7 @@ export function nextDialect(
 ): Dialect | null {
   const isUnused = (feature: Feature) =>
     dialect.without.includes(feature) ||
-    (feature === "roomForThoughts" && !dialect.thinks) ||
+    ((feature === "longThoughts" || feature === "roomForThoughts") && !dialect.thinks) ||
     (feature === "noThinking" && completion.thinking !== "none");
   const refused = (Object.keys(refusals) as Feature[]).find(
     (feature) => !isUnused(feature) && refusals[feature].test(detail),

@@ -6,7 +6,13 @@ import { looksHosted } from "./addresses.ts";
 import { type GgufPaths, ggufRunner } from "./gguf/adapter.ts";
 import { fileFingerprint } from "./gguf/fingerprint.ts";
 import { listChatModels } from "./model-list.ts";
-import { type ChatChunk, type Complete, type Completion, ModelFailure } from "./port.ts";
+import {
+  type ChatChunk,
+  type Complete,
+  type Completion,
+  contextTokensDefault,
+  ModelFailure,
+} from "./port.ts";
 import type { ChatServer } from "./providers.ts";
 import { createQueue } from "./queue.ts";
 import { serverAdapter } from "./server-adapter.ts";
@@ -136,7 +142,8 @@ export function localHost(options: HostOptions): ModelHost {
       );
     },
     async window(target, signal) {
-      const server = target ?? (modelFile === null ? await defaultServer(signal).catch(() => null) : null);
+      if (target === null ? modelFile !== null : "file" in target) return contextTokensDefault;
+      const server = target ?? (await defaultServer(signal).catch(() => null));
       return server !== null && "url" in server ? askWindow(server, signal) : null;
     },
     fingerprint: () => fingerprint().catch(() => null),

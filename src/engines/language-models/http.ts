@@ -26,7 +26,8 @@ export const boundedFetch: typeof fetch = async (url, init) => {
 /** What an HTTP error means. Some servers answer 500 to a request that they don't understand. */
 export function failureKindOf(status: number): FailureKind {
   if (status === 401) return "unauthorized";
-  if (status === 402 || status === 429) return "rate_limited";
+  if (status === 402) return "no_credit";
+  if (status === 429) return "rate_limited";
   return status > 501 ? "down" : "rejected";
 }
 

@@ -1,14 +1,17 @@
 /** Asks an OpenAI-compatible server which chat models it has. */
 import { z } from "zod";
+import type { Prices } from "./cost.ts";
 import { getJson } from "./http.ts";
+import { knownModel } from "./known-models.ts";
 import { type ChatServer, providerAt, providers } from "./providers.ts";
 
 export interface ListedModel {
   readonly name: string;
-  /** US dollars per million tokens. Only OpenRouter says. */
-  readonly prices: { readonly input: number; readonly output: number } | null;
-  /** The model's context window in tokens, if the server's list gives it. */
+  /** In US dollars. */
+  readonly prices: Prices | null;
   readonly contextTokens: number | null;
+  /** Whether its provider has shut it down, or has announced that. */
+  readonly isRetired: boolean;
 }
 
 const modelsMax = 1_000;
@@ -20,7 +23,13 @@ const modelList = z.object({
     .array(
       z.object({
         id: z.string().max(200),
-        pricing: z.object({ prompt: perToken, completion: perToken }).optional().catch(undefined),
+        // OpenRouter.
+        pricing: z
+          .object({ prompt: perToken, completion: perToken, input_cache_read: perToken.optional() })
+          .optional()
+          .catch(undefined),
+        // OpenAI.
+        shutdown_date: z.unknown().optional(),
         // OpenRouter, Groq, Mistral, vLLM and Anthropic.
         context_length: window,
         context_window: window,
@@ -35,7 +44,7 @@ const modelList = z.object({
 const otherKinds =
   /embed|minilm|rerank|whisper|\bbge-|\btts\b|dall-e|\bimage|moderation|transcribe|realtime/i;
 
-/** Lists a server's chat models, in the server's order. Throws `ModelFailure`. */
+/** Lists a server's chat models, in the server's order. What the list doesn't say comes from `knownModel`. Throws `ModelFailure`. */
 export async function listChatModels(
   { url, key }: Omit<ChatServer, "model">,
   signal: AbortSignal,
@@ -43,14 +52,21 @@ export async function listChatModels(
   const headers = keyHeaders(url, key);
   const { data } = await getJson(`${url}/models`, modelList, { headers, signal, timeoutMs: 5_000 });
   const perMillion = (price: number) => Number((price * 1e6).toPrecision(6));
-  return (data ?? [])
-    .filter(({ id }) => !otherKinds.test(id))
-    .slice(0, modelsMax)
-    .map(({ id, pricing, ...windows }) => ({
+  const chatModels = (data ?? []).filter(({ id }) => !otherKinds.test(id)).slice(0, modelsMax);
+  return Array.fromAsync(chatModels, async ({ id, pricing, shutdown_date, ...windows }) => {
+    const known = await knownModel({ url, model: id });
+    const listed = pricing && {
+      inputPrice: perMillion(pricing.prompt),
+      outputPrice: perMillion(pricing.completion),
+      cachedPrice: pricing.input_cache_read === undefined ? null : perMillion(pricing.input_cache_read),
+    };
+    return {
       name: id,
-      prices: pricing ? { input: perMillion(pricing.prompt), output: perMillion(pricing.completion) } : null,
-      contextTokens: Object.values(windows).find(Boolean) ?? null,
-    }));
+      prices: listed ?? known?.prices ?? null,
+      contextTokens: Object.values(windows).find(Boolean) ?? known?.contextTokens ?? null,
+      isRetired: Boolean(shutdown_date) || known?.isRetired === true,
+    };
+  });
 }
 
 /** For questions about a server's models, which the providers' libraries don't ask. */

@@ -112,7 +112,7 @@ export type ChatChunk =
 /** What an adapter does: one call, streamed. It stops when `signal` is aborted. */
 export type Complete = (completion: Completion, signal: AbortSignal) => AsyncGenerator<ChatChunk, void>;
 
-/** The window of a model that we know nothing about. It's Ollama's default. */
+/** The window that a model has at least, if Lyceum runs it itself. */
 export const contextTokensDefault = 4_096;
 
 const thoughtTokens = {
@@ -132,6 +132,8 @@ const failureMessages = {
   slow: "The server took too long.",
   rate_limited: "The server has too many requests.",
   unauthorized: "The server didn't accept the key.",
+  no_credit: "The account with the provider has no credit left.",
+  no_model: "The server doesn't have this model. It may have been retired.",
   rejected: "The server couldn't handle the request.",
   cut_off: "The answer was cut off.",
   too_long: "The request is too long for the model.",

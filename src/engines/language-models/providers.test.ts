@@ -4,11 +4,11 @@ import test from "node:test";
 import { crc32 } from "node:zlib";
 import { systemClock } from "#base/clock.ts";
 import type { JsonObject } from "#base/json.ts";
-import { Breaker } from "./breaker.ts";
+import { Breaker, isOutage } from "./breaker.ts";
 import { chatModel } from "./chat-model.ts";
 import { costOf } from "./cost.ts";
 import { guarded } from "./guard.ts";
-import type { ChatRequest } from "./port.ts";
+import { type ChatRequest, ModelFailure } from "./port.ts";
 import { serverAdapter } from "./server-adapter.ts";
 
 const request: ChatRequest = {
@@ -183,6 +183,8 @@ const cases = {
   },
 };
 
+const refusal = (message: string, status = 400) => Response.json({ error: { message } }, { status });
+
 function open(server: Parameters<typeof serverAdapter>[0], answer: (sent: string) => Response) {
   const requests: string[] = [];
   const limits = { clock: systemClock, breaker: new Breaker(systemClock), firstChunkMs: 30_000 };
@@ -217,14 +219,145 @@ for (const [name, { reply, sent, ...server }] of Object.entries(cases))
   });
 
 test("an Azure deployment whose model doesn't think is asked to only once", async () => {
-  const refusal = {
-    error: { message: "Unsupported parameter: 'reasoning.effort' is not supported with this model." },
-  };
+  const message = "Unsupported parameter: 'reasoning.effort' is not supported with this model.";
   const { model, requests } = open(azure, (sent) =>
-    sent.includes('"effort"') ? Response.json(refusal, { status: 400 }) : new Response(responsesReply(false)),
+    sent.includes('"effort"') ? refusal(message) : new Response(responsesReply(false)),
   );
   for (const _call of [1, 2]) assert.equal(await model.text(request), text);
   assert.equal(requests.length, 3);
+});
+
+const accountProblems: [name: keyof typeof cases, kind: string, status: number, body: JsonObject][] = [
+  [
+    "Anthropic",
+    "no_credit",
+    400,
+    {
+      type: "error",
+      error: {
+        type: "invalid_request_error",
+        message: "Your credit balance is too low to access the Anthropic API.",
+      },
+    },
+  ],
+  [
+    "Anthropic",
+    "no_model",
+    404,
+    { type: "error", error: { type: "not_found_error", message: "model: claude-2" } },
+  ],
+  [
+    "Google",
+    "unauthorized",
+    400,
+    {
+      error: {
+        code: 400,
+        message: "API key not valid.",
+        status: "INVALID_ARGUMENT",
+        details: [{ reason: "API_KEY_INVALID" }],
+      },
+    },
+  ],
+  ["Bedrock", "unauthorized", 403, { message: "The security token included in the request is invalid." }],
+  ["OpenAI", "no_model", 404, { error: { message: "The model does not exist.", code: "model_not_found" } }],
+];
+for (const [name, kind, status, body] of accountProblems)
+  test(`a ${status} from ${name} is the outage ${kind}, and isn't tried again`, async () => {
+    const { model, requests } = open(cases[name], () => Response.json(body, { status }));
+    await assert.rejects(
+      model.text(request),
+      (error) => error instanceof ModelFailure && error.kind === kind && isOutage(error),
+    );
+    assert.equal(requests.length, 1);
+  });
+
+test("OpenAI's lack of credit is recognized inside a stream too", async () => {
+  const error = {
+    type: "insufficient_quota",
+    code: "insufficient_quota",
+    message: "You exceeded your quota.",
+    param: null,
+  };
+  const { model } = open(
+    cases.OpenAI,
+    () => new Response(events([{ type: "error", sequence_number: 1, error }])),
+  );
+  await assert.rejects(model.text(request), { kind: "no_credit" });
+});
+
+const compatibleReply = events([{ choices: [{ delta: { content: text }, finish_reason: "stop" }] }]);
+const conversation: ChatRequest = {
+  ...request,
+  messages: ["Course", "First", "Reply", "Second"].map((text) => ({
+    role: text === "Reply" ? "assistant" : "user",
+    text,
+  })),
+};
+
+test("the instructions, the shared message and the earlier turns are marked for the cache", async () => {
+  const openRouter = { url: "https://openrouter.ai/api/v1", key: "secret", reply: () => compatibleReply };
+  for (const [server, marked] of [
+    [{ ...cases.OpenAI, model: "gpt-5.6-terra" }, ["Teach.", "Course", "First"]],
+    [azure, ["Teach.", "Course", "First"]],
+    [cases.OpenAI, []],
+    [cases.Anthropic, ["Teach.", "Course", "Reply"]],
+    [{ ...openRouter, model: "anthropic/claude-sonnet-4.6" }, ["Teach.", "Course", "First"]],
+    [{ ...openRouter, model: "mistralai/mistral-medium" }, []],
+  ] as const) {
+    const { model, requests } = open(server, () => new Response(server.reply(false)));
+    await model.text(conversation);
+    const marks = requests.join().matchAll(/"text":"([\w.]+)","(?:prompt_cache_breakpoint|cache_control)"/g);
+    assert.deepEqual(
+      Array.from(marks, ([, text]) => text),
+      marked,
+      server.model,
+    );
+  }
+});
+
+const fussy = {
+  "an Azure deployment that knows no cache marks": [
+    azure,
+    /prompt_cache_breakpoint/,
+    "Unknown parameter: 'input[0].content[0].prompt_cache_breakpoint'.",
+  ],
+  "an Azure deployment that refuses encrypted thoughts (microsoft/amplifier#199)": [
+    azure,
+    /encrypted_content/,
+    "Encrypted content is not supported with this model.",
+  ],
+  "an organization that OpenAI hasn't verified": [
+    cases.OpenAI,
+    /"summary"/,
+    "Your organization must be verified to generate reasoning summaries.",
+  ],
+} as const;
+for (const [name, [server, unwanted, message]] of Object.entries(fussy))
+  test(`${name} answers, and is still told how much to think`, async () => {
+    const { model, requests } = open(server, (sent) =>
+      unwanted.test(sent) ? refusal(message) : new Response(responsesReply(false)),
+    );
+    assert.equal(await model.text(request), text);
+    assert.match(requests.at(-1) ?? "", /"store":false.*"effort":"low"/);
+  });
+
+test("Groq's free plan gets less room for thoughts (zeeyado/koassistant.koplugin#106)", async () => {
+  const groq = { url: "https://api.groq.com/openai/v1", model: "openai/gpt-oss-120b", key: "secret" };
+  const limitOf = (sent: string) => Number(/"max_tokens":(\d+)/.exec(sent)?.[1]);
+  const { model, requests } = open(groq, (sent) =>
+    limitOf(sent) > 8_000
+      ? refusal("Request too large for model on tokens per minute (TPM): Limit 8000, Requested 8173", 413)
+      : new Response(compatibleReply),
+  );
+  for (const _call of [1, 2]) assert.equal(await model.text(request), text);
+  assert.deepEqual(requests.map(limitOf), [8_100, 1_100, 1_100]);
+});
+
+test("Gemini keeps its own temperature", async () => {
+  const { model, requests } = open(cases.Google, () => new Response(geminiReply(false)));
+  await model.text(request);
+  assert.doesNotMatch(requests.join(), /temperature/);
 });
 
 test("without a key, nothing is sent, so a key in the node's environment can't be used", async () => {

@@ -21,12 +21,29 @@ export interface Provider {
   open(connection: Connection): Promise<LanguageModelV4>;
   /** For the whole call. `thinks` is whether it says how much to think. */
   options?(thinks: boolean): SharedV4ProviderOptions;
-  /** For the message that ends what the provider should cache. The others cache automatically. */
+  /** For a message that ends something that the provider should cache. The others cache automatically. */
   cacheMark?(model: string): SharedV4ProviderOptions;
+  /** Whether that mark goes on the last part of a message, and can't go on the model's own replies. */
+  readonly marksParts?: true;
 }
 
-/** OpenAI would keep every request for 30 days. Its strict schemas allow no optional fields. */
-const openAiOptions = { store: false, strictJsonSchema: false };
+/**
+ * OpenAI would keep every request for 30 days. Its strict schemas allow no optional fields. It refuses a summary of the
+ * thoughts to organizations that it hasn't verified.
+ */
+const openAiOptions = { store: false, strictJsonSchema: false, reasoningSummary: null };
+
+/** From GPT-5.6 on, the only automatic mark is on the latest message, which no other request shares. */
+const openAiCache = {
+  cacheMark: () => ({ openai: { promptCacheBreakpoint: { mode: "explicit" } } }),
+  marksParts: true,
+} as const;
+
+/** The library asks for the model's encrypted thoughts, which we never send back, and which many deployments refuse. */
+function withoutEncryptedThoughts(send: typeof fetch): typeof fetch {
+  return (url, init) =>
+    send(url, { ...init, body: JSON.stringify({ ...JSON.parse(String(init?.body)), include: undefined }) });
+}
 
 export const providers = {
   openai: {
@@ -36,6 +53,7 @@ export const providers = {
       return createOpenAI({ baseURL: `${origin}/v1`, ...rest }).responses(model);
     },
     options: () => ({ openai: openAiOptions }),
+    ...openAiCache,
   },
   anthropic: {
     host: /^api\.anthropic\.com$/,
@@ -54,12 +72,14 @@ export const providers = {
   },
   azure: {
     host: /\.(openai|cognitiveservices|services\.ai)\.azure\.com$/,
-    async open({ origin, model, ...rest }) {
+    async open({ origin, model, apiKey, fetch }) {
       const { createAzure } = await import("@ai-sdk/azure");
-      return createAzure({ baseURL: `${origin}/openai/v1`, ...rest }).responses(model);
+      const baseURL = `${origin}/openai/v1`;
+      return createAzure({ baseURL, apiKey, fetch: withoutEncryptedThoughts(fetch) }).responses(model);
     },
     // A deployment can have any name, so the library can't tell whether its model thinks.
     options: (thinks) => ({ azure: { ...openAiOptions, forceReasoning: thinks } }),
+    ...openAiCache,
   },
   bedrock: {
     host: /^bedrock-runtime(-fips)?\.[\w-]+\.amazonaws\.com$/,

@@ -6,6 +6,7 @@ import type {
   LanguageModelV4Usage,
 } from "@ai-sdk/provider";
 import { z } from "zod";
+import { withCacheControl, withCacheMarks } from "./cache-marks.ts";
 import { type Dialect, jsonForms } from "./dialect.ts";
 import {
   type ChatChunk,
@@ -24,6 +25,9 @@ export interface Attempt {
   readonly fetch: typeof fetch;
   readonly signal: AbortSignal;
 }
+
+/** On a plan with few tokens a minute, thoughts get this many times less room. */
+const shortThoughtsFactor = 8;
 
 /** Throws what the library throws. */
 export async function* sdkCall(attempt: Attempt): AsyncGenerator<ChatChunk, void> {
@@ -60,8 +64,9 @@ async function openCompatible({ server, dialect, completion, fetch }: Attempt): 
     headers: server.key === null ? {} : { authorization: `Bearer ${server.key}` },
     fetch,
     includeUsage: !dialect.without.includes("stream_options"),
-    transformRequestBody: ({ max_tokens, ...body }) => ({
+    transformRequestBody: ({ max_tokens, messages, ...body }) => ({
       ...body,
+      messages: dialect.without.includes("cacheMarks") ? messages : withCacheControl(messages, server),
       [limitField]: max_tokens,
       response_format: completion.jsonSchema && jsonForms[dialect.jsonForm]?.(completion.jsonSchema),
     }),
@@ -84,17 +89,15 @@ function callOptions({ server, dialect, completion, signal }: Attempt): Language
   const prompt = takes("systemRole")
     ? [{ role: "system", content: system } as const, ...turns(messages)]
     : turns(messages.map((each, at) => (at === 0 ? { ...each, text: `${system}\n\n${each.text}` } : each)));
-  const mark = provider?.cacheMark?.(server.model);
+  const thoughtTokens = thoughtTokensOf(completion).max / (takes("longThoughts") ? 1 : shortThoughtsFactor);
   // The providers' own "high" can think for minutes.
   const efforts = { none: takes("noThinking") ? "none" : "low", low: "low", high: "medium" } as const;
   return {
-    prompt: prompt.map((message, at) =>
-      mark && (at === 0 || at === prompt.length - 2) ? { ...message, providerOptions: mark } : message,
-    ),
+    prompt: provider && takes("cacheMarks") ? withCacheMarks(prompt, provider, server.model) : prompt,
     tools: tools.map(({ input, ...tool }) => ({ type: "function", ...tool, inputSchema: input })),
-    maxOutputTokens:
-      tokensMax + (dialect.thinks && takes("roomForThoughts") ? thoughtTokensOf(completion).max : 0),
-    ...(takes("temperature") && { temperature }),
+    maxOutputTokens: tokensMax + (dialect.thinks && takes("roomForThoughts") ? thoughtTokens : 0),
+    // Google warns that Gemini can loop at any temperature but its own.
+    ...(takes("temperature") && !/gemini/i.test(server.model) && { temperature }),
     ...(takes("thinking") && { reasoning: efforts[thinking] }),
     ...(jsonSchema && dialect.jsonForm === 0 && { responseFormat: { type: "json", schema: jsonSchema } }),
     providerOptions: provider?.options?.(takes("thinking")) ?? {},

@@ -1,13 +1,15 @@
 /** What an error of the AI SDK means, and when to try again. */
 import { z } from "zod";
 import { failureKindOf } from "./http.ts";
-import { ModelFailure } from "./port.ts";
+import { type FailureKind, ModelFailure } from "./port.ts";
 
 const sdkError = z
   .object({
     name: z.string(),
     message: z.string(),
     statusCode: z.number(),
+    /** Of an error inside a stream. OpenRouter gives the status that the response would have had. */
+    code: z.union([z.number(), z.string()]).nullable().catch(null),
     responseBody: z.string(),
     responseHeaders: z.record(z.string(), z.string()),
     cause: z.unknown(),
@@ -15,8 +17,19 @@ const sdkError = z
   .partial();
 
 const tooLong = /context[_ ](length|window|size)|(prompt|input) is too long|input token count/i;
-/** A 429 that means that the account has no credit left, so retrying won't help. */
-const unpaid = /insufficient_quota/;
+/**
+ * How providers say that no request will work until an admin acts. An error can repeat a student's words, which must not
+ * lock out everyone, so these only match a field of the JSON, or the start of its message.
+ */
+const accountProblems: readonly (readonly [FailureKind, RegExp])[] = [
+  ["no_credit", /"(code|type)":\s*"insufficient_quota"/],
+  [
+    "no_credit",
+    /"message":\s*"(Your credit balance is too low|You have reached your specified \w* ?API usage limits)/,
+  ],
+  ["unauthorized", /"reason":\s*"API_KEY_INVALID"/],
+  ["no_model", /"code":\s*"(model_not_found|model_decommissioned)"/],
+];
 /** The connection broke. If it was refused, the server isn't running. */
 const dropped = /other side closed|ECONNRESET|EPIPE/;
 
@@ -28,18 +41,22 @@ export interface Refusal {
   readonly waitMs: number | null;
 }
 
-/**
- * Classifies an error of the SDK. A 500 from a school's own server may mean that it didn't understand the request, but from a
- * hosted provider it means that the provider has a problem.
- */
+interface Answering {
+  readonly isHosted: boolean;
+  /** Whether it's one of `providers`. */
+  readonly isProvider: boolean;
+}
+
+/** Classifies an error of the SDK. */
 export function refusalOf(
   error: unknown,
-  { key, isHosted }: { key: string | null; isHosted: boolean },
+  { key, ...server }: Answering & { readonly key: string | null },
 ): Refusal {
   const {
     name = "",
     message = "",
-    statusCode = 200,
+    code = null,
+    statusCode = typeof code === "number" && code < 600 ? code : 200,
     responseBody,
     responseHeaders = {},
     cause,
@@ -51,19 +68,29 @@ export function refusalOf(
   const detail = [key ?? [], key?.split(":").filter((part) => part.length > 8) ?? []]
     .flat()
     .reduce((text, secret) => text.replaceAll(secret, "[key]"), said);
-  if (statusCode < 300) {
+  const fields = responseBody || JSON.stringify({ code, message });
+  const [problem] = accountProblems.find(([, words]) => words.test(fields)) ?? [];
+  if (statusCode < 300 && problem === undefined) {
     const kind = /JSONParse|TypeValidation|Syntax/.test(name) ? "malformed" : "cut_off";
     return { failure: new ModelFailure(kind, detail), isPassing: kind === "cut_off", waitMs: null };
   }
-  const kind = isHosted && statusCode === 500 ? "down" : failureKindOf(statusCode);
+  const kind = problem ?? kindOf(statusCode, said, server);
   return {
-    failure: new ModelFailure(
-      kind === "rejected" && tooLong.test(said) ? "too_long" : kind,
-      `HTTP ${statusCode}: ${detail}`,
-    ),
-    isPassing: kind === "down" || (statusCode === 429 && !unpaid.test(said)),
+    failure: new ModelFailure(kind, `HTTP ${statusCode}: ${detail}`),
+    isPassing: kind === "down" || kind === "rate_limited",
     waitMs: askedWaitMs(responseHeaders, said),
   };
+}
+
+function kindOf(status: number, said: string, { isHosted, isProvider }: Answering): FailureKind {
+  // A school's own server may answer 500 to a request that it doesn't understand.
+  if (status === 500 && isHosted) return "down";
+  // From a gateway, 403 can mean that its filter objects to this one request.
+  if (status === 403 && isProvider) return "unauthorized";
+  // OpenRouter also answers 404 if the model doesn't support pictures or tools.
+  if (status === 404 && !/support/i.test(said)) return "no_model";
+  const kind = failureKindOf(status);
+  return kind === "rejected" && tooLong.test(said) ? "too_long" : kind;
 }
 
 /** Azure counts in milliseconds, and Google says it in the body. */

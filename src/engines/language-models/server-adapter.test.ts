@@ -109,7 +109,27 @@ test("a reasoning model gets room for its thoughts, which aren't part of the ans
 
 const failures: Record<string, [Reply, FailureKind]> = {
   "a rate limit for the next minute": [{ status: 429, headers: { "retry-after": "60" } }, "rate_limited"],
-  "an unpaid bill": [{ status: 429, body: '{"error":{"code":"insufficient_quota"}}' }, "rate_limited"],
+  "an unpaid bill": [{ status: 429, body: '{"error":{"code":"insufficient_quota"}}' }, "no_credit"],
+  "a lack of credit inside OpenRouter's stream": [
+    {
+      status: 200,
+      body: 'data: {"error":{"code":402,"message":"Insufficient credits"},"choices":[{"delta":{"content":""},"finish_reason":"error"}]}\n\n',
+    },
+    "no_credit",
+  ],
+  "a model that Groq has retired": [
+    { status: 400, body: '{"error":{"code":"model_decommissioned"}}' },
+    "no_model",
+  ],
+  "a picture for a model without eyes": [
+    { status: 404, body: "No endpoints found that support image input" },
+    "rejected",
+  ],
+  "a gateway's objection to one request": [{ status: 403, body: "Your input was flagged." }, "rejected"],
+  "an error that repeats a student's words": [
+    { status: 400, body: JSON.stringify({ input: '"message":"Your credit balance is too low"' }) },
+    "rejected",
+  ],
   "a request beyond the window": [{ status: 400, body: "The maximum context length is 4096." }, "too_long"],
   "an answer that reaches its limit": [{ text: "It is the shift of a near star", end: "length" }, "cut_off"],
   "a redirect": [{ status: 307, headers: { location: "/v1/chat/completions" } }, "rejected"],

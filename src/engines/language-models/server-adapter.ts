@@ -4,7 +4,7 @@ import { looksHosted } from "./addresses.ts";
 import { type Dialect, nextDialect } from "./dialect.ts";
 import { boundedFetch } from "./http.ts";
 import { type ChatChunk, type Complete, ModelFailure } from "./port.ts";
-import type { ChatServer } from "./providers.ts";
+import { type ChatServer, providerAt } from "./providers.ts";
 import { sdkCall } from "./sdk-call.ts";
 import { refusalOf } from "./sdk-errors.ts";
 import { separateThoughts } from "./thoughts.ts";
@@ -18,6 +18,7 @@ const waitingMsMax = 15_000;
 /** Reuse the returned function, because it learns which request options the server accepts. */
 export function serverAdapter(server: ChatServer, fetch = boundedFetch): Complete {
   const isHosted = looksHosted(server.url, server.model);
+  const answering = { key: server.key, isHosted, isProvider: providerAt(server.url) !== null };
   // Most hosted models reason first, so they get extra output tokens for that. A model on the school's own machine would only use
   // the extra tokens to ramble.
   let known: Dialect = { jsonForm: 0, without: [], thinks: isHosted };
@@ -56,7 +57,7 @@ export function serverAdapter(server: ChatServer, fetch = boundedFetch): Complet
         if (dialect.thinks === hadRoom) return;
       } catch (error) {
         signal.throwIfAborted();
-        const { failure, isPassing, waitMs } = refusalOf(error, { key: server.key, isHosted });
+        const { failure, isPassing, waitMs } = refusalOf(error, answering);
         if (hasAnswered) throw failure;
         const next = failure.kind === "rejected" ? nextDialect(dialect, failure, completion) : null;
         if (next !== null) {

@@ -1,8 +1,9 @@
 /** A model's window: how many tokens a request and its answer can have together. */
 import { z } from "zod";
 import { getJson } from "./http.ts";
+import { knownModel } from "./known-models.ts";
 import { keyHeaders, listChatModels } from "./model-list.ts";
-import { type Completion, contextTokensDefault, ModelFailure, type Usage } from "./port.ts";
+import { type Completion, ModelFailure, type Usage } from "./port.ts";
 import { type ChatServer, providerAt, providers } from "./providers.ts";
 
 const tokens = z.int().min(1);
@@ -12,15 +13,13 @@ const lmStudioModel = z.object({ loaded_context_length: tokens });
 const googleModel = z.object({ inputTokenLimit: tokens });
 
 /**
- * The context window to assume if neither the server nor the admin gives one. OpenAI, Azure and Bedrock don't report it, and
- * their models have at least this many tokens.
+ * For a server that doesn't say, such as a gateway. The programs that give a model a small window do say. Admins are told
+ * that it's assumed.
  */
-export function assumedWindow(isHosted: boolean): number {
-  return isHosted ? 32_000 : contextTokensDefault;
-}
+export const assumedWindow = 32_000;
 
 /**
- * What the server says, or null. Ollama and LM Studio only know it while the model is loaded, so call the model first.
+ * What the server says, or else `knownModel`, or null. Ollama and LM Studio only know it while the model is loaded, so call the model first.
  * What the model was trained for is usually far more than what they give it.
  */
 export async function askWindow(server: ChatServer, signal: AbortSignal): Promise<number | null> {
@@ -44,7 +43,7 @@ export async function askWindow(server: ChatServer, signal: AbortSignal): Promis
     const found = await way().catch(nullIfFailed);
     if (found) return found;
   }
-  return null;
+  return (await knownModel(server))?.contextTokens ?? null;
 }
 
 /** Real text has no more characters per token than this. If a request seems to have more, the server dropped part of it. */
