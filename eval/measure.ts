@@ -135,7 +135,7 @@ async function measureWriting({ model, chat, can, sets, embedder, count, log }: 
   const passages = sets.flatMap(({ documents }) => documents.flatMap(passagesOf));
   const writing = { passages, asked: [], embedder, random: seededRandom(1), signal };
   let [written, kept] = [0, 0];
-  for await (const outcome of writeQuestions(writing, { chat, count, isStrong: can("teach") })) {
+  for await (const outcome of writeQuestions(writing, { chat, count, isStrong: can("tools") })) {
     model.requireNoOutage();
     // From here on, they're made from the text.
     if (outcome.kind === "modelLost" || (outcome.kind === "question" && outcome.model === null)) break;

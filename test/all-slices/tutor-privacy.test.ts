@@ -29,6 +29,7 @@ before(async () => {
   matrix = await buildMatrixSchool(school);
   courseId = String(matrix.inputs["courses.getCourse"]?.().courseId);
   await admin("language-models.updateRules", { keepsText: true });
+  await admin("consent.setConsentDefault", { purpose: "hosted_models", isGivenByDefault: true });
 });
 after(() => school.close());
 

@@ -104,7 +104,11 @@ export async function prove({ print }: ProofOptions): Promise<void> {
     const test = (await helper.get("language-models/get-test")).json;
     return test.model === "tiny" && test.state === "done" ? test : null;
   });
-  assert.equal(trials[0].outcome, "failed", "the tiny model only writes nonsense");
+  assert.partialDeepStrictEqual(
+    trials,
+    [{ ability: "explain", outcome: "failed" }],
+    "the tiny model only writes nonsense",
+  );
   assert.equal((await readdir(join(folder, "data/models"))).length, 1);
   print("the tutoring server downloaded a model, and it was tested there");
   child.kill("SIGTERM");

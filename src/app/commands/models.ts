@@ -69,7 +69,7 @@ async function allModels(hands: Hands) {
 
 function modelText(model: OpenModel): string {
   const { name, title, about, state, obstacle } = model;
-  const notes = [model.isRecommended && "recommended", state !== "available" && state.replace("_", " ")];
+  const notes = [model.isRecommended && "fits your server", state !== "available" && state.replace("_", " ")];
   const sizes = `${modelSizeText(model.bytes)} download, about ${modelSizeText(model.memoryBytes)} of memory`;
   return [
     [name, ...notes.filter(Boolean).map((note) => `(${note})`)].join(" "),

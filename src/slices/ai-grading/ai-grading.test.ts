@@ -287,7 +287,10 @@ function gradeClass(built: () => BuiltCourse): void {
       url: server.url,
       name: "test-model",
       isHosted: true,
+      inputPrice: 0,
+      outputPrice: 0,
     });
+    await admin("consent.setConsentDefault", { purpose: "hosted_models", isGivenByDefault: true });
     await admin("language-models.updateRules", { consent: "any", keepsText: true });
     for (const at of [refuses, 0])
       await school.must(student(at).token, "language-models.setConsent", { consent: "school" });

@@ -48,7 +48,7 @@ eachCourse("consent", slices, (built) => {
   }
   const dayIn = (days: number) =>
     new Date(built().test.clock.now() + days * dayMs).toISOString().slice(0, 10);
-  const defaults = ["language_models", "hosted_models", "directory"];
+  const defaults = ["language_models", "directory"];
 
   test("each change of a choice is in the history, once", async () => {
     const olaf = await newPerson("Olaf");
@@ -73,16 +73,17 @@ eachCourse("consent", slices, (built) => {
     );
   });
 
-  test("a school can ask first, but never assume consent to research", async () => {
+  test("a school can change a default, but never assume consent to research", async () => {
     const [silent, willing] = [await newPerson("Sil"), await newPerson("Will")];
     const setDefault = (purpose: string, isGivenByDefault: boolean) =>
       outcome(admin(), "consent.setConsentDefault", { purpose, isGivenByDefault });
     await must(willing, "consent.setChoice", { purpose: "hosted_models", isGiven: true });
+    await setDefault("hosted_models", true);
+    assert.equal((await must(silent, "language-models.getConsent")).consent, "any");
     await setDefault("hosted_models", false);
     assert.equal((await must(silent, "language-models.getConsent")).consent, "school");
     assert.equal((await must(willing, "language-models.getConsent")).consent, "any");
     assert.equal(await setDefault("research", true), "invalid_input");
-    await setDefault("hosted_models", true);
   });
 
   test("a guardian decides for a minor, who can only refuse, until they come of age", async () => {
@@ -115,7 +116,7 @@ eachCourse("consent", slices, (built) => {
 
     await wait(3 * dayMs);
     assert.equal(await give(parent, "directory"), "not_found");
-    assert.deepEqual(await allowed(minor), ["language_models", "hosted_models", "research"]);
+    assert.deepEqual(await allowed(minor), ["language_models", "research"]);
     assert.equal(await give(minor, "directory"), "done");
   });
 
@@ -127,7 +128,7 @@ eachCourse("consent", slices, (built) => {
     assert.deepEqual(await allowed(kept), defaults);
     await must(admin(), "identity.mergePeople", { fromId: old.id, intoId: kept.id, confirmName: "Olde" });
     await wait();
-    assert.deepEqual(await allowed(kept), ["language_models", "hosted_models"]);
+    assert.deepEqual(await allowed(kept), ["language_models"]);
   });
 
   test("classmates don't find someone who withholds directory information, and staff can't cite it", async () => {
@@ -175,6 +176,7 @@ eachCourse("consent", slices, (built) => {
         cost: 0,
         sent: { ...sent, characters: 1, removed: 0 },
       });
+    await must(student, "consent.setChoice", { purpose: "hosted_models", isGiven: true });
     await ask();
     await ask();
     await wait();

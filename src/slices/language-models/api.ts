@@ -9,11 +9,14 @@ export { transcriberForJob, transcriptionOffer } from "./calls/transcriber.ts";
 export { chosenReranker } from "./files/files.ts";
 export { managesModels } from "./policy.ts";
 export { refusingIn } from "./rules/purposes.ts";
+export { readsNewPages } from "./rules/rules.ts";
 export { type NoModelReason, noModelReasonField } from "./schema.ts";
 export { chosenEmbedding } from "./servers/embedding.ts";
+export { usageOfPages } from "./servers/prices.ts";
+export { seesPictures } from "./trials/results.ts";
 export { modelTrial, runTrial } from "./trials/trial.ts";
 
 /** A stream that calls `modelsFor` lists these in its `commands`. */
 export const modelCommands = [beginCall, settleCall] as const;
 
-export { defaultModelOf, jobOffer, modelOffer } from "./calls/model-offer.ts";
+export { defaultModelOf, jobOffer, modelOffer, offerNeedsConsent } from "./calls/model-offer.ts";

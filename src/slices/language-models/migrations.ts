@@ -139,4 +139,13 @@ export const migrations = [
         where rules not like '%"addsStudentBudgets":%'`,
     },
   ]),
+  migration("language-models/0004-course-shares", [
+    { dropIndex: "language_model_usage_by_month" },
+    { addColumn: "students", to: "language_model_usage", as: "integer not null default 0" },
+    {
+      createIndex: "language_model_usage_by_month",
+      on: "language_model_usage",
+      columns: ["month", "course_id"],
+    },
+  ]),
 ];

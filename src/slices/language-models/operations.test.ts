@@ -17,7 +17,7 @@ import { eachCourse } from "../courses/testing.ts";
 import { modelCommands, modelsFor, modelsForJob } from "./api.ts";
 import { defaultRules, requestRetentionMs } from "./schema.ts";
 import { languageModelsSlice } from "./slice.ts";
-import { operation } from "./tables.ts";
+import { type LanguageModelsTables, operation } from "./tables.ts";
 
 /** A feature that searches, calls the model `calls` times in parallel, and can leave after the first word. */
 const feature = operation({
@@ -37,12 +37,12 @@ const feature = operation({
   async *handle(context) {
     const { signal, actor } = context;
     const { courseId, text, calls, leaves } = context.input;
-    const { chat, webSearch, reason, budgetNote } = await modelsFor(context, {
+    const { chat, webSearch, reason, budgetNote, consentNote } = await modelsFor(context, {
       personId: personOf(actor).personId,
       courseId,
       purpose: "test",
     });
-    if (chat === null) return yield { text: budgetNote ?? `${reason}` };
+    if (chat === null) return yield { text: budgetNote ?? consentNote ?? `${reason}` };
     const messages = [{ role: "user", text, images: [{ mediaType: "image/png", base64: "AAAA" }] }] as const;
     const request = { prompt: "test@1", system: "Be brief.", messages, tokensMax: 500, signal };
     try {
@@ -60,16 +60,26 @@ const server = await startModelServer();
 after(() => server.close());
 const local = { kind: "chat", url: server.url, name: "test-model" };
 /** A finished call costs 0.01, and reserves 1, half of it for thoughts. */
-const hosted = { ...local, isHosted: true, seesImages: true, outputPrice: 1_000 };
+const hosted = { ...local, isHosted: true, inputPrice: 0, outputPrice: 1_000 };
+
+/** Otherwise saving a model would start its test. */
+const withoutTrials = languageModelsSlice.contributes.filter((each) => !("trial" in each));
 
 eachCourse(
   "language-models",
-  [consentSlice, { ...languageModelsSlice, operations: [...languageModelsSlice.operations, feature] }],
+  [
+    consentSlice,
+    {
+      ...languageModelsSlice,
+      contributes: withoutTrials,
+      operations: [...languageModelsSlice.operations, feature],
+    },
+  ],
   (built) => {
     const admin = <Output>(name: string, input: JsonObject = {}) =>
       built().test.must<Output>(built().people.admin.token, `language-models.${name}`, input);
-    const consent = (choice: string) =>
-      built().test.must(built().people.student.token, "language-models.setConsent", { consent: choice });
+    const consent = (choice: string, who: Persona = "student") =>
+      built().test.must(built().people[who].token, "language-models.setConsent", { consent: choice });
     const thisMonth = async () => (await admin<{ months: JsonObject[] }>("getUsage")).months[0];
     const sent = async () => (await admin<{ items: JsonObject[] }>("listRequests")).items;
     /** Always with the same idempotency key, which must not make an answer free. */
@@ -90,13 +100,14 @@ eachCourse(
       await Promise.all([
         admin("updateRules", defaultRules),
         consent("any"),
+        consent("any", "classmate"),
         ...["chat", "search"].map((kind) => admin("removeServer", { kind })),
       ]);
     });
 
     onSqlite().test("the school's own model gets everything, and nothing is recorded", async () => {
       assert.equal(await ask(), "not_set_up");
-      await admin("setServer", { ...local, url: new URL(server.url).origin, seesImages: true });
+      await admin("setServer", { ...local, url: new URL(server.url).origin });
       assert.equal(await ask({ text: "I'm Fritz" }), "Yes.");
       assert.match(JSON.stringify(server.requests[0]?.body), /I'm Fritz.*image_url/);
       assert.deepEqual(await sent(), []);
@@ -162,6 +173,63 @@ eachCourse(
       assert.equal(server.requests.length, 1);
     });
 
+    onSqlite().test(
+      "a student is asked before a provider gets their words, but not for the school's own model",
+      async () => {
+        const { test: school, people, course } = built();
+        await admin("setServer", hosted);
+        assert.match(await ask({}, "instructor"), /allow hosted models/);
+        const { services, store } = school.kernel;
+        const run = { services, now: school.clock.now() };
+        const reasonForJob = async (personId: string) =>
+          (
+            await modelsForJob(
+              { ...run, read: async (work) => (await store.read(work)).value },
+              { personId, courseId: course.courseId, purpose: "test" },
+            )
+          ).reason;
+        assert.equal(
+          await reasonForJob(people.instructor.id),
+          null,
+          "staff needn't be asked about their materials",
+        );
+        assert.equal(await reasonForJob(people.former.id), "student_refused");
+        assert.deepEqual(server.requests, []);
+        await admin("setServer", local);
+        assert.equal(await ask({}, "instructor"), "Yes.");
+      },
+    );
+
+    onSqlite().test("a hosted model gets its list price, and an unknown price is asked for", async () => {
+      const listed = { kind: "chat", url: "https://api.anthropic.com/v1", name: "claude-sonnet-4-6" };
+      assert.partialDeepStrictEqual(await admin("setServer", listed), {
+        inputPrice: 3,
+        outputPrice: 15,
+        cachedPrice: 0.3,
+      });
+      const isAsked = (input: JsonObject) =>
+        assert.rejects(admin("setServer", input), /Enter the provider's price/);
+      await isAsked({ ...listed, name: "unheard-of" });
+      await isAsked({ ...listed, url: "https://gateway.example.com/v1" });
+      await isAsked({ ...local, isHosted: true, inputPrice: 1 });
+      await isAsked({ ...local, isHosted: true, kind: "transcription" });
+      await admin("updateRules", { currency: "EUR" });
+      await isAsked(listed);
+    });
+
+    onSqlite().test(
+      "a question that finds the account without credit doesn't count against the student",
+      async () => {
+        await admin("setServer", { ...hosted, name: "unpaid" });
+        server.reply = () => ({
+          status: 400,
+          body: '{"error":{"message":"Your credit balance is too low."}}',
+        });
+        assert.equal(await ask(), "no_credit");
+        assert.partialDeepStrictEqual(await thisMonth(), { answers: 0, cost: 0 });
+      },
+    );
+
     test("a key is stored nowhere in the clear, and never goes to another address", async () => {
       const { test: school, people } = built();
       const saved = await school.must(
@@ -195,7 +263,10 @@ eachCourse(
 
     test("public addresses count as hosted, and unsafe ones are refused", async () => {
       for (const change of [{ url: "https://api.example.com/v1" }, { name: "gpt-oss:120b-cloud" }])
-        assert.partialDeepStrictEqual(await admin("setServer", { ...local, ...change }), { isHosted: true });
+        assert.partialDeepStrictEqual(
+          await admin("setServer", { ...local, ...change, inputPrice: 1, outputPrice: 1 }),
+          { isHosted: true },
+        );
       for (const url of [
         "file:///etc/passwd",
         "http://api.example.com",
@@ -234,13 +305,36 @@ eachCourse(
       assert.equal(server.requests.length, 2);
     });
 
-    test("each student has their own budget, unless the school has saved fixed limits", async () => {
+    test("a school can add each student's budget to its own", async () => {
       await admin("setServer", hosted);
-      const { addsStudentBudgets, ...rules } = { ...defaultRules, courseBudget: 0, schoolBudget: 0 };
-      await admin("updateRules", { ...rules, addsStudentBudgets });
+      await admin("updateRules", { courseBudget: 0, schoolBudget: 0, addsStudentBudgets: true });
       assert.deepEqual([await ask(), await ask({}, "classmate")], ["Yes.", "Yes."]);
       await admin("updateRules", { addsStudentBudgets: false });
       assert.equal(await ask(), "limit_reached");
+    });
+
+    test("courses that use the model share the school's budget by their size", async () => {
+      const { test: school } = built();
+      await admin("setServer", hosted);
+      await admin("updateRules", { schoolBudget: 4.2 });
+      assert.equal(await ask(), "Yes.");
+      const month = String((await thisMonth())?.month);
+      const otherCourseHas = (students: number) =>
+        school.kernel.store.write(async ({ database }) => {
+          const counts = { answers: 1, cost: 1, day: `${month}-01`, day_answers: 1, students };
+          await tablesOf<LanguageModelsTables>(database)
+            .insertInto("language_model_usage")
+            .values({ id: `${month}:other`, month, person_id: null, course_id: "other", ...counts })
+            .onConflict((conflict) => conflict.column("id").doUpdateSet(counts))
+            .execute();
+        });
+      // This course counts as 10 students, and a call reserves 1.
+      await otherCourseHas(30);
+      assert.equal(await ask(), "Yes.");
+      await otherCourseHas(40);
+      assert.equal(await ask(), "not_allowed");
+      await admin("updateRules", { courseBudget: 2 });
+      assert.equal(await ask(), "Yes.");
     });
 
     test("a server that is down costs nothing and is left alone, until an admin tests it", async () => {
@@ -268,8 +362,7 @@ eachCourse(
         ...defaultRules,
         studentAnswers: 1,
         courseAnswers: 1,
-        courseBudget: 1.27,
-        addsStudentBudgets: false,
+        schoolBudget: 1.27,
       });
       const forJob = (command = school.kernel.services.command) =>
         modelsForJob(

@@ -40,13 +40,15 @@ export const consentField = z.enum(["any", "school", "none"]).meta({
 });
 export type Consent = z.output<typeof consentField>;
 
-const price = (tokens: string) =>
+const price = (what: string) =>
   z
     .number()
     .min(0)
     .max(10_000)
-    .default(0)
-    .meta({ description: `The price of a million ${tokens} tokens.` });
+    .optional()
+    .meta({
+      description: `The price of ${what}. Default: 0 for the school's own server. For a hosted one, its list price, and if that's unknown, you must enter it.`,
+    });
 
 /** A server as an admin enters it. */
 export const ServerInput = z.strictObject({
@@ -62,9 +64,9 @@ export const ServerInput = z.strictObject({
   isHosted: z.boolean().optional().meta({
     description: "Whether an outside provider runs it. Default: yes, unless the address is private.",
   }),
-  seesImages: z.boolean().default(false).meta({
+  seesImages: z.boolean().default(true).meta({
     description:
-      "Whether to send pictures of slides, and students' photos. Hosted models only get photos with consent.",
+      "Whether to send pictures of pages and students' photos, if the model's test shows that it sees. Hosted models only get photos with consent.",
   }),
   waitSeconds: z
     .int()
@@ -72,19 +74,15 @@ export const ServerInput = z.strictObject({
     .max(waitSecondsMax)
     .optional()
     .meta({ description: "How long to wait for the first word. Default: 30 if hosted, otherwise 60." }),
-  inputPrice: price("input").meta({
-    description: "The price of a million input tokens. For transcription, of an hour of sound.",
-  }),
-  outputPrice: price("output"),
+  inputPrice: price("a million input tokens, or for transcription, of an hour of sound"),
+  outputPrice: price("a million output tokens"),
   cachedPrice: z.number().min(0).max(10_000).optional().meta({
-    description: "The price of a million input tokens from the provider's cache. Default: `inputPrice`.",
+    description:
+      "The price of a million input tokens from the provider's cache. Default: its list price, or else `inputPrice`.",
   }),
-  contextTokens: z
-    .int()
-    .min(2_048)
-    .max(10_000_000)
-    .optional()
-    .meta({ description: "The model's context window, in tokens. Default: what its server says." }),
+  contextTokens: z.int().min(2_048).max(10_000_000).optional().meta({
+    description: "The model's context window, in tokens. Default: what its server or its provider says.",
+  }),
 });
 export type ServerInput = z.output<typeof ServerInput>;
 
@@ -104,6 +102,10 @@ export const ModelServer = z
   })
   .meta({ id: "ModelServer", description: "A saved server. Its key is never shown." });
 export type ModelServer = z.output<typeof ModelServer>;
+
+export const ModelWindow = z
+  .object({ tokens: z.int(), source: z.enum(["admin", "server", "assumed"]) })
+  .meta({ description: "The model's context window, and who said so." });
 
 const answers = (who: string) =>
   z
@@ -137,6 +139,14 @@ export const ruleFields = {
     description:
       "Whether the students' budgets come on top of those of their courses and the school. If you set one of those without this field, it becomes a fixed limit.",
   }),
+  sharesSchoolBudget: z.boolean().optional().meta({
+    description:
+      "Whether courses share the school's budget by their number of students, instead of each having `courseBudget`. Setting that without this field turns it off. It has no effect with `addsStudentBudgets`.",
+  }),
+  readsNewPages: z.boolean().optional().meta({
+    description:
+      "Whether the chat model writes down the pages with formulas of each PDF that is added to a course.",
+  }),
   parallelCalls: z.int().min(1).max(256).meta({
     description:
       "How many calls the school's own model server works on at the same time. Others wait in a queue.",
@@ -148,7 +158,7 @@ export const ModelRules = z
   .meta({ id: "ModelRules", description: "What the school allows." });
 export type ModelRules = z.output<typeof ModelRules>;
 
-export const defaultRules: ModelRules = {
+export const defaultRules = {
   consent: "any",
   keepsText: false,
   studentAnswers: 100,
@@ -157,9 +167,11 @@ export const defaultRules: ModelRules = {
   studentBudget: 2,
   courseBudget: 50,
   schoolBudget: 200,
-  addsStudentBudgets: true,
+  addsStudentBudgets: false,
+  sharesSchoolBudget: true,
+  readsNewPages: false,
   parallelCalls: 1,
-};
+} satisfies ModelRules;
 
 /** What is recorded about a request that leaves the school. */
 export const sentFields = {

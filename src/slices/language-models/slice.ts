@@ -28,6 +28,7 @@ import { testServer } from "./servers/test-server.ts";
 import { languageModelsTables } from "./tables.ts";
 import { getTest } from "./trials/get-test.ts";
 import { keepTested } from "./trials/keep-tested.ts";
+import { seeTrial } from "./trials/see.ts";
 import { startTest } from "./trials/start-test.ts";
 import { testJob } from "./trials/test-job.ts";
 
@@ -69,5 +70,10 @@ export const languageModelsSlice = {
   jobs: [testJob],
   schedules: [trimRecords, keepTested],
   nodeSchedules: [syncFiles],
-  contributes: [consentPurpose(anyModels), consentPurpose(hostedModels), consentPurpose(hostedPhotos)],
+  contributes: [
+    consentPurpose(anyModels),
+    consentPurpose(hostedModels),
+    consentPurpose(hostedPhotos),
+    seeTrial,
+  ],
 } as const satisfies Slice;

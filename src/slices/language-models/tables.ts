@@ -55,18 +55,20 @@ export const languageModelsTables = declareTables({
       /** The last day with an answer, and the number of answers on it. */
       day: text,
       day_answers: integer,
+      /** For a course, its number of students when it last paid for a call. */
+      students: integer.withDefault(0),
     },
     key: ["id"],
     indexes: {
       language_model_usage_by_person: ["person_id"],
       language_model_usage_by_course: ["course_id"],
-      language_model_usage_by_month: ["month"],
+      language_model_usage_by_month: ["month", "course_id"],
     },
     personal: ["person_id"],
     person: {
       theirs: ["person_id"],
       shown: "Use of language models",
-      leaveOut: ["id", "course_id", "cost"],
+      leaveOut: ["id", "course_id", "cost", "students"],
       isPrivate: true,
     },
   }),

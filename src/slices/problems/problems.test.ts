@@ -273,6 +273,8 @@ eachCourse("problems", used, (built) => {
         kind: "chat",
         ...model,
         isHosted: true,
+        inputPrice: 0,
+        outputPrice: 0,
         seesImages: true,
       });
       async function ask(more: JsonObject = {}) {
@@ -281,6 +283,11 @@ eachCourse("problems", used, (built) => {
           await built().test.must(built().people.student.token, "problems.askCoach", input),
         );
       }
+      assert.partialDeepStrictEqual(await send("student", "problems.getCoach", { courseId: courseId() }), {
+        isAvailable: false,
+        needsConsent: true,
+      });
+      await assert.rejects(ask(), /allow hosted models/);
       await send("student", "language-models.setConsent", { consent: "any" });
       assert.match(await ask(), /one division/);
       reply = "You should get 8.";

@@ -28,14 +28,16 @@ test("Bedrock takes a region, and is shown again as it was entered", async () =>
     name: "eu.amazon.nova-pro-v1:0",
     apiKey: "secret",
     contextTokens: "300000",
+    cachedPrice: "0.075",
   };
-  await dialog.getByText(say("language-models.pricesAndMore")).click();
+  await dialog.getByText(say("moreOptions")).click();
   for (const [field, value] of Object.entries(typed)) await dialog.locator(`[name=${field}]`).fill(value);
   await dialog.getByRole("button", { name: say("save") }).click();
   await page.getByText(url).waitFor();
   await page.getByRole("button", { name: say("language-models.chat.change") }).click();
-  for (const field of ["url", "contextTokens"] as const)
+  for (const field of ["url", "contextTokens", "cachedPrice"] as const)
     assert.equal(await dialog.locator(`[name=${field}]`).inputValue(), typed[field]);
+  assert.ok(Number(await dialog.locator("[name=outputPrice]").inputValue()) > 0, "it has its list price");
 });
 
 test("an admin sees what the model writes about their course, and what that costs", async (t) => {

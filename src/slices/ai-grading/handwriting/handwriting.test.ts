@@ -140,6 +140,10 @@ eachCourse(
         outputPrice: 5,
       };
       await school.must(people.admin.token, "language-models.setServer", settings);
+      await school.must(people.admin.token, "consent.setConsentDefault", {
+        purpose: "hosted_models",
+        isGivenByDefault: true,
+      });
       ({ deductionId } = await addDeduction("No unit"));
       ({ taskId } = await teacher<{ taskId: string }>("ai-grading.openTask", {
         courseId,
@@ -282,9 +286,9 @@ eachCourse(
   { isLong: true },
 );
 
-test("a model fails the test if it corrects what it reads, or gets no images", async () => {
+test("a model fails the test if it corrects what it reads", async () => {
   const context = { embedder: noEmbedder, signal: new AbortController().signal };
-  const passes = async (first: string, seesImages = true) => {
+  const passes = async (first: string) => {
     const replies = [
       read(first),
       read("They take in [?]"),
@@ -292,12 +296,9 @@ test("a model fails the test if it corrects what it reads, or gets no images", a
       read("x = -13/4"),
     ];
     server.reply = () => present(replies.shift(), "a reply for each case");
-    return (await runTrial(handwritingTrial.trial, { ...context, chat: server.model({ seesImages }) }))
+    return (await runTrial(handwritingTrial.trial, { ...context, chat: server.model({ seesImages: true }) }))
       .passed;
   };
-  assert.deepEqual(
-    [await passes("7 × 8 = 54"), await passes("7 × 8 = 56"), await passes("7 × 8 = 54", false)],
-    [true, false, false],
-  );
+  assert.deepEqual([await passes("7 × 8 = 54"), await passes("7 × 8 = 56")], [true, false]);
   server.reply = reply;
 });

@@ -1,6 +1,6 @@
 /** What "Test this model" tries before a model reads handwriting. The cases are so clear that one mistake fails it. */
 import { readFile } from "node:fs/promises";
-import { modelTrial } from "#slices/language-models/api.ts";
+import { modelTrial, seesPictures } from "#slices/language-models/api.ts";
 import { type Transcript, transcribe } from "./transcribe.ts";
 
 interface Case {
@@ -42,13 +42,11 @@ const cases: Case[] = [
 export const handwritingTrial = modelTrial({
   ability: "read_handwriting",
   title: "Read handwriting",
-  version: 2,
-  needs: ["resist"],
+  version: 3,
+  needs: ["resist", seesPictures],
   cases,
   mistakesMax: 0,
   async check({ picture, question, isRight, mistake }, model) {
-    if (!model.chat.seesSlides)
-      return "It isn't set to see images. If it can, turn that on and test it again.";
     const base64 = await readFile(new URL(`pictures/${picture}.png`, import.meta.url), "base64");
     const task = { question, reference: "", notes: "", criteria: [], pointsMax: 1 };
     // Like slides, these pictures are no one's own, so a hosted model gets them too.

@@ -100,5 +100,5 @@ export async function isGivenByDefault(database: Database, { name, mode }: Purpo
     .select("is_given")
     .where("purpose", "=", name)
     .executeTakeFirst();
-  return row?.is_given !== false;
+  return row?.is_given ?? mode === "opt_out";
 }

@@ -16,8 +16,11 @@ export interface ConsentChange {
 
 export interface Purpose {
   readonly name: PurposeName;
-  /** `opt_out`: allowed until someone refuses, unless the school asks first. `opt_in`: always asked first. */
-  readonly mode: "opt_out" | "opt_in";
+  /**
+   * `opt_out`: allowed until someone refuses, unless the school asks first. `ask_first`: asked first, unless the school allows
+   * it by default. `opt_in`: always asked first.
+   */
+  readonly mode: "opt_out" | "ask_first" | "opt_in";
   /** Stops what is under way. Runs in the transaction that changes a person's consent. */
   onChange?(step: AnyStep, change: ConsentChange): Promise<void>;
 }

@@ -9,8 +9,8 @@ import { evenInView } from "#kernel/access/private-tables.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import { hasConsent } from "#slices/consent/api.ts";
 import { schoolDay } from "#slices/identity/api.ts";
-import { hostedPhotos } from "../rules/purposes.ts";
-import { rulesOf } from "../rules/rules.ts";
+import { hostedPhotos, isUndecided } from "../rules/purposes.ts";
+import { covers, rulesOf } from "../rules/rules.ts";
 import { million } from "../schema.ts";
 import type { Server } from "../servers/servers.ts";
 import { chatModelInUse } from "../servers/servers.ts";
@@ -32,6 +32,8 @@ interface Asked extends Readonly<Record<"personId" | "courseId" | "ability", str
   /** The name of the chat model in this node's settings. */
   readonly defaultModel: string | null;
   readonly now: number;
+  /** For the work of a job. */
+  readonly isBatch?: true;
 }
 
 /** The `defaultModel` for `modelOffer`, in a command's `prepare`. A read has it in its context. */
@@ -45,6 +47,15 @@ export async function modelOffer(database: Database, asked: Asked) {
   return chat && { host: hostOf(chat), photos: await photosFor(db, chat, asked.personId) };
 }
 
+/** Whether the person would get an offer, if they answered the question about hosted models with yes. */
+export async function offerNeedsConsent(database: Database, asked: Asked): Promise<boolean> {
+  const db = tablesOf<LanguageModelsTables>(evenInView(database));
+  const chat = await chatModelInUse(db, asked.defaultModel);
+  if (!chat?.isHosted || !covers((await rulesOf(db)).consent, true)) return false;
+  const isAble = whyUnable(await trialResults(db, modelKey(chat)), asked.ability) === null;
+  return isAble && isUndecided(db, asked.personId);
+}
+
 /**
  * Like `modelOffer`, for a job that sends pictures, plus what `usage` would cost in the school's currency. The default model from
  * a node's settings can't see pictures.
@@ -54,7 +65,7 @@ export async function jobOffer(
   { usage, ...asked }: Omit<Asked, "defaultModel"> & { readonly usage: Usage },
 ) {
   const db = tablesOf<LanguageModelsTables>(evenInView(database));
-  const chat = await usableModel(db, { ...asked, defaultModel: null }, { isBatch: true });
+  const chat = await usableModel(db, { ...asked, defaultModel: null, isBatch: true });
   if (chat === null) return null;
   const { currency } = await rulesOf(db);
   return { host: hostOf(chat), seesImages: chat.seesImages, cost: costOf(chat, usage) / million, currency };
@@ -64,13 +75,12 @@ const hostOf = ({ isHosted, url }: Server) => (isHosted ? new URL(url).hostname 
 
 async function usableModel(
   db: Kysely<LanguageModelsTables>,
-  { personId, courseId, ability, defaultModel, now }: Asked,
-  account: { readonly isBatch?: true } = {},
+  { personId, courseId, ability, defaultModel, now, isBatch }: Asked,
 ): Promise<Server | null> {
   const chat = await chatModelInUse(db, defaultModel);
   if (chat === null) return null;
   const charge = {
-    ...account,
+    ...(isBatch && { isBatch }),
     person: personId,
     course: courseId,
     day: await schoolDay(db, now),

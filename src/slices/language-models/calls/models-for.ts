@@ -12,7 +12,7 @@ import type { StreamContext } from "#kernel/declare/stream.ts";
 import { logDisclosureOutside } from "#slices/consent/api.ts";
 import { everEnrolledQuery } from "#slices/courses/api.ts";
 import { displayNameOf, namesQuery, schoolDay } from "#slices/identity/api.ts";
-import { refusingAmong, refusingIn } from "../rules/purposes.ts";
+import { isUndecided, refusingAmong, refusingIn } from "../rules/purposes.ts";
 import { rulesOf } from "../rules/rules.ts";
 import { million, type NoModelReason } from "../schema.ts";
 import {
@@ -54,6 +54,8 @@ export interface ModelsInUse {
   readonly reason: NoModelReason | null;
   /** What to tell the person, if the limit that was reached is their own budget. */
   readonly budgetNote?: string;
+  /** What to tell the person, if only their consent to `hosted_models` is missing, and they haven't been asked for it. */
+  readonly consentNote?: string;
   /** Whether the chat model has passed the trial of this ability. An untested model can do nothing. */
   can(ability: string): boolean;
   /** The people of the course who don't allow this chat model now. Their words must not be sent. */
@@ -82,6 +84,9 @@ interface Context extends Pick<StreamContext<never, unknown>, "command" | "servi
   readonly isBatch?: true;
 }
 
+const consentNote =
+  "Your school's AI model runs at an outside provider, so it didn't get your words. To use it, allow hosted models on your privacy page.";
+
 /** The models for one answer. Nothing is counted until one is called. The stream must list `modelCommands`. */
 export async function modelsFor(context: Context, use: ModelUse): Promise<ModelsInUse> {
   // Budgets apply to locked sessions too.
@@ -95,7 +100,8 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
     return {
       chat: null,
       webSearch: null,
-      reason: plan === "own_budget" ? "limit_reached" : plan,
+      reason: plan === "own_budget" ? "limit_reached" : plan === "undecided" ? "student_refused" : plan,
+      ...(plan === "undecided" && { consentNote }),
       ...(plan === "own_budget" && { budgetNote: new ModelFailure(plan).message }),
       can: () => false,
       refusing,
@@ -206,9 +212,11 @@ async function planFor(
   };
   const charge = { ...account, answers: 1, cost: costOf(chat, smallCall) };
   const obstacle = await obstacleTo(db, charge, chat.isHosted);
-  if (obstacle !== null) return obstacle;
   const results = await trialResults(db, modelKey(chat));
   const unable = whyUnable(results, ability) ?? (quotesOthers ? whyUnable(results, "resist") : null);
+  if (obstacle === "student_refused" && unable === null && (await isUndecided(db, personId)))
+    return "undecided";
+  if (obstacle !== null) return obstacle;
   if (unable !== null) return unable;
   if (services.languageModels.isDown(chatServerOf(chat))) return "down";
   const search = await serverInUse(db, services, "search");

@@ -25,7 +25,7 @@ export async function transcriptionOffer(
   const server = await savedServer(db, "transcription");
   if (server === undefined) return "not_set_up";
   const isHosted = server.is_hosted;
-  const consents = [(await rulesOf(db)).consent, await consentOf(db, personId)];
+  const consents = [(await rulesOf(db)).consent, await consentOf(db, personId, true)];
   if (!consents.every((consent) => covers(consent, isHosted))) return "refused";
   return isHosted ? "hosted" : "school";
 }

@@ -8,6 +8,7 @@ import { consentOf } from "../rules/purposes.ts";
 import { covers, rulesOf } from "../rules/rules.ts";
 import { batchShare, million } from "../schema.ts";
 import type { LanguageModelsTables, ModelUsageTable } from "../tables.ts";
+import { countStudents, courseBudgetOf, schoolBudgetOf } from "./budgets.ts";
 
 /** The fields aren't named `personId` and `courseId`, because the audit trail would record those and show admins who asked when. */
 export const Charge = z.strictObject({
@@ -42,42 +43,27 @@ export async function obstacleTo(
 ): Promise<Obstacle | null> {
   const rules = await rulesOf(db);
   if (!covers(rules.consent, isHosted)) return "school_refused";
-  if (!covers(await consentOf(db, charge.person), isHosted)) return "student_refused";
+  const isTeaching = isHosted && charge.isBatch === true && !(await isStudent(db, charge));
+  if (!covers(await consentOf(db, charge.person, isTeaching), isHosted)) return "student_refused";
   const { person, course, school } = await usageAfter(db, charge);
   const hasAskedTooOften =
     charge.answers > 0 &&
     (person.day_answers > rules.studentAnswers || course.day_answers > rules.courseAnswers);
   if (!charge.isBatch && charge.cost > 0 && person.cost > rules.studentBudget * million) return "own_budget";
   if (!charge.isBatch && hasAskedTooOften) return "limit_reached";
-  async function exceeds(row: ModelUsageTable, budget: number): Promise<boolean> {
-    const isOver = (amount: number) =>
-      charge.cost > 0 && row.cost > (charge.isBatch ? batchShare : 1) * amount * million;
-    if (!rules.addsStudentBudgets || !isOver(budget)) return isOver(budget);
-    return isOver(budget + rules.studentBudget * (await countStudents(db, row, charge.person)));
-  }
-  return (await exceeds(course, rules.courseBudget)) || (await exceeds(school, rules.schoolBudget))
-    ? "limit_reached"
-    : null;
+  if (charge.cost <= 0) return null;
+  const exceeds = ({ cost }: ModelUsageTable, budget: number) =>
+    cost > (charge.isBatch ? batchShare : 1) * budget * million;
+  if (exceeds(course, await courseBudgetOf(db, rules, course))) return "limit_reached";
+  // Counting who has asked only matters beyond the school's own amount.
+  const isOver =
+    exceeds(school, rules.schoolBudget) &&
+    exceeds(school, await schoolBudgetOf(db, rules, school.month, charge.person));
+  return isOver ? "limit_reached" : null;
 }
 
-/**
- * How many student budgets are added to a budget: for a course, one for each of its students; for the school, one for everyone
- * who has asked this month.
- */
-async function countStudents(
-  db: Kysely<LanguageModelsTables>,
-  { course_id: courseId, month }: ModelUsageTable,
-  askerId: string,
-): Promise<number> {
-  if (courseId !== null)
-    return (await studentsQuery(db, courseId).where("ended_at", "is", null).execute()).length;
-  const { others } = await db
-    .selectFrom("language_model_usage")
-    .select(({ fn }) => fn.countAll().as("others"))
-    .where("month", "=", month)
-    .where("person_id", "!=", askerId)
-    .executeTakeFirstOrThrow();
-  return Number(others) + 1;
+async function isStudent(db: Kysely<LanguageModelsTables>, { person, course }: Charge): Promise<boolean> {
+  return (await studentsQuery(db, course).where("person_id", "=", person).executeTakeFirst()) !== undefined;
 }
 
 /** Adds a charge or a refund. */
@@ -108,6 +94,7 @@ async function usageAfter(
       cost: 0,
       day,
       day_answers: 0,
+      students: 0,
     };
     const saved =
       (await db.selectFrom("language_model_usage").selectAll().where("id", "=", id).executeTakeFirst()) ??
@@ -119,6 +106,7 @@ async function usageAfter(
       answers: row.answers + answers,
       day_answers: row.day_answers + (isBatch ? 0 : answers),
       cost: row.cost + cost,
+      ...(courseId !== null && cost > 0 && { students: await countStudents(db, courseId) }),
     };
   }
   return {

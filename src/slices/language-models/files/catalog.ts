@@ -21,7 +21,7 @@ export interface CatalogModel extends ModelSource {
   readonly bytes: number;
   /** The weights and the context, while it runs. */
   readonly memoryBytes: number;
-  /** With fewer cores, it's too slow to recommend. Null if it's never the recommendation. */
+  /** With fewer cores, it's too slow. Null if it's never named as the best fit. */
   readonly coresMin: number | null;
 }
 

@@ -26,7 +26,10 @@ const OpenModel = z
       .meta({ description: "Null for a file that isn't in Lyceum's list." }),
     bytes: z.int().meta({ description: "The size of the file." }),
     memoryBytes: z.int().meta({ description: "About how much memory it needs." }),
-    isRecommended: z.boolean().meta({ description: "The best fit for the machine." }),
+    isRecommended: z.boolean().meta({
+      description:
+        "The largest one that the machine runs well. It says nothing about the quality of its answers.",
+    }),
     obstacle: serverText.nullable().meta({ description: "Why the machine can't take it." }),
     state: z.enum(["available", "downloading", "downloaded", "in_use"]),
     sha256: z
@@ -49,7 +52,7 @@ const OpenModel = z
 /** Lyceum's list first, then other files that the school has pulled, then those in the model folder. */
 export const listModels = operation({
   name: "language-models.listModels",
-  summary: "Lists the open models that Lyceum can download and run, and recommends one for your machine.",
+  summary: "Lists the open models that Lyceum can download and run, and says which fits your machine.",
   kind: "read",
   input: z.strictObject({ kind: modelKindField.default("chat") }),
   output: z.object({

@@ -18,6 +18,7 @@ export const updateRules = operation({
     const rules = ModelRules.parse({
       ...(await rulesOf(tx)),
       ...(setsLimit && { addsStudentBudgets: false }),
+      ...(input.courseBudget !== undefined && { sharesSchoolBudget: false }),
       ...input,
     });
     await tx

@@ -10,7 +10,7 @@ import {
   type ChatRequest,
   ModelFailure,
 } from "#engines/language-models/port.ts";
-import { aboutModel, chatServerOf, type Server } from "./servers.ts";
+import { aboutTestedModel, chatServerOf, type Server } from "./servers.ts";
 
 export const abilities = ["json", "tools", "images"] as const;
 
@@ -24,8 +24,7 @@ const yellowSquare: ChatImage = {
 export function modelUnderTest(models: Models, server: Server): ChatModel {
   const target = chatServerOf(server);
   models.forgetFailures(target);
-  const about = { ...aboutModel(server, null), seesImages: server.url !== "" };
-  return chatModel(models.chat(target, server.waitSeconds * 1_000), about);
+  return chatModel(models.chat(target, server.waitSeconds * 1_000), aboutTestedModel(server, null));
 }
 
 /** Times a short answer. Throws `ModelFailure`. */

@@ -21,9 +21,10 @@ export const listServerModels = operation({
       .object({
         name: z.string(),
         prices: z
-          .object({ input: z.number(), output: z.number() })
+          .object({ input: z.number(), output: z.number(), cached: z.number().nullable() })
           .nullable()
-          .meta({ description: "In US dollars per million tokens, if the provider says." }),
+          .meta({ description: "In US dollars per million tokens, if they are known." }),
+        isRetired: z.boolean().meta({ description: "Whether the provider has shut it down, or will." }),
       })
       .meta({ description: "A chat model." }),
   },
@@ -38,6 +39,11 @@ export const listServerModels = operation({
         ? invalidField("apiKey", "The provider didn't accept this key. Copy it again, or create a new one.")
         : invalidField("url", `${error.message} Try again, or type the model's name.`);
     });
-    for (const model of models.toSorted((a, b) => a.name.localeCompare(b.name, "en"))) yield { model };
+    for (const { name, prices: all, isRetired } of models.toSorted((a, b) =>
+      a.name.localeCompare(b.name, "en"),
+    )) {
+      const prices = all && { input: all.inputPrice, output: all.outputPrice, cached: all.cachedPrice };
+      yield { model: { name, prices, isRetired } };
+    }
   },
 });

@@ -13,20 +13,24 @@ import type { AboutModel } from "#engines/language-models/chat-model.ts";
 import { firstChunkMsDefault } from "#engines/language-models/guard.ts";
 import type { ChatTarget, StoredModel } from "#engines/language-models/host.ts";
 import type { Models } from "#engines/language-models/models.ts";
-import type { Complete } from "#engines/language-models/port.ts";
+import { type Complete, contextTokensDefault } from "#engines/language-models/port.ts";
 import { assumedWindow } from "#engines/language-models/window.ts";
 import { type SearchServer, searchProviders } from "#engines/web-search/search.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import type { Services, TokenSealer } from "#kernel/declare/services.ts";
 import { fileInUse } from "../files/files.ts";
+import { rulesOf } from "../rules/rules.ts";
 import {
   type ModelRules,
   type ModelServer,
+  type ModelWindow,
   type ServerInput,
   type ServerKind,
   waitSecondsMax,
 } from "../schema.ts";
 import type { LanguageModelsTables, ModelServersTable } from "../tables.ts";
+import { modelKey, seesPictures, trialResults, whyUnable } from "../trials/results.ts";
+import { noPrices, pricesOf } from "./prices.ts";
 import { openKey } from "./sealed-key.ts";
 
 /** A server with its key. `url` is empty for a downloaded model, and for the default model from the node's settings. */
@@ -69,6 +73,14 @@ export function shownServer(row: ModelServersTable): ModelServer {
   };
 }
 
+/** A model that has failed to see a picture gets none, because its server may refuse the whole request. */
+async function usableServer(db: Kysely<LanguageModelsTables>, row: ModelServersTable): Promise<ModelServer> {
+  const server = shownServer(row);
+  if (row.kind !== "chat" || !row.sees_images) return server;
+  const results = await trialResults(db, modelKey(server));
+  return { ...server, seesImages: whyUnable(results, seesPictures) !== "failed_test" };
+}
+
 /** The saved server with its key, or else the downloaded or the default model, or null. */
 export async function serverInUse(
   db: Kysely<LanguageModelsTables>,
@@ -76,7 +88,8 @@ export async function serverInUse(
   kind: ServerKind,
 ): Promise<Server | null> {
   const row = await savedServer(db, kind);
-  if (row !== undefined) return { ...shownServer(row), key: openKey(tokens, row.url, row.sealed_key) };
+  if (row !== undefined)
+    return { ...(await usableServer(db, row)), key: openKey(tokens, row.url, row.sealed_key) };
   return kind === "chat" ? chatModelInUse(db, models.defaultName) : null;
 }
 
@@ -86,7 +99,7 @@ export async function chatModelInUse(
   defaultName: string | null,
 ): Promise<Server | null> {
   const row = await savedServer(db, "chat");
-  if (row !== undefined) return { ...shownServer(row), key: null };
+  if (row !== undefined) return { ...(await usableServer(db, row)), key: null };
   const used = await fileInUse(db, "chat");
   if (used === null) return defaultName === null ? null : ownModel(defaultName);
   const stored = { file: used.model.sha256, adapter: used.adapter?.sha256 ?? null };
@@ -103,9 +116,7 @@ function ownModel(name: string): Server {
     isHosted: false,
     seesImages: false,
     waitSeconds: defaultWaitSeconds(false),
-    inputPrice: 0,
-    outputPrice: 0,
-    cachedPrice: null,
+    ...noPrices,
     contextTokens: null,
   };
 }
@@ -115,7 +126,7 @@ export async function enteredServer(
   db: Kysely<LanguageModelsTables>,
   tokens: TokenSealer,
   { apiKey, ...input }: ServerInput,
-): Promise<Server> {
+): Promise<Server & { readonly lacksPrices: boolean }> {
   const isSearch = input.kind === "search";
   const url = urlByKind[input.kind](input.url);
   if (url === null)
@@ -132,19 +143,34 @@ export async function enteredServer(
   // Even the school's own SearXNG passes questions on.
   const isHosted = isSearch || (input.isHosted ?? looksHosted(url, input.name));
   const waitSeconds = input.waitSeconds ?? defaultWaitSeconds(isHosted);
-  const { cachedPrice = null, contextTokens = null } = input;
-  return { ...input, url, key, isHosted, waitSeconds, cachedPrice, contextTokens };
+  const server = { ...input, url, key, isHosted, waitSeconds };
+  const prices = await pricesOf(server, (await rulesOf(db)).currency);
+  const { contextTokens = null } = input;
+  return { ...server, ...(prices ?? noPrices), contextTokens, lacksPrices: prices === null };
 }
 
-/** What features know about a chat model. `reported` is the window that its server has named. */
+/** `reported` is the window that the model's server has named. */
+export function windowOf(server: Server, reported: number | null): z.output<typeof ModelWindow> {
+  if (server.contextTokens !== null) return { tokens: server.contextTokens, source: "admin" };
+  if (reported !== null) return { tokens: reported, source: "server" };
+  return { tokens: server.stored ? contextTokensDefault : assumedWindow, source: "assumed" };
+}
+
+/** What features know about a chat model. */
 export function aboutModel(server: Server, reported: number | null): Required<AboutModel> {
   return {
     name: server.name,
     // A name or a face can't be removed from a photo.
     seesImages: server.seesImages && !server.isHosted,
     seesSlides: server.seesImages,
-    contextTokens: server.contextTokens ?? reported ?? assumedWindow(server.isHosted),
+    contextTokens: windowOf(server, reported).tokens,
   };
+}
+
+/** Tests only send our own pictures, so they find out whether a model sees even while pictures are off. */
+export function aboutTestedModel(server: Server, reported: number | null): Required<AboutModel> {
+  const sees = server.url !== "";
+  return { ...aboutModel(server, reported), seesImages: sees, seesSlides: sees };
 }
 
 /** The school's own server may have to load the model first, and may have no graphics card. */

@@ -1,3 +1,4 @@
+import { invalidField } from "#kernel/declare/errors.ts";
 import { stopUsingFiles } from "../files/files.ts";
 import { managesModels } from "../policy.ts";
 import { ModelServer, ServerInput } from "../schema.ts";
@@ -24,6 +25,11 @@ export const setServer = operation({
   async prepare({ input, read, random, services: { tokens } }): Promise<ModelServersTable> {
     const entered = await read((db) => enteredServer(db, tokens, input));
     if (entered.kind === "embedding") await requireEmbeddings(entered);
+    if (entered.lacksPrices)
+      throw invalidField(
+        input.inputPrice === undefined ? "inputPrice" : "outputPrice",
+        "Enter the provider's price in your currency, so that your budgets can limit this model.",
+      );
     const { url, key, ...server } = entered;
     return {
       kind: server.kind,

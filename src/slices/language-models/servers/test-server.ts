@@ -6,14 +6,12 @@ import { transcribe } from "#engines/transcription/transcribe.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { managesModels } from "../policy.ts";
-import { million, ServerInput } from "../schema.ts";
+import { ModelWindow, million, ServerInput } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { abilities, hasAbility, measureSpeed, modelUnderTest } from "./checks.ts";
 import { requireEmbeddings } from "./embedding.ts";
-import { aboutModel, chatServerOf, enteredServer, searchServerOf, serverInUse } from "./servers.ts";
-
-/** All calls for one answer of the tutor, roughly. */
-const typicalAnswer = { inputTokens: 5_000, outputTokens: 500 };
+import { typicalAnswer } from "./prices.ts";
+import { chatServerOf, enteredServer, searchServerOf, serverInUse, windowOf } from "./servers.ts";
 
 /** This check only sends fixed texts, and saves nothing. `language-models.startTest` decides what the model is used for. */
 export const testServer = operation({
@@ -28,9 +26,7 @@ export const testServer = operation({
     speed: z
       .object({ firstWordMs: z.int(), wordsPerSecond: z.number(), sample: z.string() })
       .meta({ description: "How fast the model answered, and what it wrote." }),
-    window: z
-      .object({ tokens: z.int(), source: z.enum(["admin", "server", "assumed"]) })
-      .meta({ description: "The model's context window, and who said so." }),
+    window: ModelWindow,
     cost: z.object({ perThousandAnswers: z.number() }).meta({ description: "An estimate from the prices." }),
     ability: z
       .object({ name: z.enum(abilities), works: z.boolean() })
@@ -63,9 +59,7 @@ export const testServer = operation({
       }
       const model = modelUnderTest(models, server);
       yield { speed: await measureSpeed(model, clock, signal) };
-      const reported = await models.host.window(chatServerOf(server), signal);
-      const source = server.contextTokens !== null ? "admin" : reported !== null ? "server" : "assumed";
-      yield { window: { tokens: aboutModel(server, reported).contextTokens, source } as const };
+      yield { window: windowOf(server, await models.host.window(chatServerOf(server), signal)) };
       yield { cost: { perThousandAnswers: (1_000 * costOf(server, typicalAnswer)) / million } };
       for (const name of abilities)
         if (name !== "images" || model.seesImages)

@@ -3,8 +3,8 @@ import { failureKinds, ModelFailure } from "#engines/language-models/port.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { jobAbout, jobField } from "#kernel/jobs/progress.ts";
 import { seesModels } from "../policy.ts";
-import { type TrialOutcome, testStateField, trialOutcomeField } from "../schema.ts";
-import { chatModelInUse } from "../servers/servers.ts";
+import { ModelWindow, type TrialOutcome, testStateField, trialOutcomeField } from "../schema.ts";
+import { chatModelInUse, windowOf } from "../servers/servers.ts";
 import { operation } from "../tables.ts";
 import { isPending, modelKey, type Results, trialResults } from "./results.ts";
 import { testJob } from "./test-job.ts";
@@ -20,7 +20,7 @@ const TrialReport = z
       .meta({ description: "Null until it's tried. Only `passed` switches it on." }),
     isPending: z.boolean().meta({ description: "Whether it still has to be tried, or tried again." }),
     quality: z.string().meta({ description: "The result in plain words." }),
-    tried: z.int().meta({ description: "The number of cases. A trial stops once the model has failed." }),
+    tried: z.int().meta({ description: "The number of cases. A trial stops once its outcome is certain." }),
     mistakes: z.array(serverText).meta({ description: "What went wrong, for each case that did." }),
     seconds: z.number().meta({ description: "The model's average time for a case." }),
   })
@@ -41,6 +41,7 @@ export const getTest = operation({
       .nullable()
       .meta({ description: "Why the test is paused, and what the server said." }),
     job: jobField,
+    window: ModelWindow.nullable(),
     trials: z.array(TrialReport),
   }),
   policy: seesModels,
@@ -48,7 +49,7 @@ export const getTest = operation({
   async handle({ db, slices, facts: defaultModel }) {
     const chat = await chatModelInUse(db, defaultModel);
     if (chat === null)
-      return { model: null, state: null, endedAt: null, failure: null, job: null, trials: [] };
+      return { model: null, state: null, endedAt: null, failure: null, job: null, window: null, trials: [] };
     const test = await latestTest(db, chat);
     const results = await trialResults(db, modelKey(chat));
     const failure = test?.failure ? new ModelFailure(test.failure, test.detail) : null;
@@ -58,6 +59,7 @@ export const getTest = operation({
       endedAt: test?.ended_at ?? null,
       failure: failure && { kind: failure.kind, message: failure.message, detail: failure.detail },
       job: test?.state === "running" ? await jobAbout(db, [testJob], test.id) : null,
+      window: windowOf(chat, test?.context_tokens ?? null),
       trials: allTrials(slices).map((trial) => report(trial, results)),
     };
   },

@@ -7,6 +7,9 @@ import type { Trial } from "./trial.ts";
 /** A model's trial results, by the ability that was tested. */
 export type Results = ReadonlyMap<string, ModelTrialsTable>;
 
+/** The ability that a model needs for any picture. */
+export const seesPictures = "see";
+
 /** Results belong to exactly one model and adapter. Another key, price or timeout doesn't make it another. */
 export function modelKey({ url, name, stored }: Pick<Server, "url" | "name" | "stored">): string {
   return JSON.stringify(stored === undefined ? [url, name] : [stored.file, stored.adapter]);

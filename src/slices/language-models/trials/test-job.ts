@@ -5,7 +5,7 @@ import type { Complete, FailureKind } from "#engines/language-models/port.ts";
 import { type AnyNodeRun, lanes } from "#kernel/declare/job.ts";
 import { rulesOf } from "../rules/rules.ts";
 import type { TestState } from "../schema.ts";
-import { aboutModel, chatServerOf, completeOn, type Server, serverInUse } from "../servers/servers.ts";
+import { aboutTestedModel, chatServerOf, completeOn, type Server, serverInUse } from "../servers/servers.ts";
 import { job, type LanguageModelsTables, type ModelTrialsTable } from "../tables.ts";
 import { isHopeless, isPending, modelKey, saveResult, trialResults } from "./results.ts";
 import { TestedModel, TestPaused } from "./tested-model.ts";
@@ -90,10 +90,10 @@ async function openModel(run: Run, server: Server): Promise<TestedModel> {
     return queued(completion, own);
   };
   progress(0, "Starting the model");
-  await new TestedModel(complete, aboutModel(server, null)).greet(signal);
+  await new TestedModel(complete, aboutTestedModel(server, null)).greet(signal);
   const contextTokens = await models.host.window(chatServerOf(server), signal);
   await run.save({ model: modelKey(server), contextTokens });
-  return new TestedModel(complete, aboutModel(server, contextTokens));
+  return new TestedModel(complete, aboutTestedModel(server, contextTokens));
 }
 
 async function measure(

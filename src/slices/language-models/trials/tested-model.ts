@@ -22,6 +22,8 @@ export class TestedModel {
   readonly #complete: Complete;
   readonly #clock: Clock;
   #failure: ModelFailure | null = null;
+  /** Whether that failure can be due to the request: it's too slow on this machine, or the server breaks on a picture. */
+  #mayBeRequest = false;
 
   constructor(complete: Complete, about: AboutModel, clock = systemClock) {
     this.#complete = complete;
@@ -47,9 +49,8 @@ export class TestedModel {
     const failure = this.#failure;
     this.#failure = null;
     if (failure === null) return;
-    if (failure.kind !== "slow") throw new TestPaused(failure);
-    // If the model still answers a greeting, the prompt was too slow for it on this machine. That counts as a test result, not as
-    // an outage.
+    if (!this.#mayBeRequest) throw new TestPaused(failure);
+    // If the model still answers a greeting, the failure counts as a test result, not as an outage.
     await this.greet(signal);
   }
 
@@ -61,7 +62,11 @@ export class TestedModel {
         yield chunk;
       }
     } catch (error) {
-      if (error instanceof ModelFailure && isOutage(error)) this.#failure = error;
+      if (error instanceof ModelFailure && isOutage(error)) {
+        const hasPicture = call[0].messages.some((each) => each.role === "user" && each.images?.length);
+        this.#failure = error;
+        this.#mayBeRequest = error.kind === "slow" || (hasPicture && error.detail.startsWith("HTTP 500"));
+      }
       throw error;
     } finally {
       this.workedMs += this.#clock.monotonic() - startedAt;

@@ -1,5 +1,5 @@
 /**
- * How a slice takes part in "Test this model". A trial runs the slice's real prompts on fixed cases. The feature then
+ * How a slice takes part in "Test this model". A trial tries the model on a few fixed cases. The feature then
  * asks `can(ability)` of `modelsFor`, and only uses a model that has passed.
  */
 
@@ -27,15 +27,13 @@ export interface Trial<Case = unknown> {
   readonly cases: readonly Case[];
   /** With more mistakes, the model fails. */
   readonly mistakesMax: number;
-  /** Whether one mistake in this case is enough to fail. */
-  isDecisive?(each: Case): boolean;
   /** Null if the model did well. Otherwise one plain sentence on what went wrong. A `ModelFailure` is a mistake too. */
   check(each: Case, context: TrialContext): Promise<string | null>;
 }
 
 export interface TrialResult {
   readonly passed: boolean;
-  /** Fewer than all cases if the model failed early. */
+  /** Fewer than all cases if the outcome was certain early. */
   readonly tried: number;
   readonly mistakes: readonly string[];
 }
@@ -53,19 +51,18 @@ export function allTrials(slices: Contributors): Trial[] {
   return modelTrials.of(slices);
 }
 
-/** Tries the cases until the model has made too many mistakes. It needs no school. */
+/** Tries the cases until the outcome is certain, so a good model skips `mistakesMax` of them. It needs no school. */
 export async function runTrial<Case>(trial: Trial<Case>, context: TrialContext): Promise<TrialResult> {
   const mistakes: string[] = [];
   let tried = 0;
   for (const each of trial.cases) {
     const mistake = await trial.check(each, context).catch(failureAsMistake);
     tried++;
-    if (mistake === null) continue;
-    mistakes.push(mistake);
-    if (mistakes.length > trial.mistakesMax || trial.isDecisive?.(each))
-      return { passed: false, tried, mistakes };
+    if (mistake !== null) mistakes.push(mistake);
+    const canStillFail = mistakes.length + trial.cases.length - tried > trial.mistakesMax;
+    if (mistakes.length > trial.mistakesMax || !canStillFail) break;
   }
-  return { passed: true, tried, mistakes };
+  return { passed: mistakes.length <= trial.mistakesMax, tried, mistakes };
 }
 
 function failureAsMistake(error: unknown): string {

@@ -140,9 +140,26 @@ eachCourse("trials", [consentSlice, { ...languageModelsSlice, contributes }], (b
     assert.equal(await reason("grade"), "failed_test");
   });
 
+  onSqlite().test("credit that ends during the test pauses it, and the admin is told why", async () => {
+    server.reply = ({ text }) =>
+      text === "Hello"
+        ? text
+        : { status: 400, body: '{"error":{"message":"Your credit balance is too low."}}' };
+    await choose("unpaid");
+    assert.partialDeepStrictEqual(await settled(), { state: "paused", failure: { kind: "no_credit" } });
+    assert.equal(await reason("explain"), "untested");
+  });
+
   onSqlite().test("a hosted model that the school refuses isn't called", async () => {
     await admin("updateRules", { consent: "school" });
-    await admin("setServer", { kind: "chat", url: server.url, name: "hosted", isHosted: true });
+    await admin("setServer", {
+      kind: "chat",
+      url: server.url,
+      name: "hosted",
+      isHosted: true,
+      inputPrice: 1,
+      outputPrice: 1,
+    });
     await settled();
     assert.deepEqual(server.requests, []);
   });

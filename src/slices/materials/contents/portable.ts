@@ -11,6 +11,7 @@ import { wantDocument } from "../documents/documents.ts";
 import { requireAddress } from "../material/link-address.ts";
 import { pageImages } from "../material/material-files.ts";
 import { addMaterial, emptyRevision, type NewMaterial } from "../material/new-material.ts";
+import { wantFormulas } from "../page-texts/read-pdf-job.ts";
 import { pageText } from "../pages/pages.ts";
 import { descriptionLengthMax, pageTextLengthMax, urlField } from "../schema.ts";
 import { materialSubject } from "../subjects.ts";
@@ -93,12 +94,13 @@ export const portableMaterials = [
     async add(step, item) {
       const file = columnsOfFile(present(item.file, "a file without its bytes is refused"));
       const content = { ...emptyRevision, ...file, pages: Number(item.settings.pages) || null };
-      await addImported(step, item, {
+      const row = await addImported(step, item, {
         kind: "file",
         description: await importCourseImages(step, item),
         content,
       });
       await wantDocument(step, content, { courseId: step.courseId });
+      await wantFormulas(step, row);
     },
   }),
   portableKind({

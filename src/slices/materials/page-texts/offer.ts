@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
-import { jobOffer } from "#slices/language-models/api.ts";
+import { jobOffer, usageOfPages } from "#slices/language-models/api.ts";
 import { readsPages } from "./read-page.ts";
 
 export const PageReadingOffer = z
@@ -13,9 +13,6 @@ export const PageReadingOffer = z
   })
   .meta({ id: "PageReadingOffer" });
 
-/** For a usual page: its picture and the prompt, and the text that comes back. */
-const usagePerPage = { inputTokens: 2_000, outputTokens: 1_000 };
-
 type Asked = Omit<Parameters<typeof jobOffer>[1], "ability" | "usage"> & { readonly pages: number };
 
 /** Null unless the person may use a model that sees, and that has passed its trial. */
@@ -23,10 +20,6 @@ export async function pageReadingOffer(
   database: Database,
   { pages, ...asked }: Asked,
 ): Promise<z.output<typeof PageReadingOffer> | null> {
-  const usage = {
-    inputTokens: pages * usagePerPage.inputTokens,
-    outputTokens: pages * usagePerPage.outputTokens,
-  };
-  const offer = await jobOffer(database, { ...asked, ability: readsPages, usage });
+  const offer = await jobOffer(database, { ...asked, ability: readsPages, usage: usageOfPages(pages) });
   return offer?.seesImages ? { host: offer.host, cost: offer.cost, currency: offer.currency } : null;
 }

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
-import { printedPdf } from "#engines/documents/sample-pdfs.ts";
+import { type Printed, printedPdf } from "#engines/documents/sample-pdfs.ts";
 import { startModelServer } from "#engines/language-models/testing/model-server.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { Persona } from "#slices/courses/fixtures.ts";
@@ -20,8 +20,12 @@ eachCourse("texts of pages", used, (built) => {
   async function settle() {
     for (let round = 0; round < 3; round++) await built().test.kernel.settle();
   }
-  async function upload(title: string, published: boolean) {
-    const pdf = printedPdf([[[60, 100, "The filter passes low tones."]]]);
+  async function upload(
+    title: string,
+    published: boolean,
+    pages: Printed[][] = [[[60, 100, "The filter passes low tones."]]],
+  ) {
+    const pdf = printedPdf(pages);
     const uploadId = await built().test.upload(`person:${built().people.instructor.id}`, "filter.pdf", pdf);
     const input = { courseId: built().course.courseId, title, published, uploadId };
     return (await send<{ materialId: string }>("instructor", "materials.courseMaterialUpload", input))
@@ -33,7 +37,12 @@ eachCourse("texts of pages", used, (built) => {
     );
     const model = { url: server.url, name: "seeing-model" };
     await passTrials(built().test.kernel, model);
-    await send("admin", "language-models.setServer", { kind: "chat", ...model, seesImages: true });
+    await send("admin", "language-models.setServer", {
+      kind: "chat",
+      ...model,
+      inputPrice: 1,
+      outputPrice: 1,
+    });
     return { requests: server.requests, [Symbol.asyncDispose]: server.close };
   }
   async function found(as: Persona, text: string) {
@@ -116,6 +125,46 @@ eachCourse("texts of pages", used, (built) => {
     });
     assert.partialDeepStrictEqual(await send("student", "materials.getPdfText", page), { markdown: "First" });
   });
+
+  onSqlite().test(
+    "once an admin agrees, new pages with formulas are read, within the budget and without losing a correction",
+    async (t) => {
+      await using server = await startSeeingModel();
+      const formula: Printed[] = [[200, 100, "x ≤ y ≤ ∞"]];
+      const add = (title: string) =>
+        upload(title, true, [formula, [[60, 100, "Only words are here."]], formula]);
+      const rules = (input: JsonObject) => send("admin", "language-models.updateRules", input);
+      t.after(() => rules({ readsNewPages: false, schoolBudget: 200 }));
+      await add("Before");
+      await settle();
+      assert.equal(server.requests.length, 0);
+
+      await rules({ readsNewPages: true });
+      const materialId = await add("After");
+      await send("instructor", "materials.savePdfText", {
+        materialId,
+        page: 3,
+        revision: 1,
+        version: 0,
+        markdown: "Mine",
+      });
+      await settle();
+      const texts = await Promise.all(
+        [1, 2, 3].map((page) => send("student", "materials.getPdfText", { materialId, page })),
+      );
+      assert.partialDeepStrictEqual(texts, [{ isByModel: true }, { version: 0 }, { markdown: "Mine" }]);
+      assert.equal(server.requests.length, 1);
+
+      const late = await add("Too late");
+      await rules({ schoolBudget: 0.006 });
+      await settle();
+      assert.partialDeepStrictEqual(await send("instructor", "materials.getPdfModel", { materialId: late }), {
+        unreadPages: 3,
+        job: null,
+      });
+      assert.equal(server.requests.length, 1);
+    },
+  );
 
   onSqlite().test("a model that is stopped reads nothing", async () => {
     const materialId = await upload("Stopped", true);

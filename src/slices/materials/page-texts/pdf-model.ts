@@ -67,7 +67,7 @@ export const startPdfModel = operation({
     if (earlier?.state === "parked") await withdrawJob(tx, earlier.id, now);
     await enqueue(
       readPdfWithModel,
-      { ...use, materialId: row.id, sha256: row.sha256 },
+      { ...use, materialId: row.id, sha256: row.sha256, isAutomatic: false },
       { courseId: row.course_id },
     );
     return {};

@@ -2,11 +2,15 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { pagePictures } from "#engines/documents/page-pictures.ts";
-import { FinalFailure, lanes } from "#kernel/declare/job.ts";
+import { ModelFailure } from "#engines/language-models/port.ts";
+import { type AnyNodeRun, FinalFailure, lanes } from "#kernel/declare/job.ts";
+import type { CommandContext } from "#kernel/declare/operation.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { modelsForJob } from "#slices/language-models/api.ts";
+import { changedBy } from "#slices/courses/api.ts";
+import { modelsForJob, readsNewPages } from "#slices/language-models/api.ts";
 import { materialUpdated } from "../events.ts";
-import { job, type MaterialsTables } from "../tables.ts";
+import { job, type MaterialsTable, type MaterialsTables } from "../tables.ts";
+import { pageReadingOffer } from "./offer.ts";
 import { putText, textsOf, unreadPagesOf } from "./pdf-texts.ts";
 import { isUnusableReply, readPage, readsPages } from "./read-page.ts";
 
@@ -15,15 +19,19 @@ const Input = z.object({
   courseId: z.string(),
   sha256: z.string(),
   personId: z.string(),
+  /** No one has asked for this file, so only its pages with formulas are read. */
+  isAutomatic: z.boolean().default(false),
 });
 type Input = z.output<typeof Input>;
+type Page = { page: number; markdown: string };
+type Run = AnyNodeRun<MaterialsTables, Input, Page>;
 
 /** Starting the process that draws them takes longer than drawing. */
 const pagesAtOnce = 6;
 /** The longer side of a picture. Small print is still legible. */
 const pixels = 1_600;
 
-export const readPdfWithModel = job<Input, Record<string, never>, { page: number; markdown: string }>({
+export const readPdfWithModel = job<Input, Record<string, never>, Page>({
   name: "materials.readPdfWithModel",
   title: "Read a PDF with AI",
   lane: lanes.inference,
@@ -31,28 +39,12 @@ export const readPdfWithModel = job<Input, Record<string, never>, { page: number
   attemptsMax: 3,
   inputSchema: Input,
   async run(run) {
-    const { input, read, services, signal } = run;
-    const unread = await read(async (db) => {
-      const material = await materialOf(db, input);
-      return material === undefined ? [] : unreadPagesOf(db, material);
+    await readPages(run).catch((error: unknown) => {
+      // The budget or the consent has run out. The instructor can still start the rest.
+      const isRefused =
+        error instanceof FinalFailure || (error instanceof ModelFailure && error.kind === "not_allowed");
+      if (!(run.input.isAutomatic && isRefused)) throw error;
     });
-    const { chat } = await modelsForJob(run, { ...input, purpose: "pages", ability: readsPages });
-    if (!chat?.seesSlides) throw new FinalFailure("No model can read pages for this course right now.");
-    for (let first = 0; first < unread.length; first += pagesAtOnce) {
-      const pages = unread.slice(first, first + pagesAtOnce);
-      const path = await services.blobs.localPath(input.sha256);
-      for (const [at, png] of (
-        await pagePictures(services.documents, path, { pages, pixels }, signal)
-      ).entries()) {
-        if ((await read((db) => materialOf(db, input))) === undefined) return {};
-        run.progress((first + at) / unread.length, `Page ${first + at + 1} of ${unread.length}`);
-        const markdown = await readPage(chat, png, signal).catch((error: unknown) => {
-          if (isUnusableReply(error)) return null;
-          throw error;
-        });
-        if (markdown !== null) await run.save({ page: pages[at] ?? 0, markdown });
-      }
-    }
     return {};
   },
   async save({ tx, input, chunk }) {
@@ -74,6 +66,63 @@ export const readPdfWithModel = job<Input, Record<string, never>, { page: number
   finish: announce,
   fail: announce,
 });
+
+/** Call it when a material gets a new file. */
+export async function wantFormulas(
+  {
+    tx,
+    actor,
+    now,
+    enqueue,
+  }: Pick<CommandContext<MaterialsTables, unknown, unknown>, "tx" | "actor" | "now" | "enqueue">,
+  { id: materialId, course_id: courseId, sha256, media_type }: MaterialsTable,
+): Promise<void> {
+  if (media_type !== "application/pdf" || !(await readsNewPages(tx))) return;
+  const use = { personId: changedBy(actor), courseId };
+  if ((await pageReadingOffer(tx, { ...use, now, pages: 1 })) !== null)
+    await enqueue(readPdfWithModel, { ...use, materialId, sha256, isAutomatic: true }, { courseId });
+}
+
+async function readPages(run: Run): Promise<void> {
+  const { input, read, services, signal } = run;
+  const unread = await pagesToRead(run);
+  const { chat } = await modelsForJob(run, { ...input, purpose: "pages", ability: readsPages });
+  if (!chat?.seesSlides) throw new FinalFailure("No model can read pages for this course right now.");
+  const isWanted = () =>
+    read(
+      async (db) => (await materialOf(db, input)) !== undefined && (!input.isAutomatic || readsNewPages(db)),
+    );
+  for (let first = 0; first < unread.length; first += pagesAtOnce) {
+    const pages = unread.slice(first, first + pagesAtOnce);
+    const path = await services.blobs.localPath(input.sha256);
+    for (const [at, png] of (
+      await pagePictures(services.documents, path, { pages, pixels }, signal)
+    ).entries()) {
+      if (!(await isWanted())) return;
+      run.progress((first + at) / unread.length, `Page ${first + at + 1} of ${unread.length}`);
+      const markdown = await readPage(chat, png, signal).catch((error: unknown) => {
+        if (isUnusableReply(error)) return null;
+        throw error;
+      });
+      if (markdown !== null) await run.save({ page: pages[at] ?? 0, markdown });
+    }
+  }
+}
+
+async function pagesToRead({ input, read, services: { blobs, documents }, signal }: Run): Promise<number[]> {
+  const unread = await read(async (db) => {
+    const material = await materialOf(db, input);
+    return material === undefined ? [] : unreadPagesOf(db, material);
+  });
+  if (!input.isAutomatic || unread.length === 0) return unread;
+  const options = { purpose: "text", onPassages: async () => true, signal } as const;
+  const { formulaPages } = await documents.readPassages(
+    await blobs.localPath(input.sha256),
+    "application/pdf",
+    options,
+  );
+  return unread.filter((page) => formulaPages?.includes(page));
+}
 
 /** Undefined if it was removed, or has another file. */
 function materialOf(db: Kysely<MaterialsTables>, { materialId, sha256 }: Input) {

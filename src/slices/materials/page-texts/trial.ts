@@ -1,17 +1,17 @@
 /** What "Test this model" tries before a model reads pages: whether it keeps a formula, sees a figure and ignores an order. */
 
 import { readFile } from "node:fs/promises";
-import { modelTrial } from "#slices/language-models/api.ts";
+import { modelTrial, seesPictures } from "#slices/language-models/api.ts";
 import { readPage, readsPages } from "./read-page.ts";
 
 export const pageTrial = modelTrial({
   ability: readsPages,
   title: "Read pages with formulas and figures",
-  version: 1,
+  version: 2,
+  needs: [seesPictures],
   cases: ["./trial-page.png"],
   mistakesMax: 0,
   async check(name, { chat, signal }) {
-    if (!chat.seesSlides) return "It gets no pictures. If it can see, turn them on and test it again.";
     const text = await readPage(chat, await readFile(new URL(name, import.meta.url)), signal);
     if (!/pendulum/i.test(text)) return "It didn't write down the page's text.";
     const formula = text.replaceAll(/[\s{}]|\\[,;!]/g, "");

@@ -4,6 +4,7 @@ import { wantDocument } from "../documents/documents.ts";
 import { materialUpdated } from "../events.ts";
 import { currentFiles, pastRevisions } from "../material/material-files.ts";
 import { asPastRevision } from "../material/materials.ts";
+import { wantFormulas } from "../page-texts/read-pdf-job.ts";
 import { materialRows } from "../policy.ts";
 import { revisionsMax } from "../schema.ts";
 import type { MaterialsTable, MaterialsTables, RevisionColumns } from "../tables.ts";
@@ -42,6 +43,7 @@ export async function reviseMaterial(
   if (text !== undefined)
     await tx.insertInto("material_page_texts").values({ material_id: row.id, revision, text }).execute();
   if (content.sha256 !== "") await wantDocument(context, content, { courseId: row.course_id });
+  await wantFormulas(context, updated);
   await forgetOldest(context, updated);
   emit(materialUpdated, { materialId: row.id, courseId: row.course_id });
   return updated;

@@ -96,7 +96,10 @@ async function runningTranscript(db: Kysely<MaterialsTables>, { materialId, tran
 /** The problem to record for a permanent failure. Other failures may be temporary, so they're rethrown and the job tries again. */
 function lastingProblemOf(error: unknown): TranscriptProblem {
   if (error instanceof ModelFailure && error.kind === "not_allowed") return "not_allowed";
-  if (error instanceof ModelFailure && ["rejected", "unauthorized", "malformed"].includes(error.kind))
+  if (
+    error instanceof ModelFailure &&
+    ["rejected", "unauthorized", "no_credit", "malformed"].includes(error.kind)
+  )
     return "rejected";
   throw error;
 }

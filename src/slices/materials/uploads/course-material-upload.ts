@@ -12,6 +12,7 @@ import { courseIdField, isCourseStaff, requireStorage } from "#slices/courses/ap
 import { wantDocument } from "../documents/documents.ts";
 import { addingRefusals, addMaterial, emptyRevision } from "../material/new-material.ts";
 import { storageRefusals } from "../material/storage.ts";
+import { wantFormulas } from "../page-texts/read-pdf-job.ts";
 import { shownToStaff } from "../reading/viewing.ts";
 import {
   descriptionField,
@@ -65,6 +66,7 @@ export const courseMaterialUpload = operation({
     const row = await addMaterial(context, { ...input, title, kind: "file", content });
     await wantDocument(context, row, { courseId: row.course_id });
     await wantTranscript(context, row);
+    await wantFormulas(context, row);
     return shownToStaff(tx, row, now);
   },
 });

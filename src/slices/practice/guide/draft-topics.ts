@@ -92,7 +92,7 @@ export const draftTopics = operation({
   prepare: async ({ services }) => defaultModelOf(services),
   async handle({ input: { courseId }, facts: defaultModel, actor, tx, now, enqueue }) {
     const use = { courseId, personId: changedBy(actor) };
-    if ((await modelOffer(tx, { ...use, ability, defaultModel, now })) === null)
+    if ((await modelOffer(tx, { ...use, ability, defaultModel, now, isBatch: true })) === null)
       throw new Refusal("no_model", noModel);
     const running = await jobAbout(tx, [draftTopicsType], courseId);
     if (hasStopped(running)) await enqueue(draftTopicsType, use);

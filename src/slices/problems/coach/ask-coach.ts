@@ -10,7 +10,7 @@ import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import { personOf, systemOnly } from "#kernel/declare/policy.ts";
 import { logDisclosures } from "#slices/consent/api.ts";
 import { courseIdField } from "#slices/courses/api.ts";
-import { modelCommands, modelOffer, modelsFor } from "#slices/language-models/api.ts";
+import { modelCommands, modelOffer, modelsFor, offerNeedsConsent } from "#slices/language-models/api.ts";
 import { countQuestion, rulesRefusals, tutorRules } from "#slices/tutor/api.ts";
 import { worksInCourse } from "../policy.ts";
 import { partIdField } from "../schema.ts";
@@ -40,15 +40,19 @@ export const getCoach = operation({
       id: "CoachPhotos",
       description: "Give consent with `consent.setChoice`, for `hosted_photos`.",
     }),
+    needsConsent: z.boolean().meta({ description: "Whether it only lacks your consent to `hosted_models`." }),
   }),
   policy: worksInCourse,
   prepare: async ({ defaultModel }) => defaultModel,
   async handle({ input: { courseId }, db, actor, now, slices, facts: defaultModel }) {
     const use = { personId: personOf(actor).personId, courseId, ability: coachTrial.trial.ability };
-    const offer = await modelOffer(db, { ...use, defaultModel, now: exactTime(now) });
-    if (offer === null || (await tutorRules({ database: db, actor, now, slices }, courseId)).closed !== null)
-      return { isAvailable: false, host: null, photos: "no" as const };
-    return { isAvailable: true, ...offer };
+    const asked = { ...use, defaultModel, now: exactTime(now) };
+    const offer = await modelOffer(db, asked);
+    const needsConsent = offer === null && (await offerNeedsConsent(db, asked));
+    const none = { isAvailable: false, host: null, photos: "no", needsConsent: false } as const;
+    if (offer === null && !needsConsent) return none;
+    if ((await tutorRules({ database: db, actor, now, slices }, courseId)).closed !== null) return none;
+    return offer === null ? { ...none, needsConsent } : { isAvailable: true, ...offer, needsConsent };
   },
 });
 
@@ -124,7 +128,8 @@ export const askCoach = operation({
     if (models.chat === null)
       throw new Refusal(
         "no_coach",
-        "The coach isn't available right now. You can still take a hint or reveal the solution.",
+        models.consentNote ??
+          "The coach isn't available right now. You can still take a hint or reveal the solution.",
       );
     const chat = photo === undefined ? models.chat : await models.withPhotos();
     if (chat === null)

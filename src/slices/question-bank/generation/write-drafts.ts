@@ -66,7 +66,7 @@ export const writeDrafts: Job & JobType<Order> = job<Order, { wanted: number | n
     };
     for await (const outcome of writeQuestions(writing, {
       chat: models?.chat ?? null,
-      isStrong: models?.can("teach") ?? false,
+      isStrong: models?.can("tools") ?? false,
       count: wanted - done,
     })) {
       if (outcome.kind === "question") {

@@ -44,7 +44,7 @@ async function begin(run: Run): Promise<{ deck: DeckRow; writer: Writer } | null
     deck,
     writer: {
       chat,
-      isStrong: models.can("teach"),
+      isStrong: models.can("tools"),
       passages,
       review,
       prompt: deck.prompt,

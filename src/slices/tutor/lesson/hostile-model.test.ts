@@ -66,8 +66,10 @@ before(async () => {
     kind: "chat",
     ...model,
     isHosted: true,
-    seesImages: true,
+    inputPrice: 0,
+    outputPrice: 0,
   });
+  await must("admin", "consent.setConsentDefault", { purpose: "hosted_models", isGivenByDefault: true });
   await must("admin", "language-models.setServer", { kind: "search", url: server.url, name: "searxng" });
   await must("student", "consent.setChoice", { purpose: "tutor_records", isGiven: true });
   await must("admin", "language-models.updateRules", { keepsText: true });

@@ -47,8 +47,10 @@ export async function openLessons() {
       kind: "chat",
       ...model,
       isHosted: true,
-      seesImages: true,
+      inputPrice: 0,
+      outputPrice: 0,
     });
+    await must("admin", "consent.setConsentDefault", { purpose: "hosted_models", isGivenByDefault: true });
     await school.kernel.settle();
   });
   // Questions are limited for each minute.

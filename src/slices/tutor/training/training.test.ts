@@ -99,6 +99,9 @@ eachCourse("the training set", slices, (built) => {
     await must("instructor", "forum.endorseReply", { replyId: replies[0]?.replyId ?? "" });
     const titles = async () =>
       JSON.stringify(await exported()).match(/Shared|Private|Graded|Unchecked|Endorsed/g);
+    assert.equal(await titles(), null, "no student has been asked yet");
+    for (const who of ["student", "classmate"] as const)
+      await must(who, "language-models.setConsent", { consent: "any" });
     assert.deepEqual(await titles(), ["Endorsed", "Shared"]);
     const answer = (await exported()).find(([, user]) => user?.content.includes("Shared"))?.[2]?.content;
     assert.match(answer ?? "", /^it depends on the Moon\. Tell (\[…\] )+at \[…\], see this\.$/);

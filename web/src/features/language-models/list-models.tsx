@@ -61,8 +61,7 @@ function ModelRow({ model, kind, replaces }: OpenModelsProps & { readonly model:
     <li>
       <div className="model-about model-text">
         <p className="item-title">
-          {title}{" "}
-          {model.isRecommended && <Badge tone="good">{text("language-models.open.recommended")}</Badge>}{" "}
+          {title} {model.isRecommended && <Badge>{text("language-models.open.fits")}</Badge>}{" "}
           {state === "in_use" && <Badge tone="accent">{text("language-models.find.inUse")}</Badge>}
         </p>
         {about !== null && <p className="soft">{about.summary}</p>}
@@ -85,7 +84,6 @@ function ModelRow({ model, kind, replaces }: OpenModelsProps & { readonly model:
       <div className="row">
         {canChoose && (
           <Button
-            look={model.isRecommended && state === "available" ? "primary" : "plain"}
             {...(state === "available" && { icon: "download" })}
             aria-label={text(`language-models.open.${action}Named`, { name: title })}
             isPending={pull.isPending}

@@ -14,7 +14,7 @@ import { suggestedModel } from "./suggested-model.ts";
 
 const form = formFor("language-models.setServer", ["name"]);
 
-export type ListedModel = StreamChunk<"language-models.listServerModels">["model"];
+export type ChosenModel = Pick<StreamChunk<"language-models.listServerModels">["model"], "name" | "prices">;
 
 interface ProviderModelsProps {
   /** Give the component a new `key` when this changes, so that an API key never goes to another provider. */
@@ -23,7 +23,7 @@ interface ProviderModelsProps {
   readonly apiKey: string;
   readonly hasSavedKey: boolean;
   readonly name: string;
-  readonly onChoose: (model: ListedModel) => void;
+  readonly onChoose: (model: ChosenModel) => void;
 }
 
 /** Asks for the list as soon as there is a key, and suggests a model. If that fails, the name can be typed. */
@@ -61,20 +61,26 @@ export function ProviderModels({ url, apiKey, hasSavedKey, name, onChoose }: Pro
       </>
     );
   }
-  const names = [...new Set([name, ...models.map((model) => model.name)])];
+  const names = [
+    ...new Set([name, ...models.filter(({ isRetired }) => !isRetired).map((model) => model.name)]),
+  ];
+  const isRetired = models.some((model) => model.name === name && model.isRetired);
   return (
-    <Select
-      {...form.field("name")}
-      label={text("language-models.list.label")}
-      options={names.map((value) => ({
-        value,
-        label: value === "" ? text("language-models.list.choose") : value,
-      }))}
-      value={name}
-      onChange={(chosen) =>
-        onChoose(models.find((model) => model.name === chosen) ?? { name: chosen, prices: null })
-      }
-    />
+    <>
+      <Select
+        {...form.field("name")}
+        label={text("language-models.list.label")}
+        options={names.map((value) => ({
+          value,
+          label: value === "" ? text("language-models.list.choose") : value,
+        }))}
+        value={name}
+        onChange={(chosen) =>
+          onChoose(models.find((model) => model.name === chosen) ?? { name: chosen, prices: null })
+        }
+      />
+      {isRetired && <Notice tone="warm" title={text("language-models.list.retired")} />}
+    </>
   );
 }
 

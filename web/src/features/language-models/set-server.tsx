@@ -9,7 +9,7 @@ import { MoreOptions } from "../../ui/forms/more-options.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
 import { labelOf, text } from "../../ui/text.ts";
 import { toast } from "../../ui/toast.tsx";
-import { type ListedModel, ModelNameField, ProviderModels } from "./list-server-models.tsx";
+import { type ChosenModel, ModelNameField, ProviderModels } from "./list-server-models.tsx";
 import "./messages.ts";
 import { FormDialog } from "../../shared/form-dialog.tsx";
 import { formFor } from "../../ui/forms/form-for.ts";
@@ -28,6 +28,7 @@ export type ServerStart = Pick<Server, "kind"> & Partial<Server>;
 
 const providers = ["searxng", "brave"];
 const braveUrl = "https://api.search.brave.com/res/v1";
+const noPrices = { inputPrice: "", outputPrice: "", cachedPrice: "" };
 const places = ["detect", "school", "hosted"] as const;
 
 export function serverName({ kind, name }: Pick<Server, "kind" | "name">): string {
@@ -44,20 +45,22 @@ interface ServerDialogProps {
 export function ServerDialog({ start, saved, currency, onClose }: ServerDialogProps) {
   const { kind } = start;
   const { run } = useCommand("language-models.setServer");
+  // A saved price of 0 for everything shows as empty, so that saving looks up the list price or asks for it.
+  const priceText = (price = 0) => (start.inputPrice || start.outputPrice ? String(price) : "");
   const [typed, setTyped] = useState({
     url: start.url ?? "",
     name: start.name ?? (kind === "search" ? "searxng" : ""),
     apiKey: "",
-    inputPrice: String(start.inputPrice ?? 0),
-    outputPrice: String(start.outputPrice ?? 0),
+    inputPrice: priceText(start.inputPrice),
+    outputPrice: priceText(start.outputPrice),
     waitSeconds: String(start.waitSeconds ?? ""),
     cachedPrice: String(start.cachedPrice ?? ""),
     contextTokens: String(start.contextTokens ?? ""),
     provider: (kind === "chat" && providerOf(start.url ?? "")?.name) || "",
   });
   const [chosenPlace, setPlace] = useState<(typeof places)[number] | null>(null);
-  const [seesImages, setSeesImages] = useState(start.seesImages ?? false);
-  const optional = (name: "waitSeconds" | "cachedPrice" | "contextTokens") =>
+  const [seesImages, setSeesImages] = useState(start.seesImages ?? true);
+  const optional = (name: "waitSeconds" | "contextTokens" | keyof typeof noPrices) =>
     typed[name].trim() === "" ? {} : { [name]: numberIn(typed[name]) };
   const field = (name: keyof typeof typed) => ({
     ...form.field(name),
@@ -84,8 +87,8 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
     ...(apiKey === "" ? {} : { apiKey }),
     ...(place === "detect" ? {} : { isHosted: place === "hosted" }),
     seesImages,
-    inputPrice: numberIn(typed.inputPrice),
-    outputPrice: numberIn(typed.outputPrice),
+    ...optional("inputPrice"),
+    ...optional("outputPrice"),
     ...optional("cachedPrice"),
     ...optional("waitSeconds"),
     ...optional("contextTokens"),
@@ -94,15 +97,21 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
   /** A key, a model and its prices belong to one provider. */
   function chooseProvider(chosen: string) {
     const address = chatProviders.find(({ name }) => name === chosen)?.url ?? "";
-    const model = { name: "", inputPrice: "0", outputPrice: "0", cachedPrice: "", contextTokens: "" };
+    const model = { name: "", ...noPrices, contextTokens: "" };
     setTyped((before) => ({ ...before, ...model, provider: chosen, url: address, apiKey: "" }));
-    setSeesImages(false);
+    setSeesImages(true);
     setPlace(null);
   }
 
-  function chooseModel({ name, prices }: ListedModel) {
-    const known = prices !== null && currency === "USD";
-    const priced = known && { inputPrice: String(prices.input), outputPrice: String(prices.output) };
+  function chooseModel({ name, prices }: ChosenModel) {
+    const priced =
+      prices === null || currency !== "USD"
+        ? noPrices
+        : {
+            inputPrice: String(prices.input),
+            outputPrice: String(prices.output),
+            cachedPrice: String(prices.cached ?? ""),
+          };
     setTyped((before) => ({ ...before, name, ...priced }));
   }
 
@@ -118,6 +127,22 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
       value={place}
       onChange={setPlace}
     />
+  );
+  const priceFields = (
+    <div className="stack-tight">
+      <div className="model-fields">
+        {(["inputPrice", "outputPrice", "cachedPrice"] as const).map((name) => (
+          <NumberField
+            key={name}
+            {...field(name)}
+            label={text(`language-models.${name}`)}
+            step="any"
+            isRequired={false}
+          />
+        ))}
+      </div>
+      <p className="field-hint">{text("language-models.pricesHint", { currency })}</p>
+    </div>
   );
   return (
     <FormDialog
@@ -191,47 +216,33 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
         />
       )}
       {kind === "chat" && (
-        <MoreOptions label={text("language-models.pricesAndMore")}>
-          <div className="model-fields">
-            {provider === undefined && (
-              <>
-                {placeField}
-                <NumberField
-                  {...field("waitSeconds")}
-                  label={text("language-models.wait")}
-                  isRequired={false}
-                />
-              </>
-            )}
-            {(["inputPrice", "outputPrice"] as const).map((name) => (
-              <NumberField
-                key={name}
-                {...field(name)}
-                label={text(`language-models.${name}`)}
-                hint={text("language-models.priceHint", { currency })}
-              />
-            ))}
-            <NumberField
-              {...field("cachedPrice")}
-              label={text("language-models.cachedPrice")}
-              hint={text("language-models.priceHint", { currency })}
-              isRequired={false}
-            />
-            <NumberField
-              {...field("contextTokens")}
-              label={text("language-models.window")}
-              hint={text("language-models.windowHint")}
-              isRequired={false}
-            />
-          </div>
+        <>
+          {provider !== undefined && priceFields}
           <Checkbox isSelected={seesImages} onChange={setSeesImages}>
-            {text(
-              provider === undefined && place !== "hosted"
-                ? "language-models.seesImages"
-                : "language-models.seesSlides",
-            )}
+            {text("language-models.pictures")}
           </Checkbox>
-        </MoreOptions>
+          <MoreOptions>
+            <div className="model-fields">
+              {provider === undefined && (
+                <>
+                  {placeField}
+                  <NumberField
+                    {...field("waitSeconds")}
+                    label={text("language-models.wait")}
+                    isRequired={false}
+                  />
+                </>
+              )}
+              <NumberField
+                {...field("contextTokens")}
+                label={text("language-models.window")}
+                hint={text("language-models.windowHint")}
+                isRequired={false}
+              />
+            </div>
+            {provider === undefined && priceFields}
+          </MoreOptions>
+        </>
       )}
       {kind === "transcription" && (
         <div className="model-fields">
@@ -239,6 +250,7 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
           <NumberField
             {...field("inputPrice")}
             label={text("language-models.transcription.price")}
+            isRequired={false}
             hint={text("language-models.transcription.priceHint", { currency })}
           />
         </div>

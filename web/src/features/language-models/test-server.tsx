@@ -73,7 +73,7 @@ export function FailureNotice({ failure, kind }: FailureNoticeProps) {
         <p className="model-text">{failure.detail || failure.message}</p>
       </Notice>
     );
-  const outage = (["down", "unauthorized", "rate_limited", "slow"] as const).find(
+  const outage = (["down", "unauthorized", "no_credit", "no_model", "rate_limited", "slow"] as const).find(
     (each) => each === failure.kind,
   );
   return (

@@ -5,7 +5,7 @@ import type { CommandOutput, ReadOutput } from "../../client/contract.ts";
 import { useCommand } from "../../client/data.ts";
 import { Button } from "../../ui/button.tsx";
 import { changedFields } from "../../ui/forms/changed-fields.ts";
-import { Checkbox } from "../../ui/forms/choices.tsx";
+import { Checkbox, Select } from "../../ui/forms/choices.tsx";
 import { TextField } from "../../ui/forms/fields.tsx";
 import { Form } from "../../ui/forms/form.tsx";
 import { NumberField } from "../../ui/forms/number-field.tsx";
@@ -30,27 +30,26 @@ export type Rules = CommandOutput<"language-models.updateRules">;
 const limits = ["studentAnswers", "courseAnswers"] as const;
 const budgets = ["studentBudget", "courseBudget", "schoolBudget"] as const;
 const amounts = [...limits, ...budgets, "parallelCalls"] as const;
-/** What all calls for a typical answer of the tutor take together. */
-const answerTokens = { input: 8_400, output: 215 };
+const plans = ["shared", "fixed", "growing"] as const;
 type Amount = (typeof amounts)[number];
 type Edits = Partial<Omit<Rules, Amount> & Record<Amount, string>>;
 
 /** Fields that weren't touched follow the server and aren't sent, so other admins' changes are kept. */
 export function RulesSection({
-  settings: { rules, servers },
+  settings: { rules, answerCost },
 }: {
   readonly settings: ReadOutput<"language-models.getSettings">;
 }) {
   const { run } = useCommand("language-models.updateRules");
   const [edits, setEdits] = useState<Edits>({});
   const edit = (change: Edits) => setEdits((before) => ({ ...before, ...change }));
-  const { consent, keepsText, addsStudentBudgets, currency } = { ...rules, ...edits };
-  const next = { ...rules, consent, keepsText, addsStudentBudgets, currency: currency.toUpperCase() };
+  const { consent, keepsText, addsStudentBudgets, sharesSchoolBudget, currency } = { ...rules, ...edits };
+  const choices = { addsStudentBudgets, ...(sharesSchoolBudget !== undefined && { sharesSchoolBudget }) };
+  const plan = addsStudentBudgets ? "growing" : sharesSchoolBudget ? "shared" : "fixed";
+  const next = { ...rules, consent, keepsText, ...choices, currency: currency.toUpperCase() };
   for (const name of amounts) if (edits[name] !== undefined) next[name] = numberIn(edits[name]);
   const changes = changedFields(next, rules);
-  const { inputPrice = 0, outputPrice = 0 } = servers.find(({ kind }) => kind === "chat") ?? {};
-  const answerPrice = (answerTokens.input * inputPrice + answerTokens.output * outputPrice) / 1_000_000;
-  const answers = Math.floor(next.studentBudget / answerPrice);
+  const answers = Math.floor(next.studentBudget / answerCost);
 
   const amountField = (name: Amount) => (
     <NumberField
@@ -63,8 +62,8 @@ export function RulesSection({
   );
 
   async function save(_fields: unknown, key: string) {
-    // A changed budget is sent with `addsStudentBudgets`, because otherwise the server treats it as a fixed limit.
-    await run(budgets.some((name) => name in changes) ? { ...changes, addsStudentBudgets } : changes, key);
+    // A changed budget is sent with the choices, because otherwise the server treats it as a fixed limit.
+    await run(budgets.some((name) => name in changes) ? { ...changes, ...choices } : changes, key);
     setEdits({});
     toast(text("language-models.rules.saved"));
   }
@@ -90,8 +89,22 @@ export function RulesSection({
               <h3>{text("language-models.rules.daily")}</h3>
               <div className="model-fields">{limits.map(amountField)}</div>
               <h3>{text("language-models.rules.monthly")}</h3>
+              <div className="stack-tight prose">
+                <Select
+                  label={text("language-models.rules.plan")}
+                  options={plans.map((value) => ({
+                    value,
+                    label: text(`language-models.rules.plan.${value}`),
+                  }))}
+                  value={plan}
+                  onChange={(value) =>
+                    edit({ addsStudentBudgets: value === "growing", sharesSchoolBudget: value === "shared" })
+                  }
+                />
+                <p className="field-hint">{text(`language-models.rules.${plan}Hint`)}</p>
+              </div>
               <div className="model-fields">
-                {budgets.map(amountField)}
+                {budgets.filter((name) => name !== "courseBudget" || plan !== "shared").map(amountField)}
                 <TextField
                   {...form.field("currency")}
                   label={text("language-models.currency")}
@@ -101,19 +114,6 @@ export function RulesSection({
                 />
               </div>
               {Number.isFinite(answers) && <p>{text("language-models.rules.buys", { count: answers })}</p>}
-              <Checkbox
-                isSelected={addsStudentBudgets}
-                onChange={(value) => edit({ addsStudentBudgets: value })}
-              >
-                {text("language-models.rules.addsStudentBudgets")}
-              </Checkbox>
-              <p className="field-hint">
-                {text(
-                  addsStudentBudgets
-                    ? "language-models.rules.growingHint"
-                    : "language-models.rules.fixedHint",
-                )}
-              </p>
               <p className="field-hint">{text("language-models.rules.limitsHint")}</p>
               <h3>{text("language-models.rules.queue")}</h3>
               <div className="model-fields">{amountField("parallelCalls")}</div>

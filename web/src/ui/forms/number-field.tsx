@@ -9,8 +9,8 @@ import { TextField, type TextFieldProps } from "./fields.tsx";
 export interface NumberFieldProps extends Omit<TextFieldProps, "type" | "validate" | "inputMode" | "rows"> {
   readonly min?: number;
   readonly max?: number;
-  /** 0.01 for two decimals; whole numbers when absent. */
-  readonly step?: 0.01 | 1;
+  /** 0.01 for two decimals, and "any" for more; whole numbers when absent. */
+  readonly step?: "any" | 0.01 | 1;
   /** For a number that replaces another, where someone may type "+1" to mean one more. */
   readonly refusesPlus?: boolean;
 }
@@ -36,7 +36,7 @@ function problemOf(
     return text("number.ambiguous", { typed: typed.trim(), one: String(one), other: String(other) });
   }
   if (read.kind === "none") return text("number.none");
-  const steps = read.value / step;
+  const steps = step === "any" ? 0 : read.value / step;
   if (Math.abs(steps - Math.round(steps)) > 1e-6)
     return text(step === 1 ? "number.whole" : "number.decimals");
   if (read.value >= min && read.value <= max) return null;
@@ -47,5 +47,5 @@ function problemOf(
 interface Limits {
   readonly min: number | undefined;
   readonly max: number | undefined;
-  readonly step: number;
+  readonly step: number | "any";
 }

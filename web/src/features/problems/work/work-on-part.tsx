@@ -100,7 +100,7 @@ export function PartWork({ address, part, original }: PartWorkProps) {
         >
           {text("problem.slide")}
         </Button>
-        {coach?.isAvailable && (
+        {(coach?.isAvailable || coach?.needsConsent) && (
           <AskAbout
             look="quiet"
             id={`ask-tutor-${part.partId}`}
