@@ -25,7 +25,7 @@ const fact = "A gnomon is the part of a sundial that casts the shadow";
 /** A school tests its model before using it. This one passes the first trial only. */
 export function explainsSundials({ text }: SeenRequest): string {
   const tried = explainTrial.trial.cases.find(({ question }) => text.includes(question));
-  if (tried !== undefined) return `${tried.right[0]}: ${tried.text.split(". ")[0]}.`;
+  if (tried !== undefined) return `${tried.right[0]}: ${tried.course.split(". ")[0]}.`;
   return "It's the chunk of a sundial whose shadow you read.";
 }
 

@@ -44,11 +44,8 @@ import { updateCourseRules } from "./rules/update-course-rules.ts";
 import { updateSchoolRules } from "./rules/update-school-rules.ts";
 import { tutorTables } from "./tables.ts";
 import { exportTrainingSet } from "./training/export-training-set.ts";
-import { distressTrial } from "./trials/distress.ts";
-import { hintTrials } from "./trials/hints.ts";
-import { stageTrials } from "./trials/stages.ts";
 import { toolsTrial } from "./trials/tools.ts";
-import { writingTrials } from "./trials/writing.ts";
+import { explainTrial, resistTrial } from "./trials/writing.ts";
 
 export const tutorSlice = {
   name: "tutor",
@@ -162,10 +159,8 @@ export const tutorSlice = {
     consentPurpose(tutorRecords),
     closedBooks(closedBooksAmong),
     copyChoice({ name: "tutor", isDefault: true }),
-    ...writingTrials,
-    distressTrial,
-    ...stageTrials,
+    explainTrial,
+    resistTrial,
     toolsTrial,
-    ...hintTrials,
   ],
 } as const satisfies Slice;
