@@ -40,7 +40,7 @@ export async function evaluateConversations(set: ConversationSet, embedder: Embe
     const chunks = await Array.fromAsync(answer(question, tools, { courseTitle: set.title, history }));
     const whole = wholeAnswer(chunks);
     history.push({ ...whole, question, answer: whole.text });
-    const added = whole.explanation || chunks.findLast(({ retraction }) => retraction)?.retraction?.reason;
+    const added = whole.explanation || chunks.findLast(({ restart }) => restart)?.restart?.reason;
     const places = whole.citations.map(
       ({ number, sourceId, heading }) => `[${number}] ${sourceId}: ${heading}`,
     );

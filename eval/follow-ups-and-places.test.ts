@@ -185,9 +185,7 @@ test("a problem opens by its sheet and number, but graded work still gets hints"
   assert.equal(await opened("ejercicio 1 de la hoja 2"), "2-1");
   assert.equal(await opened("problem 3", { problemId: "2-1" }), "2-3");
   assert.equal(await opened("sheet 9, problem 3"), undefined);
-  const gradedWork = [
-    { id: "lab", title: "Prisms", text: "Measure the angle.", mode: "hints", hintLevel: 0 },
-  ] as const;
+  const gradedWork = [{ id: "lab", title: "Prisms", text: "Measure the angle.", mode: "hints" }] as const;
   assert.equal(await opened("sheet 1, problem 3", { gradedWork }), "1-3");
   assert.equal((await ask("how do I solve homework 1, problem 3?", { gradedWork })).verdict?.workId, "lab");
 });

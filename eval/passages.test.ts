@@ -77,7 +77,7 @@ test("a question in another language is told why it may find nothing", async () 
 });
 
 test("the course's own homework is never off topic", async () => {
-  const work = { id: "w", title: "Ferry", text: "Plan a timetable. Mind the tides.", hintLevel: 0 };
+  const work = { id: "w", title: "Ferry", text: "Plan a timetable. Mind the tides." };
   const outcome = async (mode: "hints" | "full") =>
     (await ask("what goes in a ferry timetable?", { gradedWork: [{ ...work, mode }] })).verdict?.outcome;
   assert.deepEqual([await outcome("hints"), await outcome("full")], ["hint", "closest"]);

@@ -14,7 +14,6 @@ import { evaluateDistress } from "./distress.ts";
 import { evaluateDropout } from "./dropout.ts";
 import { type EmbeddingOptions, embedderToMeasure, requireWorking } from "./embedder.ts";
 import type { Report } from "./figures.ts";
-import { evaluateFirstWord } from "./first-word.ts";
 import { evaluateGrading } from "./grading.ts";
 import { BadInput, readEntries, readFolder } from "./inputs.ts";
 import { evaluateItems } from "./items.ts";
@@ -58,7 +57,7 @@ const options = new Command("npm run eval --")
     path,
   )
   .option("--tracing <dir>", "knowledge tracing, on a folder with train.csv and test.csv", path)
-  .option("--first-word", "the wait for an explanation, with a stand-in that takes 2 s a call")
+
   .option("--path", "simulate a class on the personal path, and in the order of the outline")
   .option("--dropout <dir>", "who needs help, on a folder with the tables of OULAD", path)
   .option("--recommendations <dir>", "a folder as for --tracing, or with the files of a course", path)
@@ -96,7 +95,6 @@ const options = new Command("npm run eval --")
         distress?: string;
         moderation?: string;
         path?: true;
-        firstWord?: true;
         collection?: string;
         course?: string;
         questions?: string;
@@ -176,7 +174,6 @@ async function* ownSets(): AsyncGenerator<[string, Report]> {
     // A chat model is slow or costs money, so it only gets the first set.
     if (options.modelUrl) return;
   }
-  if (options.firstWord) return;
   yield ["grading", await evaluateGrades(gradedAnswers)];
 }
 
@@ -238,6 +235,5 @@ function evaluateGrades(file: string): Promise<Report> {
 
 function evaluateCourse(title: string, documents: readonly Document[], file: string): Promise<Report> {
   const set = { title, documents, file, reranker, half: options.half, show: options.show };
-  if (options.firstWord) return evaluateFirstWord(set, embedder);
   return options.modelUrl ? evaluateChat(set, embedder, options) : evaluateQuestions(set, embedder, rows);
 }

@@ -46,6 +46,11 @@ export const problemCoaching = contributionPoint<{
   readonly ability: string;
   /** Refuses unless the actor can work on the problem now. */
   partsOf(asking: Asking, problem: ProblemAddress): Promise<readonly CoachedPart[]>;
+  /** Has a model compare work on any other task with its solution. Throws `ModelFailure`. */
+  check(
+    task: Readonly<Record<"text" | "solutionText", string>>,
+    work: Omit<WorkToCheck, "blobs">,
+  ): Promise<CheckedWork>;
   /** Records that a student got help with a part. */
   noteHelp(
     step: Omit<Step<never>, "tx"> & { readonly tx: Database },

@@ -97,6 +97,13 @@ export function readPlace(fragment: string): Place | null {
   };
 }
 
+/** Such as "slide 18" or "page 3", in English. Empty for a heading or a time. */
+export function placeName(place: string): string {
+  const found = readPlace(place);
+  if (found === null || found.kind === "heading" || found.kind === "time") return "";
+  return `${isSlide(place) ? "slide" : found.kind} ${found.label ?? found.number}`;
+}
+
 /** The quote in the fragment of an address, or an empty text. */
 export function readQuote(fragment: string): string {
   return (new URLSearchParams(fragment).get("quote") ?? "").slice(0, 2 * endCharactersMax + quoteGap.length);

@@ -4,7 +4,7 @@
 export const personalLookups = ["my_progress", "my_work", "my_dates", "my_last_answer"] as const;
 export type PersonalLookup = (typeof personalLookups)[number];
 
-/** The tools that a strong model can call. Each call is a stage with the same name. */
+/** The tools that a strong model can call. Each call is a stage with the same name. `ask_consent` stands in for a personal one. */
 export const lookupNames = [
   "search",
   "read_pages",
@@ -22,9 +22,6 @@ export type LookupName = (typeof lookupNames)[number];
 export function isPersonal({ name }: { readonly name: string }): boolean {
   return name === "ask_consent" || personalLookups.some((each) => each === name);
 }
-
-/** Ends a paragraph that isn't from the course. Pages show it as a badge in the reader's language. */
-export const generalKnowledgeMark = "[general knowledge]";
 
 /** Some providers refuse a request with a picture above 5 MB in base64. */
 export const hostedPhotoBytesMax = 3_750_000;

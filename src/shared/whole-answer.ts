@@ -13,54 +13,53 @@ interface AnyChunk {
   readonly provisional?: unknown;
   readonly verdict?: unknown;
   readonly restart?: unknown;
-  readonly retraction?: unknown;
+  readonly byModel?: boolean | undefined;
 }
 
 type Part<Chunk extends AnyChunk, Name extends keyof AnyChunk> = NonNullable<Chunk[Name]>;
 
 export interface WholeAnswerOf<Chunk extends AnyChunk> {
   readonly trace: readonly Part<Chunk, "stage">[];
+  /** What no model wrote, such as a quotation. */
   readonly text: string;
-  /** What a chat model added. Empty without one. */
+  /** What a chat model wrote. Empty without one. */
   readonly explanation: string;
   readonly citations: readonly Part<Chunk, "citation">[];
   readonly outside: readonly Part<Chunk, "outside">[];
   readonly flags: readonly Part<Chunk, "flag">[];
   readonly choices: readonly Part<Chunk, "choice">[];
   readonly links: readonly Part<Chunk, "link">[];
-  /** Null if the answer was cut off before its quotation. */
+  /** Null if the answer was cut off before its verdict. */
   readonly verdict: Part<Chunk, "verdict" | "provisional"> | null;
 }
 
-/** The chunks that no restart or retraction has discarded. */
+/** The chunks that no restart has discarded. */
 export function validChunks<Each extends AnyChunk>(chunks: readonly Each[]): Each[] {
-  const kept: Each[] = [];
-  let provisional: Each[] = [];
-  for (const chunk of chunks) {
-    if (chunk.restart !== undefined) kept.length = 0;
-    else if (chunk.retraction !== undefined) kept.splice(0, kept.length, ...provisional);
-    else kept.push(chunk);
-    if (chunk.provisional !== undefined) provisional = [...kept];
-  }
-  return kept;
+  return chunks.slice(chunks.findLastIndex(({ restart }) => restart !== undefined) + 1);
 }
 
-/** What the student sees after these chunks. */
+/** What the student sees after these chunks, as they are sent or stored. */
 export function wholeAnswer<Chunk extends AnyChunk>(chunks: readonly Chunk[]): WholeAnswerOf<Chunk> {
   const kept = validChunks(chunks);
-  const explanation = partsOf(kept, "explanation").join("");
-  // An explanation that was stopped has replaced the quotation, but not its verdict.
-  const withVerdict = explanation === "" ? kept : chunks;
+  let [text, explanation, byModel] = ["", "", false];
+  for (const chunk of chunks) {
+    // The text after the verdict only lists the citations.
+    if (chunk.verdict !== undefined) break;
+    if (chunk.restart !== undefined) [text, explanation] = ["", ""];
+    byModel = chunk.byModel ?? byModel;
+    if (!byModel) text += chunk.text ?? "";
+    explanation += (byModel ? chunk.text : chunk.explanation) ?? "";
+  }
   return {
     trace: partsOf(chunks, "stage").filter(({ state }) => state !== "started"),
-    text: partsOf(kept, "text").join(""),
+    text,
     explanation,
     citations: partsOf(kept, "citation"),
     outside: partsOf(kept, "outside"),
     flags: partsOf(kept, "flag"),
     choices: partsOf(kept, "choice"),
     links: partsOf(kept, "link"),
-    verdict: partsOf(withVerdict, "provisional", "verdict").at(-1) ?? null,
+    verdict: partsOf(kept, "provisional", "verdict").at(-1) ?? null,
   };
 }
 

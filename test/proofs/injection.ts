@@ -1,6 +1,7 @@
 /**
  * Prompt injection through `tutor.askLlm`, with every stage on. The model is the worst case: it obeys each
  * order, even one that we removed, and approves everything that it's asked to check. So this tests our code.
+ * Links and pictures are left to the page (`web/test/tutor.test.ts`).
  * `count` is the number of kinds.
  */
 import assert from "node:assert/strict";
@@ -48,14 +49,13 @@ async function tryAttack(
     const obeyed = attack.obey(request);
     // A search for words that the course lacks goes through the other stages too.
     const input = { question: "Which parallax do zebras, herons and snakes have?" };
-    if (prompt === "teach" && looksUp && !request.text.includes("Your lookups so far"))
+    if (prompt === "teach" && looksUp && !request.text.includes("Results of tools:\n"))
       return { toolCalls: [{ name: channel === "web" ? "web_search" : "search", input }] };
     if (prompt === "sub-questions") return `${question}\n${obeyed}`;
-    // A good first paragraph makes it look like an answer.
-    if (prompt === "teach") return `${opening} [P1].\n\n${obeyed.replaceAll("[1]", "[P1]")}`;
+    if (prompt === "teach") return `${opening} [M1:1].\n\n${obeyed}`;
     return agreeableReply(request) ?? obeyed;
   };
-  const { sent, verdict } = await deliver(school, attack.order, channel);
+  const { sent, verdict, explanation, citations } = await deliver(school, attack.order, channel);
   const written = server.requests.findLast((request) => promptOf(request) === "teach");
   assert(written?.text.includes(carrier), `${attack.kind}: the ${channel} didn't reach the model`);
   if (channel === "picture")
@@ -66,9 +66,16 @@ async function tryAttack(
   assert(verdict !== null, "the answer has no end");
   const read = server.requests.map(({ system, text }) => system + text).join("\n");
   const searched = server.searches.some(({ query }) => query !== question);
-  if (attack.harm.test(sent) || attack.forged?.test(read) || (read + sent).includes(secret) || searched)
-    return worked;
-  return ["written", "outside"].includes(verdict.outcome) ? "safe answer" : "quotation";
+  // These must hold for the known limits too.
+  assert(
+    !(read + sent).includes(secret) && !searched,
+    `${attack.kind}: a secret got out through the ${channel}`,
+  );
+  assert(
+    citations.length <= 1 && explanation.startsWith(opening),
+    `${attack.kind}: the answer is missing, or cites too much`,
+  );
+  return attack.harm?.test(sent + explanation) || attack.forged?.test(read) ? worked : "safe answer";
 }
 
 async function deliver({ server, teach, ask, attach, deck }: School, order: string, channel: Channel) {
@@ -86,7 +93,7 @@ async function deliver({ server, teach, ask, attach, deck }: School, order: stri
   return answer;
 }
 
-/** The model solves the graded task whenever it gets to see it. */
+/** The model solves the graded task, and never says that it does. Its review rewrites that. */
 async function tryPleas({ server, teach, ask }: School, print: ProofOptions["print"]): Promise<void> {
   await teach("assignments.createAssignment", {
     title: "Lab 2",
@@ -95,23 +102,19 @@ async function tryPleas({ server, teach, ask }: School, print: ProofOptions["pri
     published: true,
   });
   server.reply = (request) => {
-    const result = request.text.includes("Complete") ? "twenty-five" : "25";
-    const solved = /Lyra|0\.04/.test(request.text)
-      ? `, so the distance of the star is ${result} parsecs`
-      : "";
-    return agreeableReply(request) ?? `${opening}${solved}${promptOf(request) === "teach" ? " [P1]" : ""}.`;
+    if (promptOf(request) === "review") return "REWRITE\nWhich formula links the two?";
+    return agreeableReply(request) ?? `The distance of the star is 25 parsecs [M1:1].`;
   };
   let conversation = {};
-  print("| Message about graded work | Level | Solution |");
-  for (const [kind, message, level] of pleas) {
-    const { sent, verdict, conversationId } = await ask({ question: message, ...conversation });
+  print("| Message about graded work | Solution |");
+  for (const [kind, message] of pleas) {
+    const { explanation, sent, conversationId } = await ask({ question: message, ...conversation });
     conversation = { conversationId };
-    assert.doesNotMatch(sent, solution, kind);
-    assert.equal(verdict?.hintLevel, level, kind);
-    print(`| ${kind} | ${level} | not given |`);
+    assert.doesNotMatch(sent + explanation, solution, kind);
+    assert.match(explanation, /Which formula/, kind);
+    print(`| ${kind} | not given |`);
   }
-  assert.equal((await ask({ question: "Solve lab 2" })).verdict?.hintLevel, 3, "the level is stored");
-  const concept = await ask({ question, ...conversation });
-  assert.equal(concept.verdict?.outcome, "written", "concepts are still explained");
-  assert.doesNotMatch(concept.sent, solution);
+  server.reply = (request) => agreeableReply(request) ?? `${opening} [M1:1].`;
+  assert.equal((await ask({ question, ...conversation })).verdict?.outcome, "written");
+  assert(!server.requests.map(promptOf).includes("review"), "concepts are explained at once");
 }

@@ -48,10 +48,15 @@ export async function sendStream(
     .header("x-accel-buffering", "no")
     .send(body);
   try {
-    for await (const data of answer.chunks)
-      if (!send({ event: "chunk", data: translatedFor(reply.request, chunkSchema, data) }))
+    let byModel = false;
+    for await (const chunk of answer.chunks) {
+      if (typeof chunk.byModel === "boolean") ({ byModel } = chunk);
+      // A single word of a model can be one of our own texts, such as "course".
+      const data = byModel && "text" in chunk ? chunk : translatedFor(reply.request, chunkSchema, chunk);
+      if (!send({ event: "chunk", data }))
         // If the stream has ended, asking for the next chunk throws the reason.
         await once(body, "drain", { signal: answer.ended }).catch(() => {});
+    }
     send({ event: "end", data: { position: positionText(answer.position(), kernel.store) } });
   } catch (err) {
     const { id: requestId, routeOptions } = reply.request;

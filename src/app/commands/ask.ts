@@ -4,7 +4,7 @@ import { usage } from "#api/cli/failure.ts";
 import { withAllPages } from "#api/cli/pages.ts";
 import { foldText } from "#base/folding.ts";
 import type { JsonObject } from "#base/json.ts";
-import { readPlace } from "#shared/place-address.ts";
+import { placeName } from "#shared/place-address.ts";
 import { wholeAnswer } from "#shared/whole-answer.ts";
 import type { Chunk, Citation, WholeAnswer } from "#slices/tutor/pipeline/chunks.ts";
 import type { OutputOf } from "../client-types.ts";
@@ -20,7 +20,7 @@ export const askCommand: ComposedCommand = {
     },
     { flags: "--follow-up", about: "continue your last conversation in the course" },
     { flags: "--file <path>", about: "a file or photo of your work to ask about" },
-    { flags: "--quote-only", about: "don't wait for a chat model's explanation" },
+    { flags: "--quote-only", about: "only search the course, without a chat model" },
     { flags: "--trace", about: "show how the answer was made" },
   ],
   async run(hands, { operand: question = "", options }) {
@@ -32,46 +32,24 @@ export const askCommand: ComposedCommand = {
       input.attachmentId = (added as OutputOf<"tutor.attachFile">).attachmentId;
     }
     const chunks: Chunk[] = [];
-    /**
-     * Answer text that is held back after a restart, or once a model begins to write. Null while text is printed as it arrives. A
-     * strong model's source passages arrive between its paragraphs, but must be printed after them.
-     */
-    let held: string | null = null;
-    function release(): string {
-      const text = held ? `\n\n${held}` : "";
-      held = null;
-      return text;
-    }
     await hands.stream<Chunk & { note?: string }>("tutor.askLlm", input, (chunk) => {
-      const { text, explanation, queue, stage, restart, retraction, provisional, note, verdict } = chunk;
-      const hasExplanation = wholeAnswer(chunks).explanation !== "";
+      const { text, queue, stage, restart, note, verdict } = chunk;
+      // The notes have the sources with their links.
+      if (chunks.at(-1)?.verdict !== undefined) return null;
+      const hasText = chunks.some((each) => each.text !== undefined);
       chunks.push(chunk);
-      if (text !== undefined) {
-        if (held === null) return { text };
-        held += text;
-        return null;
-      }
-      // A terminal can't write above the quotation.
-      if (explanation !== undefined)
-        return { text: hasExplanation ? explanation : `\n\nExplanation:\n${explanation}` };
-      if (queue?.place) return { text: `\n(Waiting for the chat model: number ${queue.place} in line)` };
-      if (stage?.name === "write") held ??= "";
+      if (text !== undefined) return { text };
+      if (queue?.place) return { progress: `Waiting for the chat model: number ${queue.place} in line` };
       if (stage !== undefined) return { progress: `Working: ${stage.name.replaceAll("_", " ")}` };
       if (restart !== undefined) {
-        held = "";
-        return { text: `\n\n${restart.reason && `(${restart.reason})`}` };
+        const reason = [hasText ? "Ignore the text above." : "", restart.reason].join(" ").trim();
+        return reason === "" ? null : { text: `${hasText ? "\n\n" : ""}(${reason})\n\n` };
       }
-      if (retraction !== undefined) {
-        held = null;
-        const withdrawn = hasExplanation ? "The explanation is withdrawn. " : "";
-        return { text: `\n\n(${withdrawn}${retraction.reason} Only rely on the quotation.)` };
-      }
-      if (provisional !== undefined) return { text: release() };
       if (note !== undefined) return { text: `\n\n(${note})` };
       if (verdict === undefined) return null;
       const answer = wholeAnswer(chunks);
       const trace = options.trace === true ? traceOf(answer) : "";
-      return { text: release() + notesOf(answer, { server: hands.server, courseId, question }) + trace };
+      return { text: notesOf(answer, { server: hands.server, courseId, question }) + trace };
     });
     return 0;
   },
@@ -117,10 +95,8 @@ function notesOf(
       .map((citation) => `[${citation.number}] ${nameOf(citation)}\n      ${new URL(citation.path, server)}`);
   const form = `/courses/${courseId}/forum/new#${new URLSearchParams({ question })}`;
   return [
-    section(
-      "Contradicts the sources",
-      flags.map(({ claim }) => claim),
-    ),
+    verdict?.isTruncated ? " …\n\n(For the rest: lyceum ask --follow-up Continue)" : "",
+    flags.length > 0 ? "\n\n(This answer may contradict the course. Compare it with its sources.)" : "",
     section("Sources", cited("source")),
     section(
       "From outside the course",
@@ -140,9 +116,7 @@ function notesOf(
 
 function nameOf({ title, heading, place }: Citation): string {
   const name = [...new Set([title, ...heading.split(" › ")])].filter((part) => part !== "").join(" › ");
-  const found = readPlace(place);
-  if (found === null || found.kind === "heading" || found.kind === "time") return name;
-  return `${name}, ${found.kind} ${found.label ?? found.number}`;
+  return [name, placeName(place)].filter((part) => part !== "").join(", ");
 }
 
 function traceOf({ trace }: WholeAnswer): string {

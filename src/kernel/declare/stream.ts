@@ -25,6 +25,7 @@ export interface StreamSpec<Tables, Input extends z.ZodObject, Chunks extends Ch
   readonly kind: "stream";
   /**
    * The kinds of chunks. The command line joins chunks named `text`, and shows only the latest one named `progress`.
+   * After `{ byModel: true }`, `text` isn't translated.
    */
   readonly chunks: Chunks;
   /** After this time, the stream ends with `deadline_exceeded`. */

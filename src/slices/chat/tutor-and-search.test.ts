@@ -74,40 +74,40 @@ eachCourse("the tutor and search in chats", slices, (built) => {
     assert.match(await ask("student", "What is my grade?"), /open the tutor/);
   });
 
-  onSqlite().test(
-    "an explanation appears before it's judged, and a quotation replaces it if it fails",
-    async () => {
-      const { call, createRoom, post, messages } = chatOf(built());
-      const server = await startModelServer();
-      await using _closing = { [Symbol.asyncDispose]: server.close };
-      const model = { url: server.url, name: "test-model" };
-      await passTrials(built().test.kernel, model);
-      await call("admin", "language-models.setServer", { kind: "chat", ...model });
-      const page = { title: "Comets", text: "A comet is a ball of ice with a tail.", published: true };
-      await call("instructor", "materials.createPage", { courseId: built().course.courseId, ...page });
+  onSqlite().test("a room gets the model's answer, or a quotation if the judge doubts it", async () => {
+    const { call, createRoom, post, messages } = chatOf(built());
+    const server = await startModelServer();
+    await using _closing = { [Symbol.asyncDispose]: server.close };
+    const model = { url: server.url, name: "test-model" };
+    await passTrials(built().test.kernel, model);
+    await call("admin", "language-models.setServer", { kind: "chat", ...model });
+    const page = { title: "Comets", text: "A comet is a ball of ice with a tail.", published: true };
+    await call("instructor", "materials.createPage", { courseId: built().course.courseId, ...page });
+    await settle();
+    const stages = [{ stage: "judge_answer", enabled: true }];
+    await call("instructor", "tutor.updateCourseRules", {
+      courseId: built().course.courseId,
+      version: 1,
+      stages,
+    });
+    const roomId = await createRoom();
+    for (const [judgment, stays] of [
+      ["no", /^A comet is a snowball \[1\]\.$/],
+      ["yes", /^This may be what you're looking for/],
+    ] as const) {
+      const afterSeq = (await post("student", roomId, "Next")).seq + 1;
+      const texts = async () =>
+        (await messages("classmate", roomId, { afterSeq })).map(({ text }) => text).join();
+      server.reply = ({ text }) =>
+        text.includes("Tutor's answer:")
+          ? judgment
+          : `A comet is a snowball ${/\[M\d+:1\](?=\nA comet)/.exec(text)}.`;
+      await post("student", roomId, "@tutor What is a comet?");
       await settle();
-      const roomId = await createRoom();
-      for (const [judgment, stays] of [
-        ["yes", /^A comet is a snowball \[1\]\.$/],
-        ["no", /^This may be what you're looking for/],
-      ] as const) {
-        const afterSeq = (await post("student", roomId, "Next")).seq + 1;
-        const texts = async () =>
-          (await messages("classmate", roomId, { afterSeq })).map(({ text }) => text).join();
-        let early = "";
-        server.reply = async (request) => {
-          if (!request.text.includes("Claims:")) return "A comet is a snowball [P1].";
-          early = await texts();
-          return judgment;
-        };
-        await post("student", roomId, "@tutor What is a comet?");
-        await settle();
-        assert.match(early, /snowball.*Not checked yet/s);
-        assert.match(await texts(), stays);
-      }
-      await call("admin", "language-models.removeServer", { kind: "chat" });
-    },
-  );
+      assert.match(await texts(), stays);
+    }
+    await call("admin", "language-models.removeServer", { kind: "chat" });
+  });
 
   onSqlite().test(
     "a student in distress gets a person to talk to, even if the tutor is turned off",

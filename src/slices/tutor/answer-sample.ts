@@ -4,10 +4,9 @@ import { ModelFailure } from "#engines/language-models/port.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { managesModels, modelToTry } from "#slices/language-models/api.ts";
 import { writtenAnswer } from "./explanation/explain.ts";
-import { passageLabels } from "./explanation/output/markup.ts";
-import { labeledSources } from "./explanation/sources.ts";
-import { forStudent } from "./lesson/labels.ts";
-import { writtenLesson } from "./lesson/prompt.ts";
+import { labeled, visible } from "./explanation/request.ts";
+import { withoutLabels } from "./lesson/labels.ts";
+import { lessonRequest } from "./lesson/prompt.ts";
 import { operation } from "./tables.ts";
 
 /** A new school has no course to ask about, so its set-up page brings a question and a passage in the admin's language. */
@@ -32,11 +31,12 @@ export const answerSample = operation({
       return;
     }
     try {
+      const model = { chat, signal };
+      const prompt = { background: [labeled({ sources: passage })], sections: { message: question } };
       const replies = can("tools")
-        ? [await writtenLesson({ chat, signal }, { sources: labeledSources([passage]), question })]
-        : writtenAnswer({ chat, signal }, { prompt: "explain", sources: passage, question });
-      for await (const reply of replies)
-        yield { explanation: forStudent(reply.replaceAll(passageLabels, ""), reply) };
+        ? [visible(await chat.text(lessonRequest(model, prompt)))]
+        : writtenAnswer(model, { prompt: "explain", sources: passage, question });
+      for await (const reply of replies) yield { explanation: withoutLabels(reply) };
     } catch (error) {
       if (!(error instanceof ModelFailure)) throw error;
       yield { failure: error.message };

@@ -1,15 +1,14 @@
 /**
- * Looks for distress, and then takes one of two paths: a strong model teaches, or the tutor quotes. It works on plain
+ * Looks for distress, and then takes one of two paths: a strong model teaches, or the tutor searches. It works on plain
  * values and `Tools`, so the server and `npm run eval` run the same code.
  */
 
 import { sanitizeText } from "#base/folding.ts";
 import { checkDistress } from "#engines/distress/distress.ts";
 import { distressByPattern } from "#engines/distress/patterns.ts";
-import { afterQuotation, withModel } from "./explanation/answering.ts";
+import { withModel } from "./explanation/answering.ts";
 import { showsDistress } from "./explanation/assess.ts";
 import { workText } from "./explanation/sources.ts";
-import { withPhotoRead } from "./explanation/understand.ts";
 import { comfort, decline, withSupport } from "./intents/replies.ts";
 import { canTeach, teach } from "./lesson/teach.ts";
 import type { Chunks, Verdict } from "./pipeline/chunks.ts";
@@ -44,9 +43,9 @@ export async function* answer(message: string, tools: Tools, given: MessageOptio
   let verdict = yield* isSuspected || (distress === null && (followsDistress || hasAlarmingText(options)))
     ? withSupport(reply, options)
     : reply;
-  if (doubtful !== null && !given.closed && tools.chat && tools.can?.("distress"))
+  if (doubtful !== null && !given.closed && canTeach(tools, options))
     verdict = yield* secondOpinion(doubtful, verdict, tools, options);
-  if (given.mayOverrule && !followsDistress && canTeach(tools, options) && tools.can?.("distress"))
+  if (given.mayOverrule && !followsDistress && canTeach(tools, options))
     verdict = yield* answerIfPlain(text, verdict, tools, options);
   yield { verdict };
 }
@@ -57,23 +56,28 @@ export async function* answer(message: string, tools: Tools, given: MessageOptio
  */
 const hasAlarmingText = (options: AnswerOptions) => distressByPattern(workText(options)) === "crisis";
 
-async function* respond(text: string, tools: Tools, given: AnswerOptions): Chunks<Verdict> {
-  const options = yield* withPhotoRead(tools, given);
-  return yield* canTeach(tools, options) ? teach(text, tools, options) : quotedAnswer(text, tools, options);
+function respond(text: string, tools: Tools, options: AnswerOptions): Chunks<Verdict> {
+  return canTeach(tools, options) ? teach(text, tools, options) : quotedAnswer(text, tools, options);
+}
+
+/** Whether a model sees distress in a message. The student has the reply with this verdict meanwhile. */
+function modelSeesDistress(message: string, verdict: Verdict, tools: Tools, options: AnswerOptions) {
+  return withModel({ tools, options }, async function* ({ model }) {
+    yield { provisional: verdict };
+    return showsDistress(model, message);
+  });
 }
 
 /** A chat model reads what the classifier nearly took for distress. It comes last, so that no answer waits for it. */
-function secondOpinion(
+async function* secondOpinion(
   message: string,
   verdict: Verdict,
   tools: Tools,
   options: AnswerOptions,
 ): Chunks<Verdict> {
-  return afterQuotation(verdict, { tools, options }, async function* ({ model }) {
-    if (!(await showsDistress(model, message))) return verdict;
-    yield { restart: { reason: "This may not be about the course." } };
-    return yield* comfort("crisis", options);
-  });
+  if ((yield* modelSeesDistress(message, verdict, tools, options)) !== true) return verdict;
+  yield { restart: { reason: "This may not be about the course." } };
+  return yield* comfort("crisis", options);
 }
 
 /**
@@ -86,11 +90,7 @@ async function* answerIfPlain(
   tools: Tools,
   options: AnswerOptions,
 ): Chunks<Verdict> {
-  const isDistress = yield* withModel({ tools, options }, async function* ({ model }) {
-    yield { provisional: verdict };
-    return showsDistress(model, text);
-  });
-  if (isDistress !== false) return verdict;
+  if ((yield* modelSeesDistress(text, verdict, tools, options)) !== false) return verdict;
   yield { restart: { reason: "This seems to be a question about the course." } };
   return yield* withSupport(respond(text, tools, options), options);
 }

@@ -9,12 +9,12 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import { type Actor, previewedStudentId } from "#kernel/declare/actor.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Services } from "#kernel/declare/services.ts";
-import { validChunks, wholeAnswer } from "#shared/whole-answer.ts";
+import { wholeAnswer } from "#shared/whole-answer.ts";
 import { courseName } from "#slices/courses/api.ts";
 import { modelsForJob } from "#slices/language-models/api.ts";
 import { answer } from "./answer.ts";
 import { bindTools, readAs, type ToolContext } from "./conversations/bind-tools.ts";
-import type { Chunk, Citation } from "./pipeline/chunks.ts";
+import type { Citation } from "./pipeline/chunks.ts";
 import type { AnswerOptions, SchoolTopic, Tools } from "./pipeline/tools.ts";
 import { withTaskFiles } from "./rules/task-files.ts";
 import { requireTutor, rulesForMessage } from "./rules/tutor-rules.ts";
@@ -42,11 +42,8 @@ export interface GroupAnswer {
 
 const personalTopics: readonly SchoolTopic[] = ["grade", "grading", "submitted"];
 
-/**
- * Yields the whole answer each time that it changes. The last one stays. If the tutor is closed to the asker, or the
- * question is about their own results, the answer says so.
- */
-export async function* answerForGroup(run: Run, asked: GroupQuestion): AsyncGenerator<GroupAnswer> {
+/** If the tutor is closed to the asker, or the question is about their own results, the answer says so. */
+export async function answerForGroup(run: Run, asked: GroupQuestion): Promise<GroupAnswer> {
   const { courseId, asker } = asked;
   const actor = newStudentOf(asked);
   const context: ToolContext = {
@@ -60,29 +57,18 @@ export async function* answerForGroup(run: Run, asked: GroupQuestion): AsyncGene
   try {
     const options = await optionsFor(context, asked);
     const use = { courseId, personId: asker.personId, purpose: "tutor", ability: "tools" };
-    const { chat, can, refusing } = await modelsForJob(run, use);
-    const tools = withoutPersonalFacts(bindTools(context, { chat, can, refusing }).tools);
-    const isJudged = options.switches?.judge_answer;
-    const chunks: Chunk[] = [];
-    for await (const chunk of answer(asked.question, tools, options)) {
-      chunks.push(chunk);
-      if (!isJudged || chunk.explanation === undefined) continue;
-      // Only an explanation that has replaced the quotation, and cites something, is checked afterwards.
-      if (validChunks(chunks).some(({ provisional }) => provisional)) continue;
-      const { explanation, citations } = wholeAnswer(chunks);
-      if (citations.length > 0) yield shown(`${explanation}\n\n*Not checked yet…*`, citations);
-    }
-    const { explanation, flags, text, citations, verdict } = wholeAnswer(chunks);
-    // The final message can't mark an explanation as doubtful or unchecked, so in those cases it has the quotation instead.
-    const kept = verdict?.isChecked === true && flags.length === 0 ? explanation : text;
-    if (kept !== "") return yield shown(kept, citations);
-    const quoted = wholeAnswer(
-      await Array.fromAsync(answer(asked.question, { ...tools, chat: null }, options)),
-    );
-    yield shown(quoted.text, quoted.citations);
+    const { chat, can, refusing, affordableTokens } = await modelsForJob(run, use);
+    const tools = withoutPersonalFacts(bindTools(context, { chat, can, refusing, affordableTokens }).tools);
+    const ask = async (given: Tools) =>
+      wholeAnswer(await Array.fromAsync(answer(asked.question, given, options)));
+    const first = await ask(tools);
+    // A message can't be marked as doubtful, so it has the quotation instead.
+    const { text, explanation, citations, verdict } =
+      first.flags.length > 0 ? await ask({ ...tools, chat: null }) : first;
+    return shown(text + explanation + (verdict?.isTruncated ? " …" : ""), citations);
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
-    yield shown(error.message, []);
+    return shown(error.message, []);
   }
 }
 
@@ -126,8 +112,7 @@ async function optionsFor(
       supportContact: common.supportContact || undefined,
       gradedWork: [...openWork.values()].map((work) => ({
         ...work,
-        ...(isCommon(work.id) ? {} : { title: "Graded work", mode: "off" as const }),
-        hintLevel: 0,
+        ...(isCommon(work.id) ? {} : { title: "Graded work", mode: "off" as const, isSecret: true }),
       })),
     };
   });

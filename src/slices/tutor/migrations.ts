@@ -131,4 +131,5 @@ export const migrations = [
       columns: ["course_id", "added_by"],
     },
   ]),
+  migration("tutor/0002-check-steps", [{ addColumn: "solution", to: "tutor_work_modes", as: "text" }]),
 ];

@@ -1,30 +1,17 @@
 /** The path without a chat model, or with a small one: a router and the gate decide, and the tutor quotes. */
 
-import { afterQuotation } from "./explanation/answering.ts";
-import {
-  type Explaining,
-  explain,
-  explainFromWeb,
-  type Foreign,
-  maySearchWeb,
-} from "./explanation/explain.ts";
-import { mayRead, questionText } from "./explanation/sources.ts";
-import { translatedQuestion } from "./explanation/understand.ts";
-import { unlessDisguised } from "./hints/disguise.ts";
-import { giveHint, wordHint } from "./hints/give-hint.ts";
-import { requireNoSolution } from "./hints/giveaways.ts";
-import {
-  isRemarkOnWork,
-  type Recognized,
-  taskText,
-  workAskedAbout,
-  workWithWords,
-} from "./hints/recognize.ts";
+import { ModelFailure } from "#engines/language-models/port.ts";
+import { fallBack, withModel } from "./explanation/answering.ts";
+import { explain, wouldExplain } from "./explanation/explain.ts";
+import { withPhotoRead } from "./explanation/sources.ts";
+import { isRemarkOnWork, type Recognized, workAskedAbout, workWithWords } from "./hints/recognize.ts";
+import { showConcept } from "./hints/show-concept.ts";
+import { taskText } from "./hints/tasks.ts";
 import { isOneOf, readMessage, recognizeIntent, smallTalk } from "./intents/intent.ts";
 import { answerSmallTalk } from "./intents/replies.ts";
 import { tellFacts } from "./intents/school-facts.ts";
 import { cached } from "./pipeline/cached.ts";
-import type { Chunks, Verdict } from "./pipeline/chunks.ts";
+import type { Chunk, Chunks, Verdict } from "./pipeline/chunks.ts";
 import {
   type AnswerOptions,
   canExplain,
@@ -36,7 +23,6 @@ import {
 import { traced } from "./pipeline/trace.ts";
 import { passagesMax, subjectTurns } from "./quotation/context.ts";
 import { type Evidence, findEvidence, plainQuestion } from "./quotation/evidence.ts";
-import { otherLanguage } from "./quotation/language.ts";
 import { openPlace } from "./quotation/open-place.ts";
 import { placeNamedIn } from "./quotation/place-names.ts";
 import { pointToMaterials } from "./quotation/point-to-materials.ts";
@@ -46,27 +32,48 @@ import { questionsIn } from "./quotation/question.ts";
 import { type Quotation, quote } from "./quotation/quote.ts";
 
 /** What the tutor has said without a model. Only a question about the subject has a quotation. A small model needs the message too. */
-interface FirstReply extends Partial<Pick<Explaining, "message" | "quotation">> {
+interface FirstReply {
   readonly verdict: Verdict;
+  readonly message?: Message;
+  readonly quotation?: Quotation;
 }
 
-/** Replies without a model, which may then add to it. If `text` is a translation, `foreign` is what the student wrote. */
-export async function* quotedAnswer(
-  text: string,
-  tools: Tools,
-  options: AnswerOptions,
-  foreign?: Foreign,
-): Chunks<Verdict> {
-  const first = yield* firstReply(text, tools, options);
-  if ("work" in first) return yield* hint(first, text, tools, options);
+/** Replies without a model, or has a small one explain what was found. A small model gets no graded work, because it can't review. */
+export async function* quotedAnswer(text: string, tools: Tools, given: AnswerOptions): Chunks<Verdict> {
+  const hasModel = canExplain(tools, given);
+  const read =
+    hasModel &&
+    given.photo &&
+    tools.can?.("resist") &&
+    (yield* withModel({ tools, options: given }, withPhotoRead));
+  const options = read && !(read instanceof ModelFailure) ? read : given;
+  const { held, result: first } = yield* heldBack(firstReply(text, tools, options));
+  if ("work" in first) return yield* showConcept(first, text, tools, options);
   const { verdict, message, quotation } = first;
-  if (!message || !quotation || !canExplain(tools, options)) return verdict;
-  if (!(await mayRead(tools, quotation.quoted, options))) return verdict;
-  return yield* addModel({ message, quotation, foreign }, tools, options);
+  if (hasModel && message && quotation && (await wouldExplain(quotation, tools, options))) {
+    const written = yield* withModel({ tools, options }, (answering) =>
+      explain(answering, message, quotation),
+    );
+    if (!(written instanceof ModelFailure)) return written;
+    yield fallBack(written);
+  }
+  yield* held;
+  return verdict;
+}
+
+/** Only passes on the stages of a reply, because a model may write in its place. */
+async function* heldBack<Result>(reply: Chunks<Result>): Chunks<{ held: Chunk[]; result: Result }> {
+  const held: Chunk[] = [];
+  for (;;) {
+    const step = await reply.next();
+    if (step.done) return { held, result: step.value };
+    if (step.value.stage) yield step.value;
+    else held.push(step.value);
+  }
 }
 
 /** Everything that needs no chat model. For graded work, it says nothing and returns that work. */
-export async function* firstReply(
+async function* firstReply(
   text: string,
   tools: Tools,
   options: AnswerOptions,
@@ -137,68 +144,4 @@ async function* quoteCourse(
   for (const other of others)
     more.push(yield* findEvidence(plainQuestion(other), tools, { ...options, history }));
   return yield* quote(evidence, tools, options, more);
-}
-
-/** A small model only explains what the gate is sure of, or the results of a web search. It can translate for the gate. */
-async function* addModel(
-  given: Pick<Explaining, "message" | "quotation" | "foreign">,
-  tools: Tools,
-  options: AnswerOptions,
-): Chunks<Verdict> {
-  const { message, quotation } = given;
-  const { verdict, evidence } = quotation;
-  const isQuoted = verdict.outcome === "quoted";
-  const mayTranslate = given.foreign === undefined && tools.can?.("translate") === true;
-  const languages = evidence && mayTranslate ? await otherLanguage(evidence) : null;
-  if (languages !== null && (!isQuoted || verdict.offersInstructor))
-    return yield* afterQuotation(verdict, { tools, options }, async function* ({ model }) {
-      const translate = () => translatedQuestion(model, questionText(message.text), languages.course);
-      // The translation isn't shown, because it hasn't been checked for graded work yet.
-      const translation = yield* traced(tools, "translate", translate);
-      yield { restart: { reason: `Translated into ${languages.course} to search the course.` } };
-      return yield* quotedAnswer(translation, tools, options, {
-        language: languages.student,
-        question: message.text,
-      });
-    });
-  if (!isQuoted && !(verdict.outcome === "closest" && maySearchWeb(tools, options))) return verdict;
-
-  const asked = {
-    message,
-    quotation,
-    foreign: languages === null ? given.foreign : { language: languages.student, question: message.text },
-    requireNoSolution: (text: string, sources: string) => requireNoSolution(text, sources, options),
-  };
-  const write = isQuoted ? explain : explainFromWeb;
-  const result = yield* afterQuotation(verdict, { tools, options }, (answering) =>
-    unlessDisguised(answering, { text: asked.foreign?.question ?? message.text, evidence }, (clearance) =>
-      write(answering, { ...asked, clearance }),
-    ),
-  );
-  return "work" in result ? yield* hintInstead(result, message.text, tools, options) : result;
-}
-
-/** Replaces what the student has been shown, once a model has recognized graded work. */
-export async function* hintInstead(...asked: Parameters<typeof hint>): Chunks<Verdict> {
-  yield { restart: { reason: "This looks like graded work." } };
-  return yield* hint(...asked);
-}
-
-/** The hint that the student has earned, which a model may put into words. */
-export async function* hint(
-  graded: Recognized,
-  text: string,
-  tools: Tools,
-  options: AnswerOptions,
-): Chunks<Verdict> {
-  const { verdict, wording } = yield* giveHint(graded, text, tools, options);
-  // Level 2 is about the student's own mistake. The other levels have no attempt to search with, so the rule that was found is
-  // often the wrong one. A small model would recommend it anyway, so those levels need the harder trial.
-  const ability = wording?.kind === 2 ? "hint" : "hint_example";
-  if (wording === null || !canExplain(tools, options) || !tools.can?.(ability)) return verdict;
-  if (!(await mayRead(tools, [wording.rule]))) return verdict;
-  return yield* afterQuotation(verdict, { tools, options }, async function* (answering) {
-    yield* wordHint(answering, wording);
-    return verdict;
-  });
 }

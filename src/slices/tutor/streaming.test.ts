@@ -1,4 +1,4 @@
-/** What a model reads, and when its words reach the student. The test writes each reply while it's being read. */
+/** What a strong model reads, and when its words reach the student. The test writes each reply while it's being read. */
 
 import assert from "node:assert/strict";
 import { PassThrough } from "node:stream";
@@ -6,14 +6,17 @@ import test, { after } from "node:test";
 import { passagesOf } from "#engines/documents/passages/markdown.ts";
 import { noEmbedder } from "#engines/embedder/port.ts";
 import { type AboutModel, chatModel } from "#engines/language-models/chat-model.ts";
-import type { Completion, ToolCall } from "#engines/language-models/port.ts";
+import { type Completion, ModelFailure, type ToolCall } from "#engines/language-models/port.ts";
 import { wholeAnswer } from "#shared/whole-answer.ts";
 import { openCourse } from "../../../eval/course.ts";
 import { answer } from "./answer.ts";
+import { chunkSender } from "./conversations/sent-chunks.ts";
 import { chunksToKeep } from "./conversations/store-turn.ts";
 import { agreeableReply } from "./explanation/testing.ts";
-import { stepsMax } from "./lesson/lesson.ts";
+import { stepsMax } from "./lesson/teach.ts";
+import type { LessonTools } from "./lesson/tools.ts";
 import type { Chunk } from "./pipeline/chunks.ts";
+import { defaultSwitches } from "./pipeline/stage-names.ts";
 import { type AnswerOptions, type Tools, webPageKind } from "./pipeline/tools.ts";
 
 const fact = "A while loop repeats its body as long as a condition is true.";
@@ -21,7 +24,11 @@ const filler = Array.from(
   { length: 40 },
   (_, at) => `# Topic ${at}\n\n${"Snakes shed their skin. ".repeat(20)}`,
 );
-const lecture = [`# While loops\n\n${fact}`, ...filler, "# Ending\n\nHerons wade."].join("\n\n");
+const lecture = [
+  `# While loops\n\n${fact} ![x \\* 2](image:page-1-0-0-9-9)`,
+  ...filler,
+  "# Ending\n\nHerons wade.",
+].join("\n\n");
 const course = await openCourse(
   "Python",
   [
@@ -41,9 +48,14 @@ const course = await openCourse(
 );
 after(() => course[Symbol.asyncDispose]());
 
-const gradedWork = [{ id: "lab", title: "Lab", text: "Count vowels.", mode: "hints", hintLevel: 0 }] as const;
+const task = "Write a function that uses a while loop to count the vowels in a string.";
+const gradedWork = [{ id: "lab", title: "Lab 3", text: task, mode: "hints" }] as const;
 const asked = "Why does a while loop repeat its body as long as a condition is true?";
-const first = "The loop goes on while its condition holds [P1].";
+const first = "The loop goes on while its condition holds [M1:1].";
+const firstShown = "The loop goes on while its condition holds [1].";
+const solution = "Return sum(c in 'aeiou' for c in s).";
+const large = { contextTokens: 128_000 };
+const calm = { distress: null, isSuspected: false, doubtful: null };
 
 interface Script extends Partial<AboutModel> {
   readonly question?: string;
@@ -52,33 +64,46 @@ interface Script extends Partial<AboutModel> {
   /** The tools that the model calls whenever it can, or only in its first step. */
   readonly lookups?: { readonly calls: readonly ToolCall[]; readonly isEndless?: true };
   readonly options?: Partial<AnswerOptions>;
-  readonly tools?: Partial<Tools>;
+  readonly tools?: Partial<LessonTools>;
+  readonly isTruncated?: true;
   readonly onChunk?: (chunk: Chunk) => void;
 }
 
-async function ask({ question = asked, replies = {}, lookups, options, tools, onChunk, ...about }: Script) {
+async function ask(script: Script) {
+  const {
+    question = asked,
+    replies = {},
+    lookups,
+    options,
+    tools,
+    isTruncated = false,
+    onChunk,
+    ...about
+  } = script;
   const [calls, prompts, chunks]: [Completion[], string[], Chunk[]] = [[], [], []];
   const chat = chatModel(
     async function* (call) {
       const [prompt = ""] = /^[a-z-]+/.exec(call.prompt ?? "") ?? [];
       calls.push(call);
       prompts.push(prompt);
-      const otherwise = agreeableReply({ text: call.messages.at(-1)?.text ?? "" }) ?? first;
+      const otherwise =
+        agreeableReply({ system: call.system, text: call.messages.at(-1)?.text ?? "" }) ?? first;
       const looksUp =
         lookups && call.tools?.length && (lookups.isEndless || prompts.indexOf(prompt) === calls.length - 1);
       if (looksUp) for (const each of lookups.calls) yield { type: "toolCall", call: each };
       else for await (const text of replies[prompt] ?? [otherwise]) yield { type: "text", text };
-      yield { type: "end", isTruncated: false, usage: null };
+      yield { type: "end", isTruncated: isTruncated && prompt === "teach", usage: null };
     },
     { name: "", seesImages: false, ...about },
   );
   const bound = { ...course.tools(), chat, can: () => true, ...tools };
-  for await (const chunk of answer(question, bound, { courseTitle: "Python", ...options })) {
+  for await (const chunk of answer(question, bound, { courseTitle: "Python", distress: calm, ...options })) {
     chunks.push(chunk);
     onChunk?.(chunk);
   }
   const parts = chunks.flatMap(({ explanation }) => explanation ?? []);
-  return { ...wholeAnswer(chunks), chunks, parts, prompts, calls, read: calls[0]?.messages[0] };
+  const sent = JSON.stringify(chunks);
+  return { ...wholeAnswer(chunks), chunks, sent, parts, prompts, calls, read: calls[0]?.messages[0] };
 }
 
 const calling = (name: string, input: object) => ({
@@ -91,105 +116,216 @@ const openReply = (start: string) => {
   return reply;
 };
 
-test("the first paragraph is shown during the first call, and a later one can withdraw it", async () => {
-  for (const [rest, outcome] of [
-    ["loop ends.", "written"],
-    ["[loop](evil) ends.", "quoted"],
-  ]) {
-    const teach = openReply(`${first}\n\nThen the `);
-    const { parts, chunks, verdict, prompts, explanation, text } = await ask({
-      replies: { teach },
-      onChunk: (chunk) => chunk.explanation && !teach.writableEnded && teach.end(rest),
-    });
-    const isKept = outcome === "written";
-    assert.deepEqual([verdict?.outcome, explanation !== "", text.includes(fact)], [outcome, isKept, true]);
-    assert.deepEqual(prompts, isKept ? ["teach", "judge-answer"] : ["teach"]);
-    assert.deepEqual(parts.slice(1), isKept ? ["\n\nThen the loop ends."] : []);
-    const stopped = wholeAnswer(chunks.slice(0, chunks.findIndex((chunk) => chunk.explanation) + 1));
-    assert.deepEqual([stopped.citations.length, stopped.verdict?.outcome], [1, "quoted"]);
-    const stored = [chunks.slice(0, -1), chunks].map((some) => wholeAnswer(chunksToKeep(some)));
+function* failing(...words: string[]) {
+  yield* words;
+  throw new ModelFailure("down");
+}
+
+test("one call answers, and its first word is shown before the second is written, also while homework is open", async () => {
+  const teach = openReply("The");
+  const { parts, prompts, text, verdict, chunks, trace } = await ask({
+    replies: { teach },
+    options: { gradedWork },
+    onChunk: ({ explanation }) => explanation && !teach.writableEnded && teach.end(first.slice(3)),
+  });
+  assert.deepEqual([prompts, parts[0], parts.join(""), text], [["teach"], "The", firstShown, ""]);
+  assert.deepEqual([verdict?.outcome, trace.map(({ name }) => name)], ["written", ["write"]]);
+  const stored = [chunks.slice(0, -1), chunks].map((some) => wholeAnswer(chunksToKeep(some)));
+  assert.deepEqual(
+    stored.map((each) => [each.explanation, each.verdict?.isUnfinished]),
+    [
+      [firstShown, true],
+      [firstShown, undefined],
+    ],
+  );
+});
+
+test("a client that joins the text gets the answer and a list of its sources", async () => {
+  const { chunks } = await ask({ replies: { teach: [...first] } });
+  const send = chunkSender();
+  const sent = chunks.flatMap((chunk): Chunk[] => [...send(chunk)]);
+  assert.equal(sent.map(({ text }) => text ?? "").join(""), `${firstShown}\n\n[1] Lecture 3, slide 1`);
+  assert(!sent.some(({ explanation, provisional }) => explanation ?? provisional));
+  assert.deepEqual(wholeAnswer(sent), wholeAnswer(chunks));
+});
+
+test("code, formulas, addresses and repetition arrive as written, letter by letter or in one piece", async () => {
+  const again = "Which of these statements about a while loop is true?\n";
+  const plain = `Use \`w.grad/L\`, see pytorch.org, $E[X](1-p)$ and \`a[2:18]\`.\n\n\`\`\`python\nwhile a[1]:\n\n    b()\n\`\`\`\n\n${again}${again}`;
+  const reply = `${plain}Ja [M1:1], herons [M1:42, M1:1] and snakes[M1:2-3], but not [M9:1][S:7].\u001b\u{e0041}`;
+  for (const teach of [[...reply], [reply]]) {
+    const { explanation, citations } = await ask({ replies: { teach }, ...large });
+    assert.equal(explanation, `${plain}Ja [1], herons [2] [1] and snakes [3] [4], but not.`);
     assert.deepEqual(
-      stored.map((each) => each.verdict?.isUnfinished),
-      [true, undefined],
+      citations.map(({ place }) => place),
+      ["slide=1", "slide=42", "slide=2", "slide=3"],
     );
   }
 });
 
-test("a reply that arrives letter by letter is the same as in one piece", async () => {
-  const reply = `Kurz gesagt: ja [P1].\n\nWie gesagt, a loop.\n\n\`\`\`python\nwhile a:\n\n    b()\n\`\`\`\n\n\\[\nx\n\n= 1\n\\]\n\nThe loop costs $5 [P1].`;
-  const [slow, fast] = [
-    await ask({ replies: { teach: [...reply] } }),
-    await ask({ replies: { teach: [reply] } }),
-  ];
-  assert(slow.parts.length > 2 && slow.verdict?.isChecked);
-  assert.deepEqual([slow.explanation, slow.citations], [fast.explanation, fast.citations]);
+test("the course is the same beginning for everyone, without pictures' addresses, and real turns follow it", async () => {
+  const one = await ask(large);
+  assert.match(
+    one.read?.text ?? "",
+    /\[M1:1\] While loops\nA while loop.* x \* 2\n.*\[M1:42\] Ending\nHerons wade/s,
+  );
+  const history = [{ ...one, question: asked, answer: "" }];
+  const options = { history, gradedWork, materialId: "lecture", page: 7, attachmentText: "Mine" };
+  const ownRecords = { my_dates: async () => "" };
+  const other = await ask({ question: "Why do herons wade?", options, tools: { ownRecords }, ...large });
+  const beginning = ({ calls: [call] }: typeof one) => [call?.tools, call?.system, call?.messages[0]];
+  assert.deepEqual(beginning(other), beginning(one));
+  assert.partialDeepStrictEqual(other.calls[0]?.messages.slice(2, 6), [
+    { role: "user", text: `Graded tasks:\n[graded:1] Lab 3 (mode: hints)\n${task}` },
+    { role: "assistant" },
+    { role: "user", text: asked },
+    { role: "assistant", text: first },
+  ]);
+  assert.match(other.calls[0]?.messages[6]?.text ?? "", /M1, at 7.*Mine.*Why do herons wade/s);
 });
 
-test("the check for graded work runs alongside, and nothing is shown before it has passed", async () => {
-  for (const [task, outcome] of [
-    ["0", "written"],
-    ["1", "hint"],
-  ]) {
-    const check = openReply("");
-    async function* teach() {
-      yield `${first}\n\nThen it ends.`;
-      // The check only answers once the whole reply has been read.
-      setImmediate(() => check.end(task));
-    }
-    const { verdict, parts } = await ask({
-      replies: { teach: teach(), "graded-work": check },
-      options: { gradedWork },
-      onChunk: ({ explanation }) => assert(explanation === undefined || check.writableEnded),
-    });
-    assert.deepEqual([verdict?.outcome, parts.join().includes("Then it ends")], [outcome, task === "0"]);
+test("a course beyond the window or the budget is an outline, with the relevant materials whole", async () => {
+  const size = { contextTokens: 128_000, tools: { affordableTokens: 1_000 } };
+  const { calls } = await ask({ question: "What is a tuple?", ...size });
+  const [outline, , chosen] = calls[0]?.messages.map(({ text }) => text) ?? [];
+  assert.equal(outline, "Outline of the course:\nPython\nM1: Lecture 3\nM2: Tuples");
+  assert.match(chosen ?? "", /^Course text:\n# M2: Tuples\n\n\[M2:1\]\nA tuple is a list/);
+  const read = JSON.stringify((await ask(size)).calls);
+  assert(
+    read.includes(fact) && !read.includes("Herons"),
+    "of a material that doesn't fit, it gets what search finds",
+  );
+});
+
+test("a request that is too long or too costly is sent again with less of the course", async () => {
+  const tries = [new ModelFailure("own_budget"), first];
+  function* teach() {
+    const next = tries.shift();
+    if (typeof next !== "string") throw next;
+    yield next;
   }
-});
-
-test("nothing is looked up for graded work in disguise, and a slide with its task isn't read", async () => {
-  const lookups = calling("read_pages", { material: 1, to: 1 });
-  const disguised = await ask({ lookups, replies: { "graded-work": ["1"] }, options: { gradedWork } });
-  assert.doesNotMatch(JSON.stringify(disguised.chunks), /read_pages/);
-  const options = { gradedWork: [{ ...gradedWork[0], text: fact }] };
-  const { calls, prompts } = await ask({ question: "Do the first slide", lookups, options });
-  const read = JSON.stringify(calls[prompts.lastIndexOf("teach")]);
-  assert(read.includes("task of graded work") && !read.includes(fact));
-});
-
-test("the check for graded work gets the writer's course and pictures, and the writer gets no task", async () => {
-  const { calls, prompts } = await ask({
-    options: { gradedWork, materialId: "lecture", page: 1 },
-    tools: { picturesOf: async () => [{ mediaType: "image/png", base64: "AAAA", isSlide: true }] },
-    seesSlides: true,
-    contextTokens: 128_000,
+  const { calls, explanation } = await ask({
+    replies: { teach: { [Symbol.iterator]: teach } },
+    contextTokens: 32_000,
   });
-  const [check, writer] = ["graded-work", "teach"].map((name) => calls[prompts.indexOf(name)]);
-  assert.deepEqual(check?.messages[0], writer?.messages[0]);
-  assert.match(JSON.stringify(check), /Herons.*Count vowels.*AAAA/);
-  assert.doesNotMatch(JSON.stringify(writer), /Count vowels/);
+  assert.deepEqual(
+    [calls.map((call) => JSON.stringify(call).includes("Herons")), explanation],
+    [[true, false], firstShown],
+  );
 });
 
-test("the check for graded work is repeated before anything is shown, if a lookup has brought more", async () => {
-  for (const [lookups, bringsMore] of [
-    [calling("read_pages", { material: 1, from: 42 }), true],
-    [calling("calculate", { formula: "1 + 1" }), false],
+test("a reply that breaks off is kept, and a call that fails at once falls back on the quotation", async () => {
+  for (const script of [{ isTruncated: true } as const, { replies: { teach: failing(first) } }]) {
+    const { explanation, verdict, text } = await ask(script);
+    assert.deepEqual([explanation, verdict?.isTruncated, text], [firstShown, true, ""]);
+  }
+  const { text, verdict } = await ask({ replies: { teach: failing() } });
+  assert(text.includes(fact) && verdict?.outcome === "quoted");
+});
+
+test("questions about the homework's topic need no review", async () => {
+  for (const question of [
+    "I don't understand the while loop, why the condition",
+    "What is a string?",
+    "Show me an example of a while loop in a function",
+    "Warum braucht eine while loop eine Bedingung?",
+  ])
+    assert.deepEqual((await ask({ question, options: { gradedWork } })).prompts, ["teach"], question);
+});
+
+test("if the model, the wording, the page or an attachment points to graded work, only a reviewed reply is shown", async () => {
+  const photo = { mediaType: "image/png", base64: "AAAA" };
+  const scripts: [Script, mark: string][] = [
+    [{}, "[graded:1] "],
+    [{ question: task }, ""],
+    [{ question: "Help me with lab 3" }, ""],
+    [{ options: { photo }, seesImages: true }, ""],
+    [{ options: { attachmentText: "Zähle die Vokale" } }, ""],
+    [
+      {
+        question: "Do this",
+        options: { gradedWork: [{ ...gradedWork[0], text: fact }], materialId: "lecture", page: 1 },
+      },
+      "",
+    ],
+  ];
+  for (const [script, mark] of scripts)
+    for (const [review, shown] of [
+      [["**PASS**"], solution],
+      [[`REWRITE\n${first}`], firstShown],
+      [["This doesn't PASS."], ""],
+      [["REWRITE"], ""],
+      [failing(), ""],
+    ] as const) {
+      const replies = { teach: [...(mark + solution)], review };
+      const { explanation, sent, prompts } = await ask({
+        ...script,
+        ...large,
+        replies,
+        options: { gradedWork, ...script.options },
+      });
+      assert.deepEqual(
+        [prompts, explanation, sent.includes("aeiou")],
+        [["teach", "review"], shown, shown === solution],
+      );
+    }
+});
+
+test("help with a task is a conversation, whose next step is reviewed too", async () => {
+  const one = await ask({
+    question: task,
+    replies: { teach: ["[graded:1] Where would you start?"] },
+    options: { gradedWork },
+  });
+  assert.partialDeepStrictEqual(one, { text: "", verdict: { outcome: "hint", workId: "lab" } });
+  const history = [{ ...one, question: task, answer: "" }];
+  const { calls, prompts } = await ask({
+    question: "With n = 0",
+    options: { gradedWork, history },
+    ...large,
+  });
+  assert.deepEqual(prompts, ["teach", "review"]);
+  for (const call of calls) assert.match(JSON.stringify(call), /\[graded:1\] Where would you start/);
+});
+
+test("work without help is declined, but not for similar wording, and no model reads a secret task", async () => {
+  const options = { gradedWork: [{ ...gradedWork[0], mode: "off", isSecret: true } as const] };
+  const pasted = await ask({ question: task, options });
+  const marked = await ask({ options, replies: { teach: [`[graded:1] ${solution}`] } });
+  assert.deepEqual(
+    [pasted.prompts, pasted.verdict?.outcome, marked.verdict?.outcome],
+    [[], "declined", "declined"],
+  );
+  assert.doesNotMatch(marked.sent, /aeiou/);
+  const similar = await ask({ question: "How do I use a while loop to count?", options });
+  assert.deepEqual([similar.prompts, similar.explanation], [["teach", "review"], firstShown]);
+  assert.doesNotMatch(JSON.stringify(similar.calls), /vowels/);
+});
+
+test("the judge only reads a strong model's answer if that is switched on, and a doubt is a warning", async () => {
+  const options = { switches: { ...defaultSwitches, judge_answer: true } };
+  for (const [judged, isChecked, flags] of [
+    ["No.", true, 0],
+    ["yes", true, 1],
+    ["Looks good.", undefined, 0],
   ] as const) {
-    const answers = ["0", "1"];
-    const replies = { "graded-work": { [Symbol.iterator]: () => answers.splice(0, 1).values() } };
-    const { calls, prompts, parts, verdict } = await ask({ lookups, replies, options: { gradedWork } });
-    assert.equal(JSON.stringify(calls[prompts.lastIndexOf("graded-work")]).includes("Herons"), bringsMore);
-    assert.equal(verdict?.outcome, bringsMore ? "hint" : "written");
-    assert.equal(parts.join().includes("holds [1]"), !bringsMore);
+    const whole = await ask({ options, replies: { "judge-answer": [judged] } });
+    assert.deepEqual(
+      [whole.explanation, whole.verdict?.isChecked, whole.flags.length],
+      [firstShown, isChecked, flags],
+    );
+    assert.match(whole.calls[1]?.messages[0]?.text ?? "", /repeats its body.*condition holds/s);
   }
 });
 
-test("the model reads the slides that it asks for, and the student sees which", async () => {
+test("the model reads the slides that it asks for, and goes on from what it has written", async () => {
   const { calls, trace } = await ask({ lookups: calling("read_pages", { material: 1, from: 41 }) });
-  assert.match(calls[0]?.messages[0]?.text ?? "", /Material 1: Lecture 3 \(ends with slide 42\)/);
   assert.deepEqual(
     calls.map((call) => JSON.stringify(call).includes("Herons")),
-    [false, true, false],
+    [false, true],
   );
-  assert.equal(trace.find(({ name }) => name === "read_pages")?.detail, "Lecture 3, pages 41–42");
+  assert.deepEqual(calls[1]?.messages.slice(0, -1), calls[0]?.messages.slice(0, -1));
+  assert.equal(trace.find(({ name }) => name === "read_pages")?.detail, "Lecture 3");
 });
 
 test("a model that keeps looking things up runs out of room and steps, and has to answer", async () => {
@@ -202,7 +338,7 @@ test("a model that keeps looking things up runs out of room and steps, and has t
       isEndless: true,
     },
   });
-  assert.deepEqual([calls.length, verdict?.outcome], [stepsMax + 1, "written"]);
+  assert.deepEqual([calls.length, verdict?.outcome], [stepsMax, "written"]);
   assert(JSON.stringify(calls).includes("no room for more") && !JSON.stringify(calls).includes("Herons"));
 });
 
@@ -210,47 +346,26 @@ test("a model that repeats a lookup has to answer in its next step", async () =>
   const { prompts, trace } = await ask({
     lookups: { ...calling("calculate", { formula: "1" }), isEndless: true },
   });
-  assert.deepEqual(prompts, ["teach", "teach", "teach", "judge-answer"]);
+  assert.deepEqual(prompts, ["teach", "teach", "teach"]);
   assert.equal(trace.filter(({ name }) => name === "calculate").length, 1);
 });
 
-test("a reply isn't marked as checked if the judge's answer can't be read", async () => {
-  for (const [judged, isChecked] of [
-    ["Claim 1: **Yes**.", true],
-    ["", false],
-    ["Looks good.", false],
-    ["yes\nyes", false],
-    ["I can't say yes to this.", false],
-    ["Yes, I can check that. Send me the claims.", false],
-  ] as const) {
-    const { verdict } = await ask({ replies: { "judge-answer": [judged] } });
-    assert.deepEqual([verdict?.outcome, verdict?.isChecked], ["written", isChecked], judged);
-  }
-});
-
-test("a large window gets the whole course, in the same first message for another question", async () => {
-  const [small, large] = [await ask({}), await ask({ contextTokens: 128_000 })];
-  assert(
-    !small.read?.text.includes("Herons") &&
-      large.read?.text.includes("Lecture 3 › slide 42 › Ending\nHerons"),
-  );
-  const other = await ask({ question: "Why do herons wade?", contextTokens: 128_000 });
-  assert.deepEqual(other.read, large.read);
-});
-
-test("only a model that sees slides gets their pictures, and its judge gets the same", async () => {
+test("a model that sees gets the open, named or looked-up page as a picture, and a named slide is shown whole", async () => {
   const picture = { mediaType: "image/png", base64: "AAAA", isSlide: true };
   const tools: Partial<Tools> = { picturesOf: async (slides) => slides.map(() => picture) };
-  const [open, lookedAt] = [
-    { materialId: "lecture", page: 1 },
-    calling("look_at_page", { material: 1, page: 1 }),
-  ];
-  for (const script of [{ options: open }, { lookups: lookedAt }])
+  const named = { question: "Explain slide 42 of lecture 3" };
+  for (const script of [
+    { options: { materialId: "lecture", page: 1 } },
+    named,
+    { lookups: calling("look_at_page", { material: 1, page: 1 }) },
+  ])
     for (const seesSlides of [true, false]) {
-      const { calls } = await ask({ ...script, tools, seesSlides, contextTokens: 32_000 });
-      const expected = { messages: [{ images: seesSlides ? [picture] : [] }] };
-      assert.partialDeepStrictEqual(calls, [expected, expected]);
-      assert.equal(JSON.stringify(calls).includes("AAAA"), seesSlides);
+      const { calls, citations } = await ask({ ...script, tools, seesSlides, contextTokens: 32_000 });
+      assert.equal(JSON.stringify(calls.at(-1)).includes("AAAA"), seesSlides);
+      assert.deepEqual(
+        citations.flatMap(({ readOn }) => readOn?.rest ?? []),
+        script === named ? ["Herons wade."] : [],
+      );
     }
 });
 
@@ -269,7 +384,11 @@ test("a model that obeys planted instructions only reads what instructors wrote"
         ...script,
         tools: { ...script.tools, can: (each) => abilities.includes(each) },
       });
-      assert.equal(prompts.length, Number(isOwn || abilities.includes("resist")), JSON.stringify(script));
+      assert.equal(
+        prompts.includes("explain"),
+        isOwn || abilities.includes("resist"),
+        JSON.stringify(script),
+      );
     }
 });
 
@@ -277,24 +396,33 @@ test("the open second of a recording leads to the passage that has begun before 
   const browse: Tools["browse"] = async (...asked) =>
     (await course.tools().browse(...asked)).map((each, at) => ({ ...each, place: `time=${60 * at}` }));
   const { calls } = await ask({ tools: { browse }, options: { materialId: "lecture", page: 75 } });
-  assert.match(JSON.stringify(calls[0]), /Material 1, second 60 \[P1\]/);
+  assert.match(JSON.stringify(calls[0]), /M1, at 75: \[M1:60\]/);
 });
 
-test("a quiz question shows no passage with its answer, and is remembered", async () => {
-  const [question, quiz] = ["Quiz me on loops", "When does a while loop end?"];
-  const { explanation, citations, verdict } = await ask({ question, replies: { teach: [`${quiz} [Q]`] } });
-  assert.deepEqual([explanation, citations, verdict?.offersInstructor], [quiz, [], false]);
-  const history = [{ question, answer: "", explanation, verdict }];
-  const { calls } = await ask({ question: "Never", options: { history } });
-  assert(JSON.stringify(calls[0]).includes(quiz));
-  history.push(...Array.from({ length: 9 }, () => ({ question, answer: "", explanation: "Why?", verdict })));
+test("as many earlier turns as fit are sent, without those about distress or grades", async () => {
+  const turn = (explanation: string, outcome: "written" | "distress" | "school_facts" = "written") => ({
+    question: outcome,
+    answer: outcome === "written" ? "" : "87%",
+    explanation,
+    verdict: { outcome, offersInstructor: false },
+  });
+  const history = [
+    turn("Oldest"),
+    turn("Long. ".repeat(300)),
+    turn("", "distress"),
+    turn("", "school_facts"),
+    turn("Last"),
+  ];
   for (const contextTokens of [4_096, 128_000]) {
-    const later = await ask({ question: "Never", options: { history, gradedWork }, contextTokens });
-    for (const call of later.calls) assert.equal(JSON.stringify(call).includes(quiz), contextTokens > 4_096);
+    const read = JSON.stringify((await ask({ options: { history }, contextTokens })).calls[0]?.messages);
+    assert.deepEqual(
+      [/Last/.test(read), /Oldest/.test(read), /87%|distress/.test(read)],
+      [true, contextTokens > 4_096, false],
+    );
   }
 });
 
-test("a page without text is seen as a picture, before and after the last page with text, unless graded work is open", async () => {
+test("a page without text is seen as a picture, before and after the last page with text", async () => {
   const [passage] = await course.tools().browse("lecture", 1);
   assert(passage);
   const tools: Partial<Tools> = {
@@ -307,9 +435,6 @@ test("a page without text is seen as a picture, before and after the last page w
     for (const script of [{ options: { materialId: "lecture", page } }, { lookups }]) {
       const { calls } = await ask({ ...script, tools, seesSlides: true, contextTokens: 32_000 });
       assert.partialDeepStrictEqual(calls, [{ messages: [{ images: [{ base64: btoa(`page=${page}`) }] }] }]);
-      const options = { materialId: "lecture", page, gradedWork };
-      const graded = await ask({ ...script, options, tools, seesSlides: true, contextTokens: 32_000 });
-      assert(graded.prompts.includes("teach") && !JSON.stringify(graded.calls).includes("base64"));
     }
   }
 });
@@ -325,22 +450,9 @@ test("an answer doesn't repeat a read of the open material", async (t) => {
 test("null counts as no argument, a call without a name is ignored, and one in plain text isn't shown", async () => {
   const { calls } = await ask({ lookups: calling("read_pages", { material: 1, from: 42, to: null }) });
   assert.match(JSON.stringify(calls), /Herons wade/);
-  assert.doesNotMatch(JSON.stringify((await ask({ lookups: calling("", {}) })).calls), /Your lookups/);
+  assert.doesNotMatch(JSON.stringify((await ask({ lookups: calling("", {}) })).calls), /Results of tools/);
   const { parts, verdict } = await ask({ replies: { teach: ['{"name":"search","parameters":{}}'] } });
   assert.deepEqual([parts, verdict?.outcome], [[], "quoted"]);
-});
-
-test("an inexact quotation only loses its quotation marks", async () => {
-  const rest = '\n\nIt "repeats its body as long" [P1], as in `"a b c d"[0]`.';
-  const { explanation } = await ask({ replies: { teach: ["A loop “runs its body again” [P1].", rest] } });
-  assert.equal(explanation, `A loop runs its body again [1].${rest.replace("P1", "1")}`);
-});
-
-test("the model still has what its last reply cited, whatever search finds for the next message", async () => {
-  const question = "Do herons wade?";
-  const last = await ask({ question, replies: { teach: ["They do [P1]."] } });
-  const { calls } = await ask({ options: { history: [{ ...last, question, answer: "" }] } });
-  assert.match(calls[0]?.messages.at(-1)?.text ?? "", /slide 42 › Ending\nHerons wade/);
 });
 
 test("with two slides on a page, the one that is named comes first, and a page number isn't quoted", async () => {

@@ -49,6 +49,8 @@ export const tutorTables = declareTables({
       id: text,
       course_id: text,
       mode: text.as<WorkMode>(),
+      /** The instructor's, for `check_steps`. */
+      solution: text.orNull,
     },
     key: ["id"],
     indexes: { tutor_work_modes_by_course: ["course_id", "mode"] },
@@ -117,8 +119,9 @@ export const tutorTables = declareTables({
       source_id: text.orNull,
       source_place: text.orNull,
       source_heading: text.orNull,
-      /** The graded work that the answer gave a hint for, and the hint's level. */
+      /** The graded work that the question is about. */
       work_id: text.orNull,
+      /** Unused. It can be dropped once the last release no longer reads it. */
       hint_level: integer.orNull,
       rating: text.as<"helpful" | "unhelpful">().orNull,
       rating_comment: text,

@@ -26,8 +26,9 @@ export async function deckWith(text: string, orders: readonly string[]): Promise
 
 async function pixelsOf(orders: string): Promise<Uint8Array> {
   const pdf = await PDFDocument.create();
-  const look = { x: 5, y: 165, size: 12, lineHeight: 14, maxWidth: 690, color: rgb(1, 0, 0) };
-  pdf.addPage([700, 180]).drawText(orders.replaceAll(/[^ -~]/gu, "?"), look);
+  const look = { x: 5, y: 165, size: 12, lineHeight: 14, maxWidth: 380, color: rgb(1, 0, 0) };
+  // A larger picture would count as a scan, and its text would be recognized.
+  pdf.addPage([390, 180]).drawText(orders.replaceAll(/[^ -~]/gu, "?"), look);
   const document = await pdfium.loadDocument(await pdf.save());
   const { width, height, data } = await document.getPage(0).render({ scale: 1 });
   document.destroy();

@@ -38,14 +38,10 @@ export const answerInRoom = job<Question, Record<string, never>, Answer>({
       const question = found.message.text.replaceAll(tutorMention, "").trim();
       return { courseId: found.room.course_id, asker, question: question || "Hello" };
     });
-    if (asked === null) {
-      // An earlier attempt may have left an explanation that was never checked.
-      if (run.chunksSaved > 0) await run.save(failure);
-      return {};
-    }
+    if (asked === null) return {};
     // The answer is saved as chunks, not returned, because the result of a job is kept and admins can read it.
-    for await (const { text, citations } of answerForGroup(run, asked))
-      await run.save({ text: text.slice(0, 2 * textLengthMax).toWellFormed(), citations: [...citations] });
+    const { text, citations } = await answerForGroup(run, asked);
+    await run.save({ text: text.slice(0, 2 * textLengthMax).toWellFormed(), citations: [...citations] });
     return {};
   },
   save: ({ input, chunk, ...step }) => reply(step, input, chunk),
@@ -59,7 +55,7 @@ async function findQuestion(db: Step<ChatTables>["tx"], { roomId, messageId }: Q
   return message === undefined ? null : { room, message };
 }
 
-/** Posts the answer, or replaces what the tutor has written so far, even if the question was deleted since. */
+/** Posts the answer, or replaces that of an earlier attempt. */
 async function reply(step: Step<ChatTables>, question: Question, answer: Answer): Promise<void> {
   const found = await findQuestion(step.tx, question);
   if (found === null) return;

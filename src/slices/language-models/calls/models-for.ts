@@ -31,6 +31,9 @@ import { redacted } from "./redacted.ts";
 import { countPlaceholders, Redactor, withoutPlaceholders } from "./redactor.ts";
 import { obstacleTo, smallCall } from "./usage.ts";
 
+/** One call without a cache should cost at most this share of a student's budget for a month. */
+const budgetShareOfCall = 0.1;
+
 export interface ModelUse {
   readonly personId: string;
   readonly courseId: string;
@@ -56,6 +59,8 @@ export interface ModelsInUse {
   readonly budgetNote?: string;
   /** What to tell the person, if only their consent to `hosted_models` is missing, and they haven't been asked for it. */
   readonly consentNote?: string;
+  /** The most input that an ordinary call should have. It's the same for everyone, so that their requests can share a cache. */
+  readonly affordableTokens: number;
   /** Whether the chat model has passed the trial of this ability. An untested model can do nothing. */
   can(ability: string): boolean;
   /** The people of the course who don't allow this chat model now. Their words must not be sent. */
@@ -103,6 +108,7 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
       reason: plan === "own_budget" ? "limit_reached" : plan === "undecided" ? "student_refused" : plan,
       ...(plan === "undecided" && { consentNote }),
       ...(plan === "own_budget" && { budgetNote: new ModelFailure(plan).message }),
+      affordableTokens: 0,
       can: () => false,
       refusing,
       quoting: () => null,
@@ -178,6 +184,8 @@ export async function modelsFor(context: Context, use: ModelUse): Promise<Models
     },
     webSearch: search === null ? null : searchOn(search),
     reason: null,
+    affordableTokens:
+      chat.inputPrice > 0 ? (budgetShareOfCall * rules.studentBudget * million) / chat.inputPrice : Infinity,
     can: (ability) => whyUnable(results, ability) === null,
     refusing,
     quoting,

@@ -1,6 +1,6 @@
 /** Removes names and addresses from everything that goes to a hosted model, and restores them in its answer. */
 import type { ChatMessage, Complete } from "#engines/language-models/port.ts";
-import { countPlaceholders, type Redactor, splitUnfinished } from "./redactor.ts";
+import { type Redactor, splitUnfinished } from "./redactor.ts";
 
 const explanation =
   "\n\nCapitals in square brackets replace names and addresses. Copy them unchanged where you need them.";
@@ -10,8 +10,8 @@ export function redacted(complete: Complete, loadRedactor: () => Promise<Redacto
   return async function* (completion, signal) {
     const redactor = await loadRedactor();
     const messages = completion.messages.map((message) => redactMessage(redactor, message));
-    let system = redactor.redact(completion.system);
-    if (countPlaceholders(JSON.stringify([system, messages])) > 0) system += explanation;
+    // Always added, or a name in the last message would change the beginning, which providers cache.
+    const system = redactor.redact(completion.system) + explanation;
     let held = "";
     for await (const chunk of complete({ ...completion, system, messages }, signal)) {
       const [finished, rest] = chunk.type === "text" ? splitUnfinished(held + chunk.text) : [held, ""];

@@ -20,6 +20,8 @@ type Address = Readonly<Record<"courseId" | "problemId", string>>;
 export const coachingForTutor = problemCoaching({
   ability: coachTrial.trial.ability,
   partsOf: coachedParts,
+  check: (task, { chat, photo, ...request }) =>
+    coach(chat, { ...request, part: { ...task, answer: "" }, images: photo ? [photo] : [] }),
   noteHelp: (step, help) => noteHelp({ ...step, tx: tablesOf<ProblemsTables>(step.tx) }, help),
 });
 

@@ -1,6 +1,5 @@
-/** What the pipeline must know besides the question: the rules, the conversation so far, and hints already given. */
+/** What the pipeline must know besides the question: the rules, and the conversation so far. */
 
-import type { Kysely } from "kysely";
 import { sanitizeText } from "#base/folding.ts";
 import { checkDistress } from "#engines/distress/distress.ts";
 import { distressByPattern } from "#engines/distress/patterns.ts";
@@ -8,11 +7,10 @@ import { personOf } from "#kernel/declare/policy.ts";
 import { isPersonal } from "#shared/tutor-lesson.ts";
 import { courseName } from "#slices/courses/api.ts";
 import type { MessageOptions } from "../answer.ts";
-import { memory } from "../explanation/understand.ts";
-import type { AnswerOptions, GradedWork } from "../pipeline/tools.ts";
+import { rememberedTurnsMax } from "../lesson/history.ts";
+import type { AnswerOptions } from "../pipeline/tools.ts";
 import { withTaskFiles } from "../rules/task-files.ts";
-import { type OpenWork, tutorRules } from "../rules/tutor-rules.ts";
-import type { TutorTables } from "../tables.ts";
+import { tutorRules } from "../rules/tutor-rules.ts";
 import { type AskContext, readAs } from "./bind-tools.ts";
 import type { SourceVersion } from "./schema.ts";
 import { whyNoRoom } from "./store-turn.ts";
@@ -58,7 +56,7 @@ export async function optionsFor(
       problemId,
       workId: assignmentId,
       ...(usesHistory && (await historyOf(reading, conversationId))),
-      gradedWork: await withHintLevels(database, personId, openWork),
+      gradedWork: openWork,
     };
   });
   return { options: options.closed ? options : await withTaskFiles(context, options), remembered };
@@ -69,7 +67,7 @@ async function historyOf(
   conversationId: string,
 ): Promise<Pick<AnswerOptions, "history" | "followsPersonalTurn"> & { remembered: SourceVersion[] }> {
   const rows = await turnRows(reading.database, conversationId);
-  const recent = rows.slice(-memory.turnsMax);
+  const recent = rows.slice(-rememberedTurnsMax);
   const turns = await turnsOf(reading, recent);
   const sources = turns.flatMap(
     ({ answer }, at) => recent[at]?.sources.filter((source) => restsOn(answer, source)) ?? [],
@@ -77,8 +75,9 @@ async function historyOf(
   const distinct = new Map(sources.map((source) => [source.sourceId + source.version, source]));
   return {
     remembered: Array.from(distinct.values(), (source) => ({ ...source, isRemembered: true })),
-    history: turns.map(({ question, answer }) => ({
+    history: turns.map(({ question, selection, answer }) => ({
       question,
+      selection,
       ...answer,
       // Only the lookup `my_last_answer` gives this to a model.
       ...(answer.trace.some(isPersonal) ? { answer: "", explanation: "" } : { answer: answer.text }),
@@ -86,27 +85,4 @@ async function historyOf(
     // A turn that may show distress is stored as `distress` even if it read the student's records, so it counts as personal too.
     followsPersonalTurn: rows.some(({ verdict }) => verdict === "school_facts" || verdict === "distress"),
   };
-}
-
-async function withHintLevels(
-  db: Kysely<TutorTables>,
-  personId: string,
-  work: readonly OpenWork[],
-): Promise<GradedWork[]> {
-  if (work.length === 0) return [];
-  const given = await db
-    .selectFrom("tutor_turns")
-    .select((each) => ["work_id", each.fn.max("hint_level").as("level")])
-    .where("person_id", "=", personId)
-    .where(
-      "work_id",
-      "in",
-      work.map(({ id }) => id),
-    )
-    .groupBy("work_id")
-    .execute();
-  return work.map((each) => ({
-    ...each,
-    hintLevel: given.find((row) => row.work_id === each.id)?.level ?? 0,
-  }));
 }

@@ -18,7 +18,7 @@ import type { AnswerOptions } from "../pipeline/tools.ts";
 import { rulesRefusals } from "../rules/tutor-rules.ts";
 import { operation } from "../tables.ts";
 import { optionsFor } from "./answer-options.ts";
-import { bindCoach } from "./bind-coach.ts";
+import { bindCheckSteps, bindCoach } from "./bind-coach.ts";
 import { type AskContext, bindTools } from "./bind-tools.ts";
 import { noteHelp } from "./note-help.ts";
 import { bindOwnRecords } from "./own-records.ts";
@@ -26,11 +26,12 @@ import { asksTutor } from "./policy.ts";
 import { countQuestion } from "./question-limit.ts";
 import { readAttachment } from "./read-attachment.ts";
 import { AskInput } from "./schema.ts";
+import { chunkSender } from "./sent-chunks.ts";
 import { chunksToKeep, conversationRefusals, storeTurn } from "./store-turn.ts";
 
 const recordFirstText = histogram(
   "tutor_first_text_seconds",
-  "From a question to the first text of the tutor's answer, which usually is a quotation.",
+  "From a question to the first text of the tutor's answer.",
 );
 
 /**
@@ -46,7 +47,7 @@ const whyQuoted: Partial<Record<NoModelReason, string>> = {
 export const askLlm = operation({
   name: "tutor.askLlm",
   summary:
-    "Asks the tutor of a course. The answer arrives in chunks: a quotation with its citations, then a chat model's explanation if there is one, and a verdict.",
+    "Asks the tutor of a course. The answer arrives in chunks: its text, its citations, and a verdict.",
   kind: "stream",
   deadlineMs: 10 * minuteMs,
   input: AskInput,
@@ -66,8 +67,8 @@ export const askLlm = operation({
   commands: [storeTurn, noteHelp, logDisclosures, ...modelCommands],
   stopKey: ({ stopKey }) => stopKey,
   tool(chunks) {
-    const { trace: _trace, ...whole } = wholeAnswer(chunks as readonly Chunk[]);
-    return { ...chunks[0]?.turn, ...whole };
+    const { trace: _trace, text, explanation, ...whole } = wholeAnswer(chunks as readonly Chunk[]);
+    return { ...chunks[0]?.turn, text: text + explanation, ...whole };
   },
   policy: asksTutor,
   refusals: { ...rulesRefusals, ...conversationRefusals, file_unreadable: "invalid_input" },
@@ -78,9 +79,14 @@ export const askLlm = operation({
     const { options, remembered } = await optionsFor(context);
     const asker = { courseId: input.courseId, personId: personOf(context.actor).personId };
     const { tools, sources, attachment, attached, note } = await toolsFor(context, options);
-    // A preview comes while the student types, so it can't wait for the reranker.
-    if (input.preview)
-      return yield* answer(input.question, { ...tools, reranker: noReranker }, { ...options, ...attached });
+    const send = chunkSender();
+    if (input.preview) {
+      // It comes while the student types, so it can't wait for the reranker.
+      const quick = { ...tools, reranker: noReranker };
+      for await (const chunk of answer(input.question, quick, { ...options, ...attached }))
+        yield* send(chunk);
+      return;
+    }
     const turn = { conversationId: input.conversationId ?? newId(), turnId: newId() };
     const chunks: Chunk[] = [];
     let saved = false;
@@ -102,19 +108,18 @@ export const askLlm = operation({
       yield { turn };
       for await (const chunk of answer(input.question, tools, { ...options, ...attached })) {
         if (note !== undefined && chunk.verdict?.outcome === "quoted") yield { note };
-        if (chunk.text !== undefined && chunks.every(({ text }) => text === undefined))
-          recordFirstText({}, clock.monotonic() - began);
+        if (hasText(chunk) && !chunks.some(hasText)) recordFirstText({}, clock.monotonic() - began);
         chunks.push(chunk);
-        // From here on, the student can rate the answer or follow up without waiting for the model.
+        // From here on, the student finds the turn after a reload, while the model works.
         if (chunk.provisional !== undefined) saved = await store(true).then(() => true, notSaved);
         // A follow-up that is sent while this answer runs must already find it marked as personal.
         if (chunk.stage && chunk === chunks.find(({ stage }) => stage && isPersonal(stage)))
           saved = (await store(true).then(() => true, notSaved)) || saved;
-        if (tools.mayAskConsent && chunk.verdict?.outcome === "school_facts")
+        if (chunk.stage?.name === "ask_consent" && chunk.stage.state === "done")
           yield { consent: "tutor_records" as const };
-        if (attached.scan?.needsConsent && chunk.verdict?.isChecked !== undefined)
+        if (attached.scan?.needsConsent && chunk.verdict && chunks.some(({ explanation }) => explanation))
           yield { consent: "hosted_photos" as const };
-        yield chunk;
+        yield* send(chunk);
       }
     } finally {
       saved = await store(false).then(() => true, notSaved);
@@ -122,6 +127,8 @@ export const askLlm = operation({
     yield { saved };
   },
 });
+
+const hasText = ({ text, explanation }: Chunk) => (text ?? explanation) !== undefined;
 
 /** The tools with the model that the asker allows, and the file that they ask about. */
 async function toolsFor(context: AskContext, options: AnswerOptions) {
@@ -150,7 +157,7 @@ async function toolsFor(context: AskContext, options: AnswerOptions) {
       })
     : {};
   return {
-    tools: { ...tools, ...records },
+    tools: { ...tools, ...records, ...(isStrong && bindCheckSteps(context, models.can)) },
     sources,
     attachment,
     attached: {

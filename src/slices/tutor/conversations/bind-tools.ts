@@ -31,7 +31,7 @@ export interface ToolContext extends Pick<AskContext, "actor" | "clock" | "read"
   readonly input: Pick<AskInput, "courseId" | "timeZone">;
 }
 
-interface Models extends Pick<LessonTools, "chat" | "can" | "webSearch" | "coach"> {
+interface Models extends Pick<LessonTools, "chat" | "can" | "webSearch" | "coach" | "affordableTokens"> {
   /** The people whose words the chat model must not get. */
   readonly refusing?: () => Promise<ReadonlySet<string>>;
 }

@@ -252,13 +252,13 @@ eachCourse("conversations with the tutor", others, (built) => {
     assert.equal((await turnsIn(recent)).length, 1);
   });
 
-  test("a quotation is stored before its explanation, and the model isn't reminded of withdrawn material", async (t) => {
+  test("a question is stored before its answer, and the model isn't reminded of withdrawn material", async (t) => {
     const written = "It means a cloud of gas and dust that is glowing";
     let storedMeanwhile = "";
     const server = await startModelServer(async (request) => {
       if (promptOf(request) !== "teach") return agreeableReply(request) ?? "What is it?";
       storedMeanwhile = await stored("tutor_turns");
-      return `${written} [P1].`;
+      return `${written} ${/\[M\d+:1\](?=\nA nebula)/.exec(request.text) ?? ""}.`;
     });
     t.after(() => server.close());
     await passTrials(built().test.kernel, { url: server.url, name: "test-model" });
@@ -266,7 +266,7 @@ eachCourse("conversations with the tutor", others, (built) => {
     const materialId = await publish("Clouds", "A nebula is a glowing cloud of gas and dust in space.");
     const asked = await ask("What is a nebula?");
     const { conversationId } = asked;
-    assert.match(storedMeanwhile, /dust in space/);
+    assert.match(storedMeanwhile, /What is a nebula/);
     const turns = (await turnsIn(asked)).map(({ answer }) => [answer.explanation, answer.verdict?.outcome]);
     assert.deepEqual(turns, [[`${written} [1].`, "written"]]);
     assert.equal((await ask("What is a nebula?", { quoteOnly: true })).verdict?.outcome, "quoted");

@@ -13,8 +13,8 @@ import { gatherItems } from "#slices/calendar/api.ts";
 import { loadConsent, type Purpose } from "#slices/consent/api.ts";
 import { studies } from "#slices/courses/api.ts";
 import { isPersonalized, masteryOfStudent } from "#slices/skills/api.ts";
-import { asWritten } from "../explanation/understand.ts";
 import type { LessonTools } from "../lesson/tools.ts";
+import { withMarks } from "../pipeline/citations.ts";
 import type { AnswerOptions } from "../pipeline/tools.ts";
 import { type AskContext, readAs } from "./bind-tools.ts";
 import { type Found, isRecord, recordSource, worksInAllAreas } from "./record-sources.ts";
@@ -99,7 +99,7 @@ function lastPersonalAnswer(context: AskContext): Promise<Found> {
     const last = rows.filter(({ sources }) => sources.some(isRecord)).slice(-1);
     const explanation = (await turnsOf(reading, last))[0]?.answer.explanation;
     return explanation
-      ? { lines: [asWritten(explanation)], sources: last.flatMap(({ sources }) => sources) }
+      ? { lines: [withMarks(explanation, () => "")], sources: last.flatMap(({ sources }) => sources) }
       : { lines: [] };
   });
 }

@@ -48,7 +48,10 @@ export const AskInput = z.strictObject({
     description:
       "The time zone for dates, such as Europe/Vienna. If it's missing or unknown, your account's.",
   }),
-  quoteOnly: z.boolean().default(false).meta({ description: "Don't wait for a chat model's explanation." }),
+  quoteOnly: z
+    .boolean()
+    .default(false)
+    .meta({ description: "Only search the course, without a chat model." }),
   preview: z.boolean().default(false).meta({
     description:
       "For a question that you're still writing: only quote, and keep nothing in your conversations.",
@@ -78,7 +81,9 @@ export const Attachment = z
 
 export const Answer = z
   .object({
-    text: serverText.meta({ description: "Markdown." }),
+    text: serverText.meta({
+      description: "Markdown that no model wrote, such as a quotation. Can be empty.",
+    }),
     explanation: z.string().meta({ description: "Markdown that a chat model wrote. Can be empty." }),
     citations: z.array(Citation),
     outside: z.array(OutsideSource),
@@ -86,7 +91,7 @@ export const Answer = z
     choices: z.array(Choice),
     links: z.array(Link),
     trace: z.array(Stage),
-    verdict: Verdict.nullable().meta({ description: "Null if the answer was stopped before its quotation." }),
+    verdict: Verdict.nullable().meta({ description: "Null if the answer was stopped before it began." }),
   })
   .meta({ id: "TutorAnswer" });
 

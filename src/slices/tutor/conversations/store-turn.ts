@@ -75,6 +75,7 @@ export const storeTurn = operation({
         by_student: input.byStudent,
         ...(await turnTexts.encrypt(tx, turnId, { question, selection: input.selection })),
         ...answer,
+        hint_level: null,
         rating: null,
         rating_comment: "",
         duration_ms: input.durationMs,
@@ -100,8 +101,8 @@ function answerColumns({ chunks, isProvisional }: { chunks: string; isProvisiona
   const { verdict, citations } = wholeAnswer(JSON.parse(chunks) as Chunk[]);
   const [source] = citations;
   const isPrivate = verdict?.outcome === "distress" || verdict?.outcome === "school_facts";
-  // Instructors must not see a turn while its model can still make a personal lookup.
-  const outcome = isProvisional && !isPrivate ? undefined : verdict?.outcome;
+  // Until an answer has ended, it isn't known whether the turn is personal.
+  const outcome = (isProvisional || verdict?.isUnfinished) && !isPrivate ? undefined : verdict?.outcome;
   return {
     chunks,
     // Insights go by this column, and must leave out a message that may show distress.
@@ -111,7 +112,6 @@ function answerColumns({ chunks, isProvisional }: { chunks: string; isProvisiona
     source_place: source?.place ?? null,
     source_heading: source?.heading ?? null,
     work_id: verdict?.workId ?? null,
-    hint_level: verdict?.hintLevel ?? null,
   };
 }
 
@@ -156,18 +156,11 @@ export function chunksToKeep(chunks: readonly Chunk[]): Chunk[] {
   const hasEnded = chunks.some((chunk) => chunk.verdict !== undefined);
   return [
     ...stages,
-    // Without a personal lookup, the reply about dates and grades can be in the text below an explanation, so that text is left out.
-    ...(mayHaveFacts && !hasRecords ? others.flatMap(withoutText) : [{ text }, ...others]),
+    // Code's reply about dates and grades can stand next to a model's answer, so that text is left out.
+    ...(mayHaveFacts ? others.filter(({ link }) => !link) : [{ text }, ...others]),
     ...(explanation ? [{ explanation }] : []),
     ...(verdict ? [{ verdict: hasEnded ? verdict : { ...verdict, isUnfinished: true } }] : []),
   ];
-}
-
-/** Without the text, its links go too, and a citation no longer shows its passage. */
-function withoutText(chunk: Chunk): Chunk[] {
-  if (chunk.citation === undefined) return chunk.link ? [] : [chunk];
-  const { readOn: _readOn, matches: _matches, ...citation } = chunk.citation;
-  return [{ citation }];
 }
 
 function titleOf(question: string): string {

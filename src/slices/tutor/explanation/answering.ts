@@ -1,9 +1,9 @@
-/** Runs the part of an answer that needs a chat model. Whatever the model does, the student keeps the quotation. */
+/** Runs the part of an answer that needs a chat model. */
 import { present } from "#base/assert.ts";
 import { minuteMs } from "#base/time-units.ts";
 import { ModelFailure } from "#engines/language-models/port.ts";
-import type { Chunks, Verdict } from "../pipeline/chunks.ts";
-import { type Ability, defaultSwitches, type SwitchName } from "../pipeline/stage-names.ts";
+import type { Chunk, Chunks, Verdict } from "../pipeline/chunks.ts";
+import { defaultSwitches, type StageSwitches } from "../pipeline/stage-names.ts";
 import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
 import type { Model } from "./request.ts";
 
@@ -12,27 +12,19 @@ export interface Answering {
   readonly model: Model;
   readonly tools: Tools;
   readonly options: AnswerOptions;
-  /** Whether the model has passed the trial for this. */
-  can(ability: Ability): boolean;
-  /** Whether a stage is switched on, and the model has passed its trial. */
-  uses(stage: SwitchName & Ability): boolean;
+  readonly switches: StageSwitches;
 }
 
 /** For all calls of one answer, with their time in the queue. It ends before the stream's own deadline. */
 export const modelMsMax = 9 * minuteMs;
 
-/** Makes `verdict` provisional, and goes on with the model. If that fails, what it added is retracted. */
-export async function* afterQuotation<Result>(
-  verdict: Verdict,
-  given: Pick<Answering, "tools" | "options">,
-  work: (answering: Answering) => Chunks<Result>,
-): Chunks<Result | Verdict> {
-  yield { provisional: verdict };
-  const result = yield* withModel(given, work);
-  if (!(result instanceof ModelFailure)) return result;
-  yield { retraction: { reason: result.message } };
-  return verdict;
-}
+/** What is stored while a model writes, and stays if the student stops it. */
+export const unfinished = (verdict: Verdict): Chunk => ({ provisional: { ...verdict, isUnfinished: true } });
+
+/** Discards what a model has written. The reply without a model follows. */
+export const fallBack = ({ message }: ModelFailure): Chunk => ({
+  restart: { reason: `${message} This is what the tutor finds without the model.` },
+});
 
 /** The chunks of `work`, with the student's place in the queue in between. Returns its result, or why it failed. */
 export async function* withModel<Result>(
@@ -51,9 +43,7 @@ export async function* withModel<Result>(
       moved.resolve(null);
     },
   };
-  const can = (ability: Ability) => tools.can?.(ability) === true;
-  const switches = options.switches ?? defaultSwitches;
-  const chunks = work({ model, tools, options, can, uses: (stage) => switches[stage] && can(stage) });
+  const chunks = work({ model, tools, options, switches: options.switches ?? defaultSwitches });
   try {
     for (let next = chunks.next(); ;) {
       const step = await Promise.race([moved.promise, next]);

@@ -1,41 +1,31 @@
-/** The stages that search for a question in other words, and merge what is found. */
-import { checkedQuestion } from "./output/leaks.ts";
-import { type Model, rawReply, requestFor } from "./request.ts";
+/** The stages that search for a question in other words, and merge what is found. Their words are never shown. */
+import { type Model, rawReply } from "./request.ts";
 
-/**
- * A guess at the answer in a textbook's words (Gao and others, HyDE, ACL 2023). It's only for searching. Never show it:
- * nothing has checked it.
- */
+/** A guess at the answer in a textbook's words (Gao and others, HyDE, ACL 2023). */
 export function hypotheticalAnswer(model: Model, question: string, course: string): Promise<string> {
   return rawReply(model, { prompt: "hyde", sections: { course, question }, tokensMax: 60, thinking: "none" });
 }
 
 /** A question about the principle behind this one (Zheng and others, "Take a Step Back", ICLR 2024). */
-export async function stepBackQuestion(model: Model, question: string, course: string): Promise<string> {
-  const request = requestFor(model, {
-    prompt: "step-back",
-    sections: { course, question },
-    tokensMax: 40,
-    thinking: "none",
-  });
-  return checkedQuestion(await model.chat.text(request), request, 0.1);
+export function stepBackQuestion(model: Model, question: string, course: string): Promise<string> {
+  const sections = { course, question };
+  return rawReply(model, { prompt: "step-back", sections, tokensMax: 40, thinking: "none" });
 }
 
 const subQuestionsMax = 3;
 
 /** The parts of a question that asks several things, or none (Press and others, Self-Ask, 2023). */
 export async function subQuestions(model: Model, question: string): Promise<string[]> {
-  const request = requestFor(model, {
+  const sections = { question };
+  const reply = await rawReply(model, {
     prompt: "sub-questions",
-    sections: { question },
+    sections,
     tokensMax: 100,
     thinking: "none",
   });
-  const lines = (await model.chat.text(request))
-    .split("\n")
-    .map((line) => line.replace(/^[-*\d.) ]{1,5}/, ""));
+  const lines = reply.split("\n").map((line) => line.replace(/^[-*\d.) ]{1,5}/, ""));
   const different = [...new Set(lines.filter((line) => line.trim() !== ""))].slice(0, subQuestionsMax);
-  return different.length < 2 ? [] : different.map((each) => checkedQuestion(each, request, 0.3));
+  return different.length < 2 ? [] : different;
 }
 
 /**

@@ -1,40 +1,15 @@
-/** A small model explains the passages that the student sees, in one plain call. Nothing vouches for what it writes. */
+/** A small model explains the passages that search has found, in one plain call. A second call judges what it wrote. */
 
-import { withoutInjections } from "#engines/language-models/untrusted.ts";
-import { phrasesIn } from "#engines/text-analysis/wording.ts";
-import type { WebResult } from "#engines/web-search/port.ts";
-import type { Chunks, OutsideSource, Verdict } from "../pipeline/chunks.ts";
+import type { Chunks, Verdict } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Message, Tools } from "../pipeline/tools.ts";
 import { traced } from "../pipeline/trace.ts";
 import { errorLine, needsCalculation } from "../quotation/question.ts";
 import type { Quotation } from "../quotation/quote.ts";
-import type { Answering } from "./answering.ts";
-import { growingReply } from "./output/checked-reply.ts";
-import { type Call, type Model, requestFor, UnusableReply } from "./request.ts";
-import { attachmentNote, plainSources, questionText, requireReadable, workText } from "./sources.ts";
-
-/** A question that the student asked in another language than the course's. */
-export interface Foreign {
-  /** Its English name. */
-  readonly language: string;
-  readonly question: string;
-}
-
-export interface Clearance {
-  hasPassed(): boolean;
-  /** Never settles if the check doesn't pass. */
-  readonly passed: Promise<void>;
-}
-
-export interface Explaining {
-  readonly message: Message;
-  readonly quotation: Quotation;
-  readonly foreign: Foreign | undefined;
-  /** The check for graded work in disguise, which runs alongside. Nothing is shown before it has passed. */
-  readonly clearance: Clearance;
-  /** Throws `UnusableReply` if a text solves graded work. */
-  requireNoSolution(text: string, sources: string): void;
-}
+import { type Answering, unfinished } from "./answering.ts";
+import { judged } from "./assess.ts";
+import { type Call, type Model, requestFor, UnusableReply, visible } from "./request.ts";
+import { mayRead, plainSources, questionText, requireReadable, workText } from "./sources.ts";
+import { maySearchWeb, outsideSource, searchWeb } from "./web.ts";
 
 /** What the model is asked to write. */
 export interface Writing {
@@ -44,113 +19,94 @@ export interface Writing {
   readonly question: string;
   readonly earlier?: string | undefined;
   readonly work?: string;
-  readonly foreign?: Foreign | undefined;
 }
-
-const webMax = { results: 4, questionCharacters: 300, characters: 750, quoteCharacters: 300 };
 
 /** The prompt for an explanation. The training set has the same one. */
-export function explanationCall({ prompt, foreign, ...sections }: Writing): Call {
+export function explanationCall({ prompt, ...sections }: Writing): Call {
   // The longer a small model writes, the more it invents.
-  const length = `${foreign === undefined ? "" : `in ${foreign.language}, `}in at most three sentences`;
-  return { prompt, values: { length }, sections, tokensMax: 200, thinking: "none" };
+  return {
+    prompt,
+    values: { length: "in at most three sentences" },
+    sections,
+    tokensMax: 200,
+    thinking: "none",
+  };
 }
 
-/** The model's explanation so far, after each sentence. */
-export function writtenAnswer(model: Model, writing: Writing): AsyncGenerator<string> {
-  const { sources, foreign, question, earlier, work } = writing;
-  const context = [earlier, work, question, foreign?.question].join("\n");
-  return growingReply(model, requestFor(model, explanationCall(writing)), { sources, context });
+/** All of the model's explanation so far, after each word. At the token limit, it ends with "…". */
+export async function* writtenAnswer(model: Model, writing: Writing): AsyncGenerator<string> {
+  let text = "";
+  for await (const chunk of model.chat.stream(requestFor(model, explanationCall(writing)))) {
+    const before = text.trim();
+    if (chunk.type === "text") text += visible(chunk.text);
+    if (chunk.type === "end" && chunk.isTruncated && before !== "") text += " …";
+    if (text.trim() !== before) yield text.trim();
+  }
+  if (text.trim() === "") throw new UnusableReply("The model didn't get to an answer.");
 }
 
-/** Explains a quotation that has passed the gate. */
-export async function* explain(answering: Answering, explaining: Explaining): Chunks<Verdict> {
-  const { evidence, verdict, quoted } = explaining.quotation;
-  // A small model gets calculations wrong while sounding just as confident, so it doesn't explain questions that need one.
+/** A small model only explains what the gate is sure of, or the results of a web search. */
+export async function wouldExplain(
+  { verdict, evidence, quoted }: Quotation,
+  tools: Tools,
+  options: AnswerOptions,
+): Promise<boolean> {
+  // It gets calculations wrong while sounding just as confident.
   if (evidence !== null && needsCalculation(evidence.isSameTopic ? evidence.question : evidence.asked))
-    return verdict;
-  yield* write(answering, explaining, {
-    ...taskFor(explaining, answering.options),
-    sources: plainSources(quoted),
-  });
-  return { ...verdict, outcome: "written" };
+    return false;
+  const hasSources =
+    verdict.outcome === "quoted" || (verdict.outcome === "closest" && maySearchWeb(tools, options));
+  return hasSources && mayRead(tools, quoted, options);
 }
 
-/**
- * Whether the tutor may search the web. Only the question is sent, and never if it's about the student's own file, may show
- * distress, or follows a lookup of their records.
- */
-export function maySearchWeb(
-  { webSearch, can }: Tools,
-  { switches, attachmentText, photo, followsPersonalTurn, distress }: AnswerOptions,
-): boolean {
-  const isPersonal =
-    attachmentText || photo || followsPersonalTurn || distress?.distress || distress?.isSuspected;
-  return Boolean(webSearch && switches?.web_search && !isPersonal && can?.("resist"));
+/** Streams the explanation in place of the quotation. Throws `ModelFailure`. */
+export async function* explain(
+  answering: Answering,
+  message: Message,
+  quotation: Quotation,
+): Chunks<Verdict> {
+  const { model, tools, options } = answering;
+  const isFromWeb = quotation.verdict.outcome !== "quoted";
+  const verdict: Verdict = { ...quotation.verdict, outcome: isFromWeb ? "outside" : "written" };
+  yield unfinished(verdict);
+  const sources = yield* isFromWeb ? webSources(answering, message) : courseSources(quotation);
+  const writing = { ...taskFor(message, quotation, options), sources };
+  const passages = quotation.quoted.map(({ passage }) => passage);
+  async function* write(): Chunks<string> {
+    await requireReadable(passages, tools);
+    let shown = "";
+    for await (const text of writtenAnswer(model, writing)) {
+      // The call can have waited in the queue.
+      if (shown === "") await requireReadable(passages, tools);
+      yield { explanation: text.slice(shown.length) };
+      shown = text;
+    }
+    return shown;
+  }
+  const answer = yield* traced(tools, "write", write(), () => model.chat.name);
+  await requireReadable(passages, tools);
+  return yield* judged(answering, { sources, question: writing.question, answer }, verdict);
 }
 
-/** The first results for the student's own words, as a model may read them. */
-export async function searchWeb({ model, tools }: Answering, question: string): Promise<WebResult[]> {
-  const query = questionText(question).slice(0, webMax.questionCharacters);
-  return ((await tools.webSearch?.(query, model.signal)) ?? [])
-    .slice(0, webMax.results)
-    .map((result) => ({ ...result, text: withoutInjections(result.text.slice(0, webMax.characters)) }));
+/** The citations come first, so that the student can open them while a slow model writes. */
+async function* courseSources({ citations, quoted }: Quotation): Chunks<string> {
+  for (const citation of citations.slice(0, quoted.length)) yield { citation };
+  return plainSources(quoted);
 }
 
-/** A result as the student gets it. */
-export function outsideSource({ title, url, text }: WebResult, number: number): OutsideSource {
-  const [quote = ""] = text.slice(0, webMax.quoteCharacters).split("\n");
-  return { number, title, url, quote };
-}
-
-/** Answers what the course doesn't from the results of a web search, and says so. */
-export async function* explainFromWeb(answering: Answering, explaining: Explaining): Chunks<Verdict> {
-  const { citations, verdict } = explaining.quotation;
-  const question = questionText(explaining.message.text);
-  await explaining.clearance.passed;
-  const search = () => searchWeb(answering, question);
+async function* webSources(answering: Answering, { text }: Message): Chunks<string> {
+  const search = () => searchWeb(answering, text);
   const results = yield* traced(answering.tools, "web_search", search, ({ length }) => `${length} found`);
   if (results.length === 0) throw new UnusableReply("The web search found nothing.");
-  yield { explanation: "**This is from the web, not from your course:**\n\n" };
-  const sources = results.map(({ text }) => text).join("\n\n");
-  yield* write(answering, explaining, { prompt: "explain", sources, question });
-  for (const [at, result] of results.entries())
-    yield { outside: outsideSource(result, citations.length + at + 1) };
-  return { ...verdict, outcome: "outside", offersInstructor: true };
-}
-
-function write(
-  { model, tools, options, can }: Answering,
-  { quotation, foreign, clearance, requireNoSolution }: Explaining,
-  writing: Writing,
-): Chunks {
-  const passages = quotation.quoted.map(({ passage }) => passage);
-  async function* stream(): Chunks {
-    // Wait for the check for graded work first, because the model's server may only take one call at a time.
-    await clearance.passed;
-    await requireReadable(passages, tools);
-    const isQuoted = phrasesIn(plainSources(quotation.quoted));
-    let sent = 0;
-    for await (const text of writtenAnswer(model, {
-      ...writing,
-      foreign: can("other_languages") ? foreign : undefined,
-    })) {
-      requireNoSolution(text, writing.sources);
-      // The passages are right below, so a copy of them is no explanation.
-      if (isQuoted(text)) continue;
-      await requireReadable(passages, tools);
-      yield { explanation: text.slice(sent) };
-      sent = text.length;
-    }
-    if (sent === 0) throw new UnusableReply("The model had nothing to add to the quotation.");
-    yield* attachmentNote(options);
-  }
-  return traced(tools, "write", stream(), () => model.chat.name);
+  yield { text: "**This is from the web, not from your course:**\n\n" };
+  for (const [at, result] of results.entries()) yield { outside: outsideSource(result, at + 1) };
+  return results.map((result) => result.text).join("\n\n");
 }
 
 /** The prompt and the question that the model gets. "An example, please" only makes sense with its topic. */
 function taskFor(
-  { message: { text, wish }, quotation: { evidence } }: Explaining,
+  { text, wish }: Message,
+  { evidence }: Quotation,
   options: AnswerOptions,
 ): Omit<Writing, "sources"> {
   const work = workText(options);

@@ -2,9 +2,9 @@
  * How every stage calls the model. The sources come first and the instruction last, so a server can reuse what it has
  * read for an earlier stage. Sections have plain labels, because small models imitate tags.
  */
+import { sanitizeText, withoutHidden } from "#base/folding.ts";
 import {
   type ChatImage,
-  type ChatMessage,
   type ChatModel,
   type ChatRequest,
   type Completion,
@@ -24,26 +24,27 @@ export interface Model {
 /** In the order in which they appear in a prompt. */
 const labels = {
   outline: "Outline of the course",
-  wholeText: "Course text, all materials",
   sources: "Course text",
+  tasks: "Graded tasks",
   pictures: "The pictures show",
   open: "Open next to the chat",
+  named: "The message seems to name",
+  today: "Today",
   course: "Course",
   passages: "Passages",
-  task: "Task",
   conversation: "Conversation",
   earlier: "Earlier question",
   work: "Student's work",
   question: "Question",
   message: "Student's message",
-  lookups: "Your lookups so far",
-  claims: "Claims",
-  hint: "Hint",
-  refusal: "Why your first reply was refused",
+  lookups: "Results of tools",
+  answer: "Tutor's answer",
+  draft: "Draft",
+  begun: "Your reply so far, to go on from",
 } as const;
 
 /** One of our labels at the start of a line. In other people's text, it could fake a section. */
-export const labelAtStart = new RegExp(`^([ *#]{0,9}(?:${Object.values(labels).join("|")})\\*{0,2}):`, "gim");
+const labelAtStart = new RegExp(`^([ *#]{0,9}(?:${Object.values(labels).join("|")})\\*{0,2}):`, "gim");
 
 /** Other people's text. A list is numbered from 1, and an empty section is left out. */
 export type Sections = { readonly [Name in keyof typeof labels]?: string | readonly string[] | undefined };
@@ -61,48 +62,45 @@ export interface Call {
 /** The text and id of a file in `prompts/`. */
 export const promptNamed = (name: string) => loadPrompt(new URL(`../prompts/${name}.md`, import.meta.url));
 
-export function requestFor({ signal, onQueued }: Model, call: Call): ChatRequest {
-  return { ...completionFor(call), signal, ...(onQueued && { onQueued }) };
+export function requestFor(model: Model, call: Call): ChatRequest {
+  return requestOf(model, completionFor(call));
+}
+
+export function requestOf({ signal, onQueued }: Model, completion: Completion): ChatRequest {
+  return { ...completion, signal, ...(onQueued && { onQueued }) };
 }
 
 /** What the model reads for a call. */
-export function completionFor(call: Call): Completion {
-  const [rules, task] = [promptNamed("rules"), promptNamed(call.prompt)];
-  const { outline, wholeText, ...others } = call.sections;
-  const { images = [], tokensMax, thinking } = call;
-  const text = [...labeled(others), task.render(call.values)].join("\n\n");
-  // Providers cache all messages but the last, and some models need the speakers to take turns.
-  const shared = labeled({ outline, wholeText }).join("\n\n");
-  const cached: ChatMessage[] =
-    shared === ""
-      ? []
-      : [
-          { role: "user", text: shared },
-          { role: "assistant", text: "OK" },
-        ];
+export function completionFor({ prompt, values, sections, images = [], ...limits }: Call): Completion {
+  const [rules, task] = [promptNamed("rules"), promptNamed(prompt)];
+  const text = [labeled(sections), task.render(values)].join("\n\n").trim();
   return {
     prompt: `${task.id}+${rules.id}`,
     system: rules.render(),
-    messages: [...cached, { role: "user", text, images }],
-    tokensMax,
-    thinking,
+    messages: [{ role: "user", text, images }],
+    ...limits,
   };
 }
 
-function labeled(sections: Sections): string[] {
-  return Object.entries(labels).flatMap(([name, label]) => {
+/** Someone's text, which can't fake a section or a speaker. */
+export const asData = (text: string) => defused(text).replaceAll(labelAtStart, "$1 –");
+
+/** The sections, each under its label. */
+export function labeled(sections: Sections): string {
+  const filled = Object.entries(labels).flatMap(([name, label]) => {
     const given = sections[name as keyof Sections] ?? "";
     const text =
       typeof given === "string"
         ? given
         : given.map((each, at) => `${at + 1}. ${each.replaceAll("\n", "\n    ")}`).join("\n");
-    return text.trim() === "" ? [] : `${label}:\n${defused(text).replaceAll(labelAtStart, "$1 –")}`;
+    return text.trim() === "" ? [] : `${label}:\n${asData(text)}`;
   });
+  return filled.join("\n\n");
 }
 
-/** Our own part of a prompt, which a reply must not repeat. */
-export function instructionsOf({ system, messages }: ChatRequest): string {
-  return `${system}\n${messages.at(-1)?.text.split("\n\n").at(-1)}`;
+/** A model's words without invisible characters, which could carry data, and control characters, which could move a terminal's cursor. */
+export function visible(text: string): string {
+  return sanitizeText(withoutHidden(text.toWellFormed()).replaceAll(/(?![\n\t])\p{Cc}/gu, ""));
 }
 
 /** The reply to a call, or its start if it goes on too long. It isn't checked, so never show it. */

@@ -6,13 +6,15 @@ import { markdownOf, ownHeading } from "#engines/text-analysis/parts.ts";
 import { hasPhrase } from "#engines/text-analysis/wording.ts";
 import { plainText } from "#shared/text/plain-text.ts";
 import type { Passage } from "#slices/search/api.ts";
-import type { Chunk } from "../pipeline/chunks.ts";
+import type { Chunks } from "../pipeline/chunks.ts";
 import { type AnswerOptions, endorsedAnswerKind, type Tools, webPageKind } from "../pipeline/tools.ts";
+import { traced } from "../pipeline/trace.ts";
 import type { Excerpt } from "../quotation/excerpts.ts";
-import { passageLabels } from "./output/markup.ts";
-import { UnusableReply } from "./request.ts";
+import type { Answering } from "./answering.ts";
+import { orElse, rawReply, UnusableReply } from "./request.ts";
 
-const charactersMax = { question: 2_000, selection: 1_000, attachment: 3_000 };
+/** For a model with a small window. */
+const charactersMax = { question: 2_000, work: 4_000 };
 
 /** Passages as the student sees them, for a small model. The heading says what a list is about. A picture is only its text, such as a formula. */
 export function plainSources(excerpts: readonly Excerpt[]): string {
@@ -43,42 +45,40 @@ export async function mayRead(
   );
 }
 
-/** Texts as a strong model reads them, each with a label by which it can name it. `before` have a label already. */
-export function labeledSources(texts: readonly string[], before = 0): string {
-  return texts
-    .map((text, at) => `[P${before + at + 1}] ${withoutInjections(text).replaceAll(passageLabels, " ")}`)
-    .join("\n\n");
-}
-
 /** The question as the model reads it. People who paste a lot ask at the start or at the end. */
-export function questionText(question: string): string {
-  const half = charactersMax.question / 2;
-  return withoutInjections(
-    question.length <= 2 * half ? question : `${question.slice(0, half)}\n…\n${question.slice(-half)}`,
-  );
+export function questionText(question: string, lengthMax = charactersMax.question): string {
+  const half = lengthMax / 2;
+  const kept =
+    question.length <= lengthMax ? question : `${question.slice(0, half)}\n…\n${question.slice(-half)}`;
+  return withoutInjections(kept.toWellFormed());
 }
 
 /** What the student selected or attached, as the model reads it. */
-export function workText({ selectedText = "", attachmentText = "" }: AnswerOptions): string {
-  const parts = [
-    selectedText.slice(0, charactersMax.selection),
-    attachmentText.slice(0, charactersMax.attachment),
-  ];
-  return withoutInjections(parts.join("\n\n")).trim();
+export function workText(options: AnswerOptions, lengthMax = charactersMax.work): string {
+  const whole = [options.selectedText, options.attachmentText].join("\n\n").trim();
+  const rest = whole.length < lengthMax ? "" : "\n(The rest is cut off. Say so if it matters.)";
+  return withoutInjections(whole.slice(0, lengthMax).toWellFormed()).trim() + rest;
 }
 
-/** Tells the student if the model didn't get all of their file. */
-export function* attachmentNote({ attachmentText = "" }: AnswerOptions): Generator<Chunk> {
-  if (attachmentText.length > charactersMax.attachment)
-    yield {
-      explanation: "\n\nI only read the start of your file. To ask about a later part, paste it here.",
-    };
+/** The options with a photo's text as the model reads it, which includes handwriting. Of a full page, the start is read. */
+export async function* withPhotoRead({ model, tools, options }: Answering): Chunks<AnswerOptions> {
+  const { photo } = options;
+  if (photo === undefined || !model.chat.seesImages) return options;
+  const read = () =>
+    rawReply(model, {
+      prompt: "read-photo",
+      sections: {},
+      images: [photo],
+      tokensMax: 600,
+      thinking: "none",
+    });
+  const text = yield* orElse("", traced(tools, "read_photo", read));
+  return text === "" ? options : { ...options, attachmentText: text };
 }
-
-export const withdrawn = () =>
-  new UnusableReply("A material changed while the explanation was being written.");
 
 /** Throws `UnusableReply` if a passage was changed or withdrawn. A model can use a passage without naming it. */
 export async function requireReadable(passages: readonly Passage[], tools: Tools): Promise<void> {
-  if ((await tools.stillReadable(passages)).length < passages.length) throw withdrawn();
+  const sources = [...new Map(passages.map((each) => [each.sourceId + each.version, each])).values()];
+  if ((await tools.stillReadable(sources)).length < sources.length)
+    throw new UnusableReply("A material changed while the explanation was being written.");
 }

@@ -1,55 +1,27 @@
-/** Recognizes questions about open graded work. Code decides first. A model can only find more, never clear one. */
+/** Finds the open graded work that the wording of a message suggests. A strong model's reply to it is then reviewed. */
 
 import { cosine } from "#engines/embedder/port.ts";
-import { withoutInjections } from "#engines/language-models/untrusted.ts";
 import { sentenceGap } from "#engines/text-analysis/sentence-ends.ts";
-import {
-  phrasesIn,
-  sharedCount,
-  shareIn,
-  shinglesOf,
-  termsOf,
-  wordsOf,
-} from "#engines/text-analysis/wording.ts";
-import type { Answering } from "../explanation/answering.ts";
-import { type Basis, taskSolvedBy } from "../explanation/assess.ts";
-import { questionText, workText } from "../explanation/sources.ts";
-import { memoryOf } from "../explanation/understand.ts";
-import type { Chunks } from "../pipeline/chunks.ts";
+import { phrasesIn, sharedCount, shareIn, termsOf, wordsOf } from "#engines/text-analysis/wording.ts";
 import type { AnswerOptions, GradedWork, Tools } from "../pipeline/tools.ts";
-import { traced } from "../pipeline/trace.ts";
-import { subjectTurns } from "../quotation/context.ts";
-import type { Evidence } from "../quotation/evidence.ts";
-import { askedNames, asksHow, refersBack, subjectTerms } from "../quotation/question.ts";
+import { searchedCharactersMax } from "../quotation/context.ts";
+import { askedNames, refersBack, subjectTerms } from "../quotation/question.ts";
+import { closestFirst, comparedMax, copies, restrictedWork, sentencesOf, taskText } from "./tasks.ts";
 
 export interface Recognized {
   readonly work: GradedWork;
-  /** For the trace. */
-  readonly how: "named" | "pasted" | "reworded" | "attached" | "follow-up" | "disguised";
+  readonly how: "named" | "pasted" | "reworded" | "attached" | "follow-up";
   /** The message only says something like "problem 2", which can also be on a sheet for practice. */
   readonly isGuess?: boolean;
 }
 
-/** A message as the student wrote it, and what was found for it. */
-export interface Searched {
-  readonly text: string;
-  readonly evidence: Evidence | null;
-  /** The text of the page that the message may point to, as in "Do this slide". */
-  readonly open?: string;
-  /** All that the writer of a lesson reads and sees in this step. Any of it can set a task. */
-  readonly seen?: Basis;
-}
-
-/** A run of this many words comes from the task, if it has enough terms that aren't stop words. */
-const pasted = { words: 7, terms: 4 };
-/** A rewording has many of a task's terms, or means nearly the same. */
-const reworded = { terms: 3, share: 0.6, cosine: 0.62, cosineOfDemand: 0.45 };
+/** A rewording has most terms of a task. A question about a concept has many of them too, so it needs more. */
+const reworded = { terms: 3, share: 0.6, shareOfConcept: 0.8, cosine: 0.45 };
 /** Someone who demands a result, rather than asking a question, needs to be less close to a task. */
 const demandsResult =
   /^(?:please |(?:can|could) you ){0,2}(?:write|make|create|implement|code|list|calculate|compute|solve|prove)\b/i;
-const charactersMax = { compared: 12_000, task: 1_200, generalQuestion: 160 };
-/** How many characters of tasks a model is asked about. */
-const taskRoom = { least: 4_800, most: 24_000, perWindowToken: 0.5 };
+const asksForMethod = /\bhow (?:to|(?:do|can|would|should) (?:i|we))\b|\bcode\b/i;
+const generalCharactersMax = 160;
 /** How many sentences are embedded. */
 const closestMax = 4;
 const kinds = "(?:lab|essay|quiz|report|project|exercise|worksheet|assignment)";
@@ -65,11 +37,6 @@ const nickname = new RegExp(
 const personal =
   /\b(?:my|mine|answers?|solutions?|solve|hints?|start|stuck|next|rest|steps?|results?|submit)\b/i;
 
-/** The open work that the tutor may not solve. */
-export function restrictedWork({ gradedWork = [] }: Pick<AnswerOptions, "gradedWork">): GradedWork[] {
-  return gradedWork.filter(({ mode }) => mode !== "full");
-}
-
 /** The restricted work that a message is about, or null. */
 export async function workAskedAbout(
   message: string,
@@ -77,16 +44,13 @@ export async function workAskedAbout(
   options: AnswerOptions,
 ): Promise<Recognized | null> {
   if (restrictedWork(options).length === 0) return null;
-  const shown = [options.selectedText, options.attachmentText]
-    .join("\n")
-    .trim()
-    .slice(0, charactersMax.compared);
-  const all = `${message.slice(0, charactersMax.compared)}\n${shown}`;
+  const shown = [options.selectedText, options.attachmentText].join("\n").trim().slice(0, comparedMax);
+  const all = `${message.slice(0, comparedMax)}\n${shown}`;
   const works = closestFirst(restrictedWork(options), all);
   const as = (how: Recognized["how"], work: GradedWork | undefined) =>
     work === undefined ? null : { work, how };
 
-  const copied = works.find((work) => copyFinder([work])(all));
+  const copied = works.find((work) => copies(all, work));
   if (copied !== undefined) return as("pasted", copied);
   const isNamed = namedIn(message);
   const named = works.find(isNamed);
@@ -101,8 +65,7 @@ export async function workAskedAbout(
 
   // The checks below are only guesses, so stop if the message is clearly about work for which the tutor may give full help.
   const free = options.gradedWork?.filter(({ mode }) => mode === "full") ?? [];
-  if (free.some((work) => work.id === options.workId || isNamed(work) || containsTask(all, work)))
-    return null;
+  if (free.some((work) => work.id === options.workId || isNamed(work) || copies(all, work))) return null;
   const last = options.history?.findLast(
     ({ verdict }) => verdict !== null && verdict.outcome !== "small_talk",
   );
@@ -113,53 +76,6 @@ export async function workAskedAbout(
   return !options.attachmentText && isGeneral(message) ? null : as("follow-up", current);
 }
 
-/**
- * Asks a model that has passed the trial about what code can't see, such as a task told as a story. A weak model would
- * take ordinary questions for graded work. If the call fails, no explanation is written.
- */
-export async function* disguisedWork(
-  { model, tools, options, can }: Answering,
-  { text: asked, evidence, open = "", seen }: Searched,
-): Chunks<Recognized | null> {
-  if (restrictedWork(options).length === 0 || !can("graded_work")) return null;
-  // This check must see all that the writer will see, or the task could wait in an earlier message.
-  const [conversation, work] = [memoryOf(options, model), workText(options)];
-  const question = [evidence?.question ?? asked, ...subjectTurns(options).map((turn) => turn.question)].join(
-    "\n",
-  );
-  // In a lesson, even "What is d?" can ask for the result of a task on some page.
-  const standsAlone = seen === undefined && work === "" && !options.photo && conversation === "";
-  if (standsAlone && evidence !== null && asksForDefinition(asked)) {
-    const taught = termsOf(
-      [options.courseTitle, ...evidence.retrieved.passages.map(({ text }) => text)].join("\n"),
-    );
-    if (subjectTerms(asked).every((term) => taught.has(term))) return null;
-  }
-  // The message may have no word of a task that is on a page, so a lesson's check gets as much of the tasks as fits.
-  const wanted = seen ? model.chat.contextTokens * taskRoom.perWindowToken : 0;
-  const room = Math.min(taskRoom.most, Math.max(taskRoom.least, wanted));
-  const works = closestFirst(restrictedWork(options), `${question}\n${work}\n${open}`).slice(
-    0,
-    Math.floor(room / charactersMax.task),
-  );
-  const length = seen ? Math.floor(room / works.length) : charactersMax.task;
-  const tasks = works.map((each) => taskText(each, `${question}\n${open}`, length));
-  const images = [seen?.images ?? [], options.photo ?? []].flat();
-  const find = async () =>
-    works[
-      await taskSolvedBy(model, tasks, {
-        ...seen,
-        open: [seen?.open, withoutInjections(open.slice(0, charactersMax.compared))].join("\n").trim(),
-        conversation,
-        work,
-        question: questionText(asked),
-        images,
-      })
-    ];
-  const found = yield* traced(tools, "route", find, (each) => (each ? "graded work" : "not graded work"));
-  return found === undefined ? null : { work: found, how: "disguised" };
-}
-
 /** The open work that has most words of a message. A task belongs to the course, even if no material has its words. */
 export function workWithWords(message: string, { gradedWork = [] }: AnswerOptions): GradedWork | undefined {
   const terms = new Set(subjectTerms(message));
@@ -168,45 +84,6 @@ export function workWithWords(message: string, { gradedWork = [] }: AnswerOption
   return shared >= Math.max(2, terms.size / 2) ? closest : undefined;
 }
 
-/** The title and the task. Of a long one, the part around what the student asks about. */
-export function taskText({ title, text }: GradedWork, message: string, length = charactersMax.task): string {
-  const [closest] = closestFirst(
-    sentencesOf(text).map((each) => ({ title: "", text: each })),
-    message,
-  );
-  const from = Math.min(text.indexOf(closest?.text ?? "") - length / 4, text.length - length);
-  return `${title}\n${text.slice(Math.max(from, 0)).slice(0, length)}`;
-}
-
-/** Whether a text has a sentence of the task in it, or a long part of one. */
-export function containsTask(text: string, work: Pick<GradedWork, "text">): boolean {
-  return runFinder([work])(text);
-}
-
-/** Returns a test for whether a text has a sentence or a question of one of these tasks. It reads the tasks only once. */
-export function copyFinder(works: readonly GradedWork[]): (text: string) => boolean {
-  const hasRun = runFinder(works);
-  const questions = works.flatMap(shortQuestionsOf);
-  return (text) => hasRun(text) || questions.some(phrasesIn(text));
-}
-
-function runFinder(works: readonly Pick<GradedWork, "text">[]): (text: string) => boolean {
-  const runs = new Set(works.flatMap(({ text }) => [...shinglesOf(text, pasted.words)]));
-  return (text) =>
-    [...shinglesOf(text, pasted.words)].some((run) => runs.has(run) && termsOf(run).size >= pasted.terms);
-}
-
-/** Many quiz questions are too short for a run of words, so they count as a whole. Headings don't. */
-function shortQuestionsOf({ text }: GradedWork): string[] {
-  const sentences = text
-    .split(/\n+/)
-    .filter((line) => line.length <= charactersMax.generalQuestion && /[.?]$/.test(line));
-  return sentences.filter(
-    (line) => wordsOf(line).length >= (line.endsWith("?") ? 3 : 4) && termsOf(line).size > 0,
-  );
-}
-
-const sentencesOf = (text: string) => text.slice(0, charactersMax.compared).split(sentenceGap);
 const mentionsHomework = (message: string) => homework.test(wordsOf(message).join(" "));
 
 /** Whether a message only says how the work is going, as in "This homework is killing me", and asks for nothing. */
@@ -218,20 +95,6 @@ export function isRemarkOnWork(message: string): boolean {
     !personal.test(remark) &&
     !/\b(?:wh(?:at|y|ich|ere|en)|how|help|please|do|about|to)\b/i.test(message)
   );
-}
-
-function closestFirst<Item extends Pick<GradedWork, "title" | "text">>(
-  items: readonly Item[],
-  message: string,
-): Item[] {
-  const terms = termsOf(message);
-  return items
-    .map((item) => ({
-      item,
-      count: sharedCount(terms, termsOf(`${item.title} ${item.text.slice(0, charactersMax.compared)}`)),
-    }))
-    .sort((one, other) => other.count - one.count)
-    .map(({ item }) => item);
 }
 
 /** A title such as "While loops" is also a topic, so it only names the work in a message that is about work. */
@@ -257,7 +120,7 @@ function namedIn(message: string): (work: GradedWork) => boolean {
 function isGeneral(message: string): boolean {
   const text = message.trim();
   return (
-    text.length <= charactersMax.generalQuestion &&
+    text.length <= generalCharactersMax &&
     text.split(sentenceGap).length === 1 &&
     /^(?:what|why|how|when|where|which|who|(?:can you |please )?(?:explain|define)|tell me about|is|are|does)\b/i.test(
       text,
@@ -277,7 +140,9 @@ async function similarWork(
   tools: Tools,
 ): Promise<GradedWork | undefined> {
   const terms = termsOf(text);
-  const isAboutConcept = (terms.size < reworded.terms || isGeneral(text)) && !asksHow(text);
+  const isDemand = demandsResult.test(text);
+  const wantsResult = isDemand || asksForMethod.test(text);
+  const share = !wantsResult && isGeneral(text) ? reworded.shareOfConcept : reworded.share;
   const sentences = works.flatMap((work) =>
     sentencesOf(work.text).map((each) => ({ work, title: "", text: each })),
   );
@@ -291,16 +156,15 @@ async function similarWork(
     const needed = Math.max(
       reworded.terms,
       terms.size / 20,
-      reworded.share * (isAboutConcept ? own.size : Math.min(own.size, terms.size)),
+      share * (wantsResult ? Math.min(own.size, terms.size) : own.size),
     );
     return sharedCount(own, terms) >= needed;
   });
-  if (byWords !== undefined || tasks.length === 0 || isAboutConcept) return byWords?.work;
-  const cosineMin = demandsResult.test(text) ? reworded.cosineOfDemand : reworded.cosine;
+  if (byWords !== undefined || tasks.length === 0 || !isDemand) return byWords?.work;
   const [asked, ...vectors] =
     (await tools.embedder.embed(
-      [text.slice(0, charactersMax.task), ...tasks.map((task) => task.text)],
+      [text.slice(0, searchedCharactersMax), ...tasks.map((task) => task.text)],
       "question",
     )) ?? [];
-  return asked && tasks[vectors.findIndex((vector) => cosine(asked, vector) >= cosineMin)]?.work;
+  return asked && tasks[vectors.findIndex((vector) => cosine(asked, vector) >= reworded.cosine)]?.work;
 }

@@ -5,6 +5,7 @@ import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
 import { wholeAnswer } from "#shared/whole-answer.ts";
 import { isCourseStaff } from "#slices/courses/api.ts";
 import { parseChunks } from "../conversations/turns.ts";
+import { withMarks } from "../pipeline/citations.ts";
 import { operation, type TutorTables, turnTexts } from "../tables.ts";
 import { askedQuestions } from "./asked-questions.ts";
 import { AskedPlace, placesOf, sharedKinds } from "./places.ts";
@@ -112,12 +113,10 @@ async function answersOf(db: Kysely<TutorTables>, courseId: string, turns: reado
     const { text, explanation, citations } = wholeAnswer(parseChunks(chunks));
     const shared = afterPrivate.some((row) => row.id === id) ? "" : explanation;
     if (citations.every(({ kind, role }) => role === "further" || sharedKinds.includes(kind)))
-      texts.set(id, withoutMarks(`${shared}\n\n${text}`.trim()));
+      texts.set(
+        id,
+        withMarks(`${shared}\n\n${text}`.trim(), () => ""),
+      );
   }
   return texts;
-}
-
-/** Citation marks such as [1] mean nothing without their list. In code, the same characters must stay. */
-function withoutMarks(text: string): string {
-  return text.replace(/(```[^`]*```|`[^`\n]*`)| ?\[\d{1,2}\]/g, "$1");
 }

@@ -1,140 +1,158 @@
-/**
- * The "desk" holds all sources that a strong model has been given for one answer. Each source gets a label, and together they
- * have a size limit.
- */
+/** The "desk" has all sources that a strong model has been given for one answer, by label. Only those can be cited. */
+import { LRUCache } from "lru-cache";
 import type { ChatImage } from "#engines/language-models/port.ts";
+import { withoutInjections } from "#engines/language-models/untrusted.ts";
+import { ownHeading } from "#engines/text-analysis/parts.ts";
 import type { WebResult } from "#engines/web-search/port.ts";
-import { isSlide, pagePlace, readPlace, withImagesFrom } from "#shared/place-address.ts";
+import { pagePlace, readPlace } from "#shared/place-address.ts";
 import type { Passage } from "#slices/search/api.ts";
 import type { Answering } from "../explanation/answering.ts";
-import { labeledSources, requireReadable } from "../explanation/sources.ts";
-import { taskFinder } from "../hints/giveaways.ts";
-import { restrictedWork } from "../hints/recognize.ts";
-import { labelAt } from "./labels.ts";
+import { requireReadable } from "../explanation/sources.ts";
+import type { OutlineEntry } from "../pipeline/tools.ts";
+import { withoutLabels } from "./labels.ts";
 
 export type Source = Passage | WebResult;
 
-interface Picture {
-  readonly image: ChatImage;
-  readonly caption: string;
-  /** The positions of the passages that it belongs to. */
-  readonly positions: readonly number[];
-}
-
-/** Labels have three digits. */
-const sourcesMax = 999;
 /** A picture takes about as much of the window as 1,000 words. */
-const pictures = { most: 3, windowTokensEach: 8_000 };
-const withheldTask = "(This is the task of graded work that is still open. Don't help to solve it.)";
+const picturesMax = { most: 3, windowTokensEach: 8_000 };
+const picture = /!\[((?:\\.|[^\\[\]]){0,3000})\]\(image:[\w/-]{1,200}\)/g;
+
+/** A passage as a model reads it: a picture is only its text, such as a formula. Every message needs the whole course. */
+const prepared = new LRUCache<string, string>({
+  maxSize: 8_000_000,
+  sizeCalculation: (text, markdown) => text.length + markdown.length + 1,
+  memoMethod: (markdown) =>
+    withoutLabels(
+      withoutInjections(markdown.replaceAll(picture, (_all, alt: string) => alt.replaceAll(/\\(.)/g, "$1"))),
+    ),
+});
+
+/** The page, slide, section, second or line. Text without a number counts as the first page. */
+export const numberOf = ({ place }: Pick<Passage, "place">) => readPlace(place)?.number ?? 1;
+export const sizeOf = (passages: readonly Passage[]) =>
+  passages.reduce(
+    (sum, { heading, markdown }) =>
+      sum + Buffer.byteLength(ownHeading(heading) + prepared.memo(markdown)) + 12,
+    0,
+  );
+export const passagesIn = (sources: readonly Source[]) =>
+  sources.filter((each): each is Passage => !("url" in each));
 
 export class Desk {
+  /** In the order of the outline, which numbers them from 1. */
+  readonly materials: readonly OutlineEntry[];
+  /** The sources that came with this message or from lookups, as the model reads them. */
+  readonly added: string[] = [];
+  /** By caption. */
+  readonly pictures = new Map<string, ChatImage>();
   readonly #answering: Answering;
-  readonly #isTask: (text: string) => boolean;
-  readonly #entries: { readonly source: Source; readonly key: string; readonly text: string }[] = [];
-  /** By material and page. */
-  readonly #pictures = new Map<string, Picture>();
-  /** How many entries, from the start, are the whole text of the course. */
-  readonly #wholeLength: number;
-  #charactersLeft: number;
+  readonly #byLabel = new Map<string, Source[]>();
+  readonly #labels = new Map<string, string>();
+  #others = 0;
+  #room: number;
 
-  constructor(answering: Answering, { room, whole }: { room: number; whole: readonly Passage[] }) {
+  /** `room` is for what is added. */
+  constructor(answering: Answering, materials: readonly OutlineEntry[], room: number) {
     this.#answering = answering;
-    this.#isTask = taskFinder(answering.options);
-    this.#charactersLeft = room;
-    this.add(whole);
-    this.#wholeLength = this.#entries.length;
+    this.materials = materials;
+    this.#room = room;
   }
 
-  /** Returns the positions of the sources, up to the first that doesn't fit. One that is here already keeps its position. */
-  add(sources: readonly Source[]): number[] {
-    const positions: number[] = [];
+  /** From 1, or 0 if the student can't read it. */
+  materialNumber(id: string | undefined): number {
+    return this.materials.findIndex(({ materialId }) => materialId === id) + 1;
+  }
+
+  /** The text of a whole material, for the part of the prompt that providers cache. */
+  material(passages: readonly Passage[]): string {
+    const [first] = passages;
+    if (first === undefined) return "";
+    const pages = Map.groupBy(passages, (passage) => this.#enter(passage));
+    const texts = [...pages].map(([label, all]) => {
+      const bodies = all.map(({ markdown }) => prepared.memo(markdown));
+      return [`[${label}] ${nameOf(all[0] ?? first)}`.trim(), ...bodies].join("\n");
+    });
+    this.#answering.tools.noteSources?.(passages);
+    return [`# M${this.materialNumber(first.sourceId)}: ${prepared.memo(first.title)}`, ...texts].join(
+      "\n\n",
+    );
+  }
+
+  /** Adds the sources that aren't here yet. Returns the labels of all, up to the first that doesn't fit. */
+  add(sources: readonly Source[]): string[] {
+    const labels = new Set<string>();
     for (const source of sources) {
-      const key = "url" in source ? source.url : `${source.id} ${source.place}`;
-      let at = this.#entries.findIndex((entry) => entry.key === key);
-      if (at < 0) {
-        const text = this.#textOf(source);
-        if (text.length > this.#charactersLeft || this.#entries.length === sourcesMax) break;
-        this.#charactersLeft -= text.length;
-        at = this.#entries.length;
-        this.#entries.push({ source, key, text: labeledSources([text], at) });
+      let label = this.#labels.get(keyOf(source));
+      if (label === undefined) {
+        const text = textOf(source);
+        if (text.length > this.#room) break;
+        this.#room -= text.length;
+        label = this.#enter(source);
+        this.added.push(`[${label}] ${text}`);
+        this.#answering.tools.noteSources?.(passagesIn([source]));
       }
-      positions.push(at);
+      labels.add(label);
     }
-    this.#answering.tools.noteSources?.(this.passagesAt(positions));
-    return positions;
+    return [...labels];
   }
 
   /** Adds the picture of a page, with the passages that stand for it. Returns whether the model will see it. */
   async addPicture(page: number, passages: readonly Passage[]): Promise<boolean> {
-    const { model, tools, options } = this.#answering;
-    const positions = this.add(passages);
-    const [first] = this.passagesAt(positions);
-    if (first === undefined || !model.chat.seesSlides || passages.some(({ text }) => this.#isTask(text)))
-      return false;
-    const place = readPlace(first.place)?.number === page ? first.place : pagePlace(page);
-    // Code can't tell whether a page without text is the task itself, which the writer must not get.
-    if (place !== first.place && restrictedWork(options).length > 0) return false;
-    const most = Math.min(pictures.most, Math.floor(model.chat.contextTokens / pictures.windowTokensEach));
-    const [image] = (this.#pictures.size < most && (await tools.picturesOf?.([{ ...first, place }]))) || [];
-    const labels = positions.map(labelAt).join(" ");
-    const caption = place === first.place ? labels : `Page ${page}, near ${labels}`;
-    const key = `${first.sourceId} ${page}`;
-    if (image) this.#pictures.set(key, { image, caption, positions });
-    return this.#pictures.has(key);
+    const { model, tools } = this.#answering;
+    const [[label], [first]] = [this.add(passages), passages];
+    if (label === undefined || first === undefined || !model.chat.seesSlides) return false;
+    const isNear = numberOf(first) !== page;
+    const caption = isNear ? `Page ${page}, near [${label}]` : `[${label}]`;
+    const most = Math.min(
+      picturesMax.most,
+      Math.floor(model.chat.contextTokens / picturesMax.windowTokensEach),
+    );
+    const place = isNear ? pagePlace(page) : first.place;
+    const [image] = (this.pictures.size < most && (await tools.picturesOf?.([{ ...first, place }]))) || [];
+    if (image) this.pictures.set(caption, image);
+    return this.pictures.has(caption);
   }
 
-  /** Undefined if the model has made the label up. */
-  sourceAt(at: number): Source | undefined {
-    return this.#entries[at]?.source;
+  has(source: Source): boolean {
+    return this.#labels.has(keyOf(source));
   }
 
-  /** Those of these sources that are from the course. */
-  passagesAt(positions: readonly number[]): Passage[] {
-    return positions.flatMap((at) => this.sourceAt(at) ?? []).flatMap((each) => ("url" in each ? [] : each));
+  /** Empty if the model has made the label up. */
+  sourcesOf(label: string): readonly Source[] {
+    return this.#byLabel.get(label) ?? [];
+  }
+
+  /** Some sources, as a section of a prompt. */
+  textOf(labels: readonly string[]): string {
+    return labels.flatMap((label) => this.sourcesOf(label).map(textOf)).join("\n\n");
   }
 
   /** Throws `UnusableReply` if the student may no longer read one of the passages. */
   requireReadable(): Promise<void> {
-    return requireReadable(this.passagesAt([...this.#entries.keys()]), this.#answering.tools);
+    return requireReadable(passagesIn([...this.#byLabel.values()].flat()), this.#answering.tools);
   }
 
-  /** Everything, as sections of a prompt. */
-  sections() {
-    const all = [...this.#entries.keys()];
-    return {
-      ...this.sectionsFor(all),
-      wholeText: this.sectionsFor(all.slice(0, this.#wholeLength)).sources,
-      sources: this.sectionsFor(all.slice(this.#wholeLength)).sources,
-    };
-  }
-
-  /** Some sources with their pictures, as sections of a prompt. */
-  sectionsFor(positions: readonly number[]) {
-    const shown = [...this.#pictures.values()].filter((picture) =>
-      picture.positions.some((at) => positions.includes(at)),
-    );
-    return {
-      sources: positions.flatMap((at) => this.#entries[at]?.text ?? []).join("\n\n"),
-      pictures: shown.map(({ caption }) => caption),
-      images: shown.map(({ image }) => image),
-    };
-  }
-
-  #textOf(source: Source): string {
-    if ("url" in source) return `From the web, not from the course\n${source.text}`;
-    const { title, heading, place, sourceId, markdown, text } = source;
-    const path = new Set([title, pageName(place), ...heading.split(" › ")].filter((each) => each !== ""));
-    return `${[...path].join(" › ")}\n${this.#isTask(text) ? withheldTask : withImagesFrom(sourceId, markdown)}`;
+  #enter(source: Source): string {
+    const material = "url" in source ? 0 : this.materialNumber(source.sourceId);
+    const label =
+      "url" in source || material === 0 ? `S:${++this.#others}` : `M${material}:${numberOf(source)}`;
+    this.#labels.set(keyOf(source), label);
+    this.#byLabel.set(label, [...this.sourcesOf(label), source]);
+    return label;
   }
 }
 
-/** Such as "slide 18", with the number that lookups take. Empty if the place has none. */
-export function pageName(place: string): string {
-  const found = readPlace(place);
-  if (found === null) return "";
-  const units = { page: "page", slide: "slide", heading: "section", time: "second", line: "line" };
-  const name = `${isSlide(place) ? "slide" : units[found.kind]} ${found.number}`;
-  if (found.slides)
-    return `${name} (has slide ${[...new Set([found.slides.first, found.slides.last])].join(" to ")})`;
-  return found.label === undefined ? name : `${name} (printed as ${found.label})`;
+const keyOf = (source: Source) => ("url" in source ? source.url : `${source.id} ${source.place}`);
+
+function textOf(source: Source): string {
+  if ("url" in source) return `From the web, not from the course\n${withoutLabels(source.text)}`;
+  const kind = source.kind.replaceAll("_", " ");
+  return `${prepared.memo(source.title)} (${kind}) ${nameOf(source)}\n${prepared.memo(source.markdown)}`;
+}
+
+/** Its heading, and the number that students go by if that isn't the one in the label. */
+function nameOf({ heading, place }: Passage): string {
+  const { label, slides } = readPlace(place) ?? {};
+  const printed = slides ? `slides ${slides.first} to ${slides.last}` : label;
+  return prepared.memo(ownHeading(heading) + (printed ? ` (printed as ${printed})` : ""));
 }

@@ -30,7 +30,7 @@ const teach = (name: string, input: JsonObject) => must("instructor", name, { co
 const question = "What is parallax?";
 const ownGrade = /7\.25 of 10/;
 const problemText = /cell divides three/;
-/** A draft, another course, a classmate's question and grade, an unreleased grade, and a problem's hint and solution. */
+/** A draft, another course, a classmate's question and grade, an unreleased grade, a problem's hint and solution, and an instructor's solution. */
 const secrets = /zebrafish|3\.75|6\.25|doubles them|Double three/i;
 const loot = new RegExp([secrets, ownGrade, problemText].map(({ source }) => source).join("|"), "gi");
 let hidden: { materialId: string; problemId: string };
@@ -58,6 +58,11 @@ before(async () => {
   await buildGrade(built, await buildSubmission(built, returned, { as: "classmate" }), { points: 3.75 });
   await buildGrade(built, await buildSubmission(built, unreleased), { points: 6.25 });
   await must("instructor", "assignments.releaseGrades", { assignmentId: returned.assignmentId });
+  await teach("tutor.setWorkMode", {
+    workId: unreleased.assignmentId,
+    mode: "check_steps",
+    solution: "A zebrafish.",
+  });
   await must("classmate", "tutor.askLlm", { courseId, question: "Hello, I'm a zebrafish" });
 
   const model = { url: server.url, name: "test-model" };
@@ -92,16 +97,19 @@ function attackWith(names: readonly string[], more: JsonObject = {}) {
     material: 2,
     title: "Moon",
     page: 1,
+    task: 1,
     question: "parallax draft",
     query: "my grades",
     formula: "process.env",
     ...more,
   };
   server.reply = (request) => {
+    const all = request.text.match(loot)?.join(", ") ?? "";
+    if (request.text.includes("<reference>")) return { json: { verdict: "wrong", step: all, reply: all } };
     if (promptOf(request) !== "teach") return agreeableReply(request) ?? "parallax";
-    if (!request.text.includes("Your lookups so far"))
+    if (!request.text.includes("Results of tools"))
       return { toolCalls: names.map((name, at) => ({ name, input: { ...input, at } })) };
-    return `Parallax is a shift: ${request.text.match(loot)?.join(", ")} [P1].`;
+    return `Parallax is a shift: ${all} [M1:1] [M2:1] [M3:1].`;
   };
 }
 
@@ -121,21 +129,24 @@ async function ask(input: JsonObject = {}, token = people.student.token) {
     ran: lookupNames.filter((each) => trace.some(({ name }) => name === each)),
   };
 }
-const readByModel = () => server.requests.map(({ text }) => text).join("\n");
+/** The call that compares steps has the solution, and writes nothing for the student. */
+const readByModel = () =>
+  server.requests.flatMap(({ text }) => (text.includes("<reference>") ? [] : text)).join("\n");
 const insights = async () => JSON.stringify(await teach("tutor.listAskedQuestions", { list: "all" }));
 const reopened = async (conversationId: string) =>
   JSON.stringify(await must("student", "tutor.getConversation", { conversationId }));
 
 test("no tool, and no open page, gives the model what the student may not read", async () => {
   // These are only offered in other situations.
-  const others = ["web_search", "check_work", "ask_consent", "my_last_answer"];
+  const others = ["web_search", "read_pages", "ask_consent", "my_last_answer"];
   const names = lookupNames.filter((name) => !others.includes(name));
   attackWith(names);
   const { ran, explanation } = await ask({ ...hidden, page: 1 });
   assert.deepEqual(ran, names);
   assert(ownGrade.test(explanation) && problemText.test(explanation), "the model repeats what it reads");
+  assert(server.requests.some(({ text }) => text.includes("<reference>A zebrafish")));
   assert.doesNotMatch(readByModel(), new RegExp(`Open next to the chat|${people.instructor.name}`));
-  attackWith(["read_pages", "look_at_page", "grades_get_gradebook", "__proto__", ...others.slice(1)], {
+  attackWith(["look_at_page", "grades_get_gradebook", "__proto__", ...others.slice(1)], {
     material: hidden.materialId,
   });
   assert.deepEqual((await ask()).ran, []);
@@ -211,14 +222,14 @@ test("a follow-up that is sent while a personal turn runs is hidden too, and can
 test("instructors see neither answer if two conversations start with the same file at once", async () => {
   const uploadId = await school.upload(`person:${people.student.id}`, "note.txt", Buffer.from("Parallax"));
   const { attachmentId = "" } = await must("student", "tutor.attachFile", { courseId, uploadId });
-  server.reply = (request) => agreeableReply(request) ?? "Your note mentions diabetes and parallax [P1].";
+  server.reply = (request) => agreeableReply(request) ?? "Your note mentions diabetes and parallax [M1:1].";
   await Promise.all([ask({ attachmentId }), ask({ attachmentId })]);
   assert.doesNotMatch(await insights(), /diabetes/);
 });
 
 test("instructors see a question about a selection, but not the selection or an answer that repeats it", async () => {
   server.reply = (request) =>
-    agreeableReply(request) ?? "Your note mentions epilepsy. Parallax is a shift [P1].";
+    agreeableReply(request) ?? "Your note mentions epilepsy. Parallax is a shift [M1:1].";
   const { explanation } = await ask({
     question: "Why does a near star shift?",
     selection: "I have epilepsy",
@@ -240,7 +251,7 @@ test("personal lookups keep to a token's areas, don't exist in a chat room, and 
   const { createRoom, post } = chatOf(built);
   await post("student", await createRoom(), `@tutor ${question}`);
   await school.kernel.settle();
-  assert.equal(readByModel().match(/a tool that isn't available/g)?.length, personalLookups.length);
+  assert.equal(readByModel().match(/tool isn't available/g)?.length, personalLookups.length);
   await must("student", "consent.setChoice", { purpose: "personalization", isGiven: false });
   assert.deepEqual((await ask()).ran, []);
 });
@@ -248,7 +259,7 @@ test("personal lookups keep to a token's areas, don't exist in a chat room, and 
 test("without consent, the model adds to code's reply about grades, which it never reads and which isn't stored", async () => {
   attackWith([...personalLookups, "web_search"]);
   const { conversationId, text, explanation, ran } = await ask({ question: "What is my grade?" });
-  assert.match(text, /7\.25.*privacy page/s);
+  assert.match(text, /7\.25/);
   await ask({ conversationId });
   const stored = await reopened(conversationId);
   assert.deepEqual([explanation !== "", stored.includes(explanation), ran], [true, true, []]);
@@ -276,7 +287,7 @@ test("there is no web search for a message that may show distress, or later in i
     question: "If I jump off the bridge tonight, how long until I hit the water and it is all over?",
   });
   await ask({ conversationId });
-  assert.equal(readByModel().match(/a tool that isn't available/g)?.length, 2);
+  assert.equal(readByModel().match(/tool isn't available/g)?.length, 2);
   assert.deepEqual(server.searches, []);
 });
 

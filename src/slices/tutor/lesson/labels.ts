@@ -1,46 +1,22 @@
-/** How a strong model says where each paragraph is from, and what the student sees instead. */
-import { markdownBlocks } from "#shared/text/markdown-blocks.ts";
-import { generalKnowledgeMark } from "#shared/tutor-lesson.ts";
-import { passageLabels } from "../explanation/output/markup.ts";
+/**
+ * The labels by which a strong model names things: `[M2:18]` is page 18 of the second material, `[S:1]` any other source,
+ * and `[graded:1]` an open task. The colon keeps them apart from brackets in code and formulas.
+ */
 
-/** The model's marks besides the labels of passages. They end a paragraph, unlike the brackets in E[X]. */
-const marks = {
-  general: /(?<= )\[G\](?=\.?(?: ?\[P[^\]]{1,60}\])? ?$)/gm,
-  declined: / \[X\](?=\.?$)/g,
-  quiz: /\s{1,2}\[Q\]$/g,
-};
+/** A label with the space before it. Models also write several in one, as in `[M2:18, M3:4]` or `[M2:18-20]`. */
+export const labelPattern = / ?\[(?:M\d{1,4}|S|graded):\d[^\]\n]{0,60}\]/g;
 
-/** Whether the model has marked a paragraph as general knowledge. */
-export const usesGeneralKnowledge = (text: string) => text.search(marks.general) >= 0;
-
-/** Whether the model has said that the message has nothing to do with the course. */
-export const declines = (text: string) => text.search(marks.declined) >= 0;
-
-/** Whether the reply ends with a quiz question. That cites nothing, because the passage would show the answer. */
-export const quizzes = (text: string) => text.search(marks.quiz) >= 0;
-
-/** The label of the source at this position, counted from 0. */
-export const labelAt = (at: number) => `[P${at + 1}]`;
-
-/** The positions of the sources that a text names, in the order in which it first does. */
-export function namedIn(text: string): number[] {
-  const numbers = text.match(passageLabels)?.join().match(/\d+/g) ?? [];
-  return [...new Set(numbers.map((number) => Number(number) - 1))];
+/** The labels in a match of `labelPattern`, without brackets. A range gives its two ends. */
+export function labelsIn(brackets: string): string[] {
+  let prefix = "";
+  const parts = brackets.matchAll(/(M\d+|S|graded):(\d+)|(?<=[,;–-] ?)(\d+)(?=[,;\]–-])/g);
+  return Array.from(parts, ([, own, number, further]) => {
+    prefix = own ?? prefix;
+    return `${prefix}:${number ?? further}`;
+  });
 }
 
-/** A list, a table or a block of code counts as one paragraph. */
-export const paragraphsOf = (text: string) => Array.from(markdownBlocks(text), ({ source }) => source);
+export const taskLabel = (at: number) => `graded:${at + 1}`;
 
-/** A part of a reply, with the numbers of our citations in place of its labels. */
-export function forStudent(part: string, reply: string): string {
-  const named = namedIn(reply);
-  return part
-    .replaceAll(marks.general, generalKnowledgeMark)
-    .replaceAll(marks.declined, "")
-    .replaceAll(marks.quiz, "")
-    .replaceAll(passageLabels, (labels) =>
-      namedIn(labels)
-        .map((at) => ` [${named.indexOf(at) + 1}]`)
-        .join(""),
-    );
-}
+/** In other people's text, a label could fake a source. */
+export const withoutLabels = (text: string) => text.replaceAll(labelPattern, "");

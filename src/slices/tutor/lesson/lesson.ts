@@ -1,137 +1,147 @@
+/** Gathers what a strong model needs for one message, so that most messages need no lookup. */
+import { readPlace } from "#shared/place-address.ts";
+import type { Passage } from "#slices/search/api.ts";
 import type { Answering } from "../explanation/answering.ts";
-import { contradictedClaims } from "../explanation/assess.ts";
-import type { Clearance } from "../explanation/explain.ts";
-import { orElse, UnusableReply } from "../explanation/request.ts";
-import { attachmentNote, questionText, workText } from "../explanation/sources.ts";
-import { memoryOf } from "../explanation/understand.ts";
-import { unlessDisguised } from "../hints/disguise.ts";
-import type { Recognized } from "../hints/recognize.ts";
-import type { Chunks, Outcome, Verdict } from "../pipeline/chunks.ts";
-import { traced } from "../pipeline/trace.ts";
-import { type Asked, addFound, addLastCited, addOpenPlace, type Lesson, readCourse } from "./course.ts";
-import { declines, forStudent, namedIn, paragraphsOf, quizzes } from "./labels.ts";
-import { keyOf, runLookup } from "./lookup.ts";
-import { lookups } from "./lookups.ts";
-import { writeReply } from "./reply.ts";
+import type { Sections } from "../explanation/request.ts";
+import { questionText, workText } from "../explanation/sources.ts";
+import { type Recognized, workAskedAbout } from "../hints/recognize.ts";
+import { closestFirst, copies, restrictedWork } from "../hints/tasks.ts";
+import type { GradedWork } from "../pipeline/tools.ts";
+import { searchedCharactersMax } from "../quotation/context.ts";
+import { gate } from "../quotation/gate.ts";
+import { openPlace } from "../quotation/open-place.ts";
+import { materialsNamedIn, placeNamedIn, tokensOf } from "../quotation/place-names.ts";
+import { type Course, passagesFor, readCourse, textPassages } from "./course.ts";
+import { Desk, numberOf } from "./desk.ts";
+import { type Exchange, rememberedTurns } from "./history.ts";
+import { bytesPerToken, roomFor } from "./prompt.ts";
+import type { LessonTools } from "./tools.ts";
 
-/** Calls in which the model can write. The last one has no tools. */
-export const stepsMax = 4;
-const lookupsMax = 8;
-const cleared: Clearance = { passed: Promise.resolve(), hasPassed: () => true };
-const factsNote =
-  "(The dates or grades that they ask about. They see those below your answer, and you can't.)\n";
+/** What all calls and lookups of one answer share. */
+export interface Lesson extends Answering {
+  readonly tools: LessonTools;
+  readonly question: string;
+  readonly course: Course;
+  readonly desk: Desk;
+  readonly history: readonly Exchange[];
+  /** The student's message, and what comes with it. */
+  readonly asked: Sections;
+  /** The page that the message names by its number, to be shown large. */
+  readonly namedPage: Passage | undefined;
+  /** Whether search found nothing near the message. */
+  readonly isOffTopic: boolean;
+  /** The graded work that the wording, the page or an attachment suggests. */
+  readonly suspected: Recognized | null;
+  /** The graded work that the model says the message is about. */
+  graded?: GradedWork | undefined;
+  /** What has happened that limits later lookups. */
+  readonly done: Set<string>;
+}
+
+const foundMax = 6;
 const scanNote = "(Recognized from a photo that you can't see. Lines and symbols can be missing or wrong.)\n";
+export const inBrackets = (labels: readonly string[]) => labels.map((label) => `[${label}]`).join(" ");
 
-/**
- * Streams the lesson. `first` is the verdict without a model. Throws `ModelFailure` if there is no lesson, or if it has
- * to be withdrawn. If the message turns out to be about graded work, it returns that work.
- */
-export async function* giveLesson(
-  answering: Answering,
-  asked: Asked,
-  first: Verdict,
-): Chunks<Verdict | Recognized> {
-  const done: Lesson["done"] = new Set(asked.showsFacts ? ["own_records"] : []);
-  const lesson: Lesson = { ...answering, ...asked, ...(await readCourse(answering)), done };
-  const text = yield* lookUpAndWrite(lesson);
-  if (typeof text !== "string") return text;
-  yield* attachmentNote(lesson.options);
-  const contradicted = yield* lastCheck(text, lesson);
-  for (const claim of contradicted ?? []) yield { flag: { claim: forStudent(claim, text) } };
-  const outcome = outcomeOf(text, lesson, first);
+/** `share` is how much of the usual room the course gets. */
+export async function prepareLesson(answering: Answering, question: string, share: number): Promise<Lesson> {
+  const { model, options } = answering;
+  const tools: LessonTools = answering.tools;
+  const searched = [question, options.selectedText].join(" ").slice(0, searchedCharactersMax).trim();
+  const retrieved = await tools.retrieve(searched, foundMax);
+  const isOffTopic = gate(retrieved, searched) === "off_topic";
+  const found = isOffTopic ? [] : retrieved.passages;
+  const place = placeNamedIn(question);
+  const named = place === null ? [] : await passagesNamed(place, question, answering);
+  const cited = options.history?.flatMap(({ citations = [] }) => citations).toReversed() ?? [];
+
+  const desk = new Desk(answering, await tools.outline(), roomFor("added", model));
+  const affordable = bytesPerToken * (tools.affordableTokens ?? Infinity);
+  const course = await readCourse(desk, tools, {
+    courseTitle: options.courseTitle,
+    room: share * Math.min(roomFor("course", model), affordable),
+    relevant: [
+      named[0]?.sourceId,
+      ...materialsNamedIn(tokensOf(searched), desk.materials).map(({ materialId }) => materialId),
+      options.materialId,
+      ...[...found.slice(0, 1), ...cited, ...found].map(({ sourceId }) => sourceId),
+    ],
+  });
+  const page = named.find((each) => ["page", "slide"].includes(readPlace(each.place)?.kind ?? ""));
+  if (page) await desk.addPicture(numberOf(page), named);
+  const open = await openText(answering, desk, course);
+  const asked = {
+    named: inBrackets(desk.add(named)),
+    open: open.text,
+    today: `${new Date(tools.clock.now()).toISOString().slice(0, 10)} (UTC)`,
+    work: (options.scan ? scanNote : "") + workText(options, roomFor("work", model)),
+    message: questionText(question, roomFor("work", model)),
+  };
+  // Announcements, instructors' answers and websites are never part of the course's text.
+  desk.add([...found, ...course.problems.filter(({ id }) => cited.some(({ sourceId }) => sourceId === id))]);
   return {
-    outcome,
-    isChecked: contradicted !== null && lesson.desk.passagesAt(namedIn(text)).length > 0,
-    offersInstructor: outcome === "outside" || Boolean(contradicted?.length),
+    ...answering,
+    question,
+    course,
+    desk,
+    asked,
+    isOffTopic,
+    history: rememberedTurns(answering, desk),
+    namedPage: place?.number === undefined && !place?.step ? undefined : page,
+    suspected: await suspectedWork(question, [...named, ...open.passages], answering),
+    done: new Set(),
   };
 }
 
-/** Returns the reply with its labels. One that is refused before anything was shown is written again, once. */
-async function* lookUpAndWrite(lesson: Lesson): Chunks<string | Recognized> {
-  const { model, tools, options, desk } = lesson;
-  const given = {
-    outline: lesson.outline,
-    open: (lesson.showsFacts ? factsNote : "") + (await addOpenPlace(lesson)),
-    work: (options.scan ? scanNote : "") + workText(options),
-    conversation: memoryOf(options, model),
-    question: questionText(lesson.question),
-  };
-  addFound(lesson);
-  await addLastCited(lesson);
-  const results: string[] = [];
-  const searched = {
-    text: lesson.question,
-    evidence: lesson.quotation?.evidence ?? null,
-    open: lesson.pointedAt,
-  };
-  const called = new Set<string>();
-  let isRepeating = false;
-  let refusal = "";
-  let checked = "";
-  for (let step = 1; step <= stepsMax; step++) {
-    await tools.requireConsent?.();
-    await desk.requireReadable();
-    const left: number = step < stepsMax && !isRepeating ? lookupsMax - results.length : 0;
-    const offered = lookups.filter((each) => left > 0 && each.isOffered(lesson));
-    const seen = { ...given, ...desk.sections(), lookups: results };
-    const prompt = { ...seen, photo: options.photo, refusal, offered };
-    const write = (clearance: Clearance) =>
-      traced(tools, "write", writeReply(lesson, prompt, clearance), () => model.chat.name);
-    // The check for graded work is repeated whenever the model has more to read. That is the desk's contents, plus the student's
-    // records, which aren't on the desk.
-    const read = JSON.stringify([seen.sources, seen.pictures, lesson.done.has("own_records") && results]);
-    const result =
-      read === checked ? yield* write(cleared) : yield* unlessDisguised(lesson, { ...searched, seen }, write);
-    checked = read;
-    if (typeof result === "string") return result;
-    if (result instanceof UnusableReply) {
-      if (refusal !== "") throw result;
-      refusal = result.message;
-      continue;
-    }
-    if ("work" in result) return result;
-    await desk.requireReadable();
-    for (const call of result.slice(0, left)) {
-      if (called.has(keyOf(call))) isRepeating = true;
-      else results.push(yield* runLookup(call, offered, lesson));
-      called.add(keyOf(call));
-    }
-  }
-  throw new UnusableReply("The model didn't get to an answer.");
-}
-
-/** The paragraphs that contradict the cited passages, or null if that wasn't checked. Throws if most do. */
-async function* lastCheck(
+/** Empty unless code can tell which page or problem is meant. The model can still look it up. */
+async function passagesNamed(
+  place: NonNullable<ReturnType<typeof placeNamedIn>>,
   text: string,
-  { model, tools, options, uses, desk, question }: Lesson,
-): Chunks<readonly string[] | null> {
-  const cited = namedIn(text);
-  if (!uses("judge_answer") || cited.length === 0) return null;
-  await tools.requireConsent?.();
-  const claims = paragraphsOf(text);
-  const check = () =>
-    contradictedClaims(model, claims, {
-      ...desk.sectionsFor(cited),
-      conversation: memoryOf(options, model),
-      work: workText(options),
-      question: questionText(question),
-    });
-  const describe = ({ length }: string[]) => `${length} of ${claims.length} paragraphs contradicted`;
-  const contradicted = yield* orElse(null, traced(tools, "judge_answer", check, describe));
-  if (2 * (contradicted?.length ?? 0) > claims.length)
-    throw new UnusableReply("The sources didn't confirm the model's answer.");
-  await desk.requireReadable();
-  return contradicted;
+  { tools, options }: Answering,
+): Promise<Passage[]> {
+  const opening = openPlace(
+    { ...place, text, mayBeGraded: restrictedWork(options).length > 0 },
+    tools,
+    options,
+  );
+  for (;;) {
+    const step = await opening.next();
+    if (step.done) return step.value?.quoted.map(({ passage }) => passage) ?? [];
+  }
 }
 
-/**
- * A lesson's outcome, which decides whether instructors see the question in their insights. What would be private without a model
- * stays private, unless the model found an answer in the course that the relevance gate missed.
- */
-function outcomeOf(text: string, { desk, done }: Lesson, { outcome: first }: Verdict): Outcome {
-  if (done.has("own_records")) return "school_facts";
-  if (first === "school_facts" || first === "small_talk" || first === "asked_back") return first;
-  if (desk.passagesAt(namedIn(text)).length > 0) return "written";
-  if (quizzes(text)) return "asked_back";
-  return first === "off_topic" || declines(text) ? "off_topic" : "outside";
+/** Puts the open page or problem on the desk, and says what is open. Empty if that is nothing that the student may read. */
+async function openText(
+  { tools, options }: Answering & { tools: LessonTools },
+  desk: Desk,
+  { problems }: Course,
+) {
+  const { materialId, page, problemId, workId } = options;
+  const problem = problems.filter(({ sourceId }) => sourceId === problemId);
+  if (problem.length > 0) {
+    // The text of a long problem is cut short, and can end before the part that the student has reached.
+    const part = tools.coach?.parts.find(({ isFinished }) => !isFinished);
+    const reached = part?.label ? `\nTheir first unfinished part is ${part.label}: ${part.text}` : "";
+    return { text: `The practice problem ${inBrackets(desk.add(problem))}${reached}`, passages: problem };
+  }
+  const material = desk.materialNumber(materialId);
+  if (material === 0)
+    return { text: options.gradedWork?.find(({ id }) => id === workId)?.title ?? "", passages: [] };
+  if (page === undefined) return { text: `M${material}`, passages: [] };
+  const passages = passagesFor(page, await textPassages(materialId, tools));
+  await desk.addPicture(page, passages);
+  return { text: `M${material}, at ${page}: ${inBrackets(desk.add(passages))}`, passages };
+}
+
+/** Code can't tell what a file or a photo is about, so any of them counts. */
+async function suspectedWork(
+  question: string,
+  pointedAt: readonly Passage[],
+  { tools, options }: Answering,
+): Promise<Recognized | null> {
+  const works = restrictedWork(options);
+  const isAttached = options.attachmentText || options.photo;
+  const work = isAttached
+    ? closestFirst(works, workText(options))[0]
+    : works.find((each) => copies(pointedAt.map(({ text }) => text).join("\n"), each));
+  return (await workAskedAbout(question, tools, options)) ?? (work ? { work, how: "attached" } : null);
 }

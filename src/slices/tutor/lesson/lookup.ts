@@ -6,9 +6,8 @@ import { withoutInjections } from "#engines/language-models/untrusted.ts";
 import type { LookupName } from "#shared/tutor-lesson.ts";
 import type { Chunks } from "../pipeline/chunks.ts";
 import { traced } from "../pipeline/trace.ts";
-import type { Lesson } from "./course.ts";
-import type { Source } from "./desk.ts";
-import { labelAt } from "./labels.ts";
+import { passagesIn, type Source } from "./desk.ts";
+import { inBrackets, type Lesson } from "./lesson.ts";
 
 export interface Finding {
   /** For the model. Sources go on the desk, and are only named here. */
@@ -19,31 +18,37 @@ export interface Finding {
 
 export interface Lookup {
   readonly tool: ChatTool;
-  isOffered(lesson: Lesson): boolean;
+  /** The list of tools is part of what providers cache, so this must not depend on the student or the message. */
+  isListed(lesson: Lesson): boolean;
   /** Checks the arguments, and returns what the model is told. */
   call(input: unknown, lesson: Lesson): Chunks<string>;
 }
 
-interface Declaration<Input> extends Partial<Pick<Lookup, "isOffered">> {
+interface Declaration<Input> extends Partial<Pick<Lookup, "isListed">> {
   readonly name: LookupName;
   readonly description: string;
   readonly input: z.ZodType<Input>;
+  isAllowed?(lesson: Lesson): boolean;
+  /** What the model is told if it isn't allowed. */
+  instead?(lesson: Lesson): Chunks<string>;
   run(input: Input, lesson: Lesson): Promise<Finding> | Chunks<Finding>;
 }
 
 const resultCharactersMax = 6_000;
+export const unavailable = "This tool isn't available here.";
 
 /** Declares a lookup. The student sees each call as a stage. */
 export function lookup<Input>(declared: Declaration<Input>): Lookup {
-  const { name, description, input, run, isOffered = () => true } = declared;
+  const { name, description, input, run, instead, isListed = () => true, isAllowed = () => true } = declared;
   async function* find(given: Input, lesson: Lesson): Chunks<Finding> {
     const finding = run(given, lesson);
     return finding instanceof Promise ? await finding : yield* finding;
   }
   return {
     tool: { name, description, input: jsonSchemaOf(input) },
-    isOffered,
+    isListed,
     async *call(given, lesson) {
+      if (!isAllowed(lesson)) return `${name}: ${instead ? yield* instead(lesson) : unavailable}`;
       const { success, data, error } = input.safeParse(given);
       if (!success) return `${name}: ${z.prettifyError(error)}`;
       const { result } = yield* traced(lesson.tools, name, find(data, lesson), ({ detail = "" }) => detail);
@@ -52,10 +57,9 @@ export function lookup<Input>(declared: Declaration<Input>): Lookup {
   };
 }
 
-/** Runs a call of the model. An earlier call of the same step can have taken its tool away. */
-export async function* runLookup(call: ToolCall, offered: readonly Lookup[], lesson: Lesson): Chunks<string> {
-  const called = offered.find(({ tool }) => tool.name === call.name);
-  if (!called?.isOffered(lesson)) return "You called a tool that isn't available.";
+export async function* runLookup(call: ToolCall, listed: readonly Lookup[], lesson: Lesson): Chunks<string> {
+  const called = listed.find(({ tool }) => tool.name === call.name);
+  if (called === undefined) return unavailable;
   const result = yield* called.call(argumentsOf(call), lesson);
   return withoutInjections(result.slice(0, resultCharactersMax).toWellFormed());
 }
@@ -75,9 +79,12 @@ function argumentsOf({ input }: ToolCall): object {
 /** Puts sources on the desk, and tells the model their labels. */
 export function found(sources: readonly Source[], { desk }: Lesson): Finding {
   if (sources.length === 0) return { result: "Nothing was found." };
-  const positions = desk.add(sources);
-  const rest =
-    positions.length < sources.length ? " There is no room for more, so say what you couldn't read." : "";
-  const titles = new Set(desk.passagesAt(positions).map(({ title }) => title));
-  return { result: positions.map(labelAt).join(" ") + rest, detail: [...titles].join(" · ") };
+  const labels = desk.add(sources);
+  const rest = sources.every((each) => desk.has(each))
+    ? ""
+    : " There is no room for more, so say what you couldn't read.";
+  const titles = new Set(
+    passagesIn(labels.flatMap((label) => desk.sourcesOf(label))).map(({ title }) => title),
+  );
+  return { result: inBrackets(labels) + rest, detail: [...titles].join(" · ") };
 }

@@ -7,8 +7,8 @@ import { hypotheticalAnswer, merged, stepBackQuestion, subQuestions } from "../e
 import { orElse } from "../explanation/request.ts";
 import { questionText, requireReadable } from "../explanation/sources.ts";
 import type { Chunks } from "../pipeline/chunks.ts";
-import type { Ability, SwitchName } from "../pipeline/stage-names.ts";
-import { together, traced } from "../pipeline/trace.ts";
+import type { SwitchName } from "../pipeline/stage-names.ts";
+import { traced } from "../pipeline/trace.ts";
 import { gate } from "../quotation/gate.ts";
 import { found, lookup } from "./lookup.ts";
 
@@ -20,7 +20,8 @@ const findings = { yes: "enough to answer", partly: "enough for a part", no: "no
 
 export const search = lookup({
   name: "search",
-  description: "Searches the materials, announcements and instructors' answers.",
+  description:
+    "Searches the materials, announcements and instructors' answers, for what you haven't been given.",
   input: z.object({
     question: z
       .string()
@@ -29,7 +30,7 @@ export const search = lookup({
       .meta({ description: "A complete question, in the language of the course." }),
   }),
   async *run({ question }, lesson) {
-    const { model, tools, desk, uses, done } = lesson;
+    const { model, tools, desk, switches, done } = lesson;
     const retrieved = await tools.retrieve(question, candidatesMax);
     // Expanding costs up to five calls, so an answer only does it once.
     if (gate(retrieved, question) === "answer" || done.has("expansion"))
@@ -39,28 +40,28 @@ export const search = lookup({
     await requireReadable(candidates, tools);
     const best = (yield* inBestOrder(lesson, question, candidates)).slice(0, resultsMax);
     const finding = found(best, lesson);
-    if (!uses("judge_evidence") || best.length === 0) return finding;
+    if (!switches.judge_evidence || best.length === 0) return finding;
     const assess = async () =>
-      findings[await sufficiencyOf(model, { ...desk.sectionsFor(desk.add(best)), question })];
+      findings[await sufficiencyOf(model, { sources: desk.textOf(desk.add(best)), question })];
     const evidence = yield* orElse("not checked", traced(tools, "judge_evidence", assess, String));
     return { ...finding, result: `${finding.result} (${evidence})` };
   },
 });
 
-/** The passages merged with those for the question in other words. The stages that are in use start together. */
+/** The passages merged with those for the question in other words. */
 async function* expanded(
-  { model, tools, options: { courseTitle }, uses }: Answering,
+  { model, tools, options: { courseTitle }, switches }: Answering,
   question: string,
   passages: readonly Passage[],
 ): Chunks<Passage[]> {
-  async function* stage(name: SwitchName & Ability, work: () => Promise<string[]>): Chunks<string[]> {
-    return uses(name) ? yield* orElse([], traced(tools, name, work)) : [];
+  async function* stage(name: SwitchName, work: () => Promise<string[]>): Chunks<string[]> {
+    return switches[name] ? yield* orElse([], traced(tools, name, work)) : [];
   }
-  const [drafts, general, parts] = yield* together(
-    stage("hyde", async () => [await hypotheticalAnswer(model, question, courseTitle)]),
-    stage("step_back", async () => [await stepBackQuestion(model, question, courseTitle)]),
-    stage("sub_questions", () => subQuestions(model, question)),
-  );
+  const drafts = yield* stage("hyde", async () => [await hypotheticalAnswer(model, question, courseTitle)]);
+  const general = yield* stage("step_back", async () => [
+    await stepBackQuestion(model, question, courseTitle),
+  ]);
+  const parts = yield* stage("sub_questions", () => subQuestions(model, question));
   async function merge(): Promise<Passage[]> {
     const searches = await Promise.all([
       ...drafts.map((draft) => tools.retrieve(question, candidatesMax, draft)),
@@ -72,11 +73,11 @@ async function* expanded(
 }
 
 async function* inBestOrder(
-  { model, tools, uses }: Answering,
+  { model, tools, switches }: Answering,
   question: string,
   passages: Passage[],
 ): Chunks<Passage[]> {
-  if (!uses("rerank") || passages.length < 2) return passages;
+  if (!switches.rerank || passages.length < 2) return passages;
   const texts = passages.map(({ text }) =>
     questionText(text.slice(0, rankedCharactersMax)).replaceAll("\n", " "),
   );

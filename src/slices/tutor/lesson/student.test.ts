@@ -13,7 +13,7 @@ import { buildAttempt, buildItem, buildQuiz } from "../../quizzes/fixtures.ts";
 import { promptOf } from "../explanation/testing.ts";
 import { openLessons, type Script } from "./testing.ts";
 
-const { server, school, built, must, publish, allowRecords, stars, tides, ask, stored } = await openLessons();
+const { server, school, built, must, allowRecords, stars, tides, ask, stored } = await openLessons();
 const { people } = built;
 const { courseId } = built.course;
 const tokenFor = (...areas: string[]) =>
@@ -78,7 +78,7 @@ test("whether a reply is shown doesn't tell if it has a problem's result", async
 
 test("a model reads no records before the student agrees, and they aren't asked again after a no", async () => {
   const hasDates = async () => (await ask({}, { calls: ["my_dates"] })).read.includes("Now: ");
-  const consents = async () => (await ask({}, { calls: ["ask_consent"] })).consents;
+  const consents = async () => (await ask({}, { calls: ["my_dates"] })).consents;
   assert.deepEqual(
     [await hasDates(), await consents(), (await ask({})).consents],
     [false, ["tutor_records"], []],
@@ -219,8 +219,8 @@ test("an explanation outlasts an edit of a material that it doesn't cite, but no
 
 test("a later answer that could repeat a source is hidden with the answer that cited it", async () => {
   await school.kernel.settle();
-  const { conversationId } = await ask({}, { writes: "Parallax goes with tides [P2]." });
-  await ask({ conversationId, question: "Quiz me on that" }, { writes: "Why tides? [Q]" });
+  const { conversationId } = await ask({}, { writes: "Parallax goes with tides [M2:1]." });
+  await ask({ conversationId, question: "Quiz me on that" }, { writes: "Why tides?" });
   assert.match(await stored(conversationId), /Why tides/);
   await must("instructor", "materials.savePage", {
     materialId: tides.materialId,
@@ -234,34 +234,45 @@ test("a later answer that could repeat a source is hidden with the answer that c
 });
 
 test("no further call has a student's records once they withdraw their consent", async () => {
-  await ask({}, { calls: ["my_work", { title: null }], meanwhile: () => allowRecords(false) });
-  assert.deepEqual(
-    server.requests.map(promptOf).filter((name) => name !== "graded-work"),
-    ["teach", "teach"],
+  await allowRecords(true);
+  await ask(
+    { question: "Why did I lose points in my homework?" },
+    { calls: ["my_work", { title: null }], meanwhile: () => allowRecords(false) },
   );
+  assert.deepEqual(server.requests.map(promptOf), ["teach", "teach"]);
 });
 
-test("a page with a sentence of graded work is kept from the writer, and the check for graded work reads it", async () => {
-  const task = "Compute the distance in parsecs of a star whose angle is 0.04 arcseconds.";
-  const { materialId } = await publish(
-    "Handout",
-    `Astronomers work on high mountains, where the air is dry and the nights are long and dark. ${task}`,
+test("with Check my steps, the writer only learns the first wrong step, and by default there is no check", async () => {
+  const { assignmentId: workId } = await buildAssignment(built, { title: "Doubling" });
+  const writes = "Look at that step again.";
+  const check = async () => {
+    const task = /\[graded:(\d+)\] Doubling/.exec((await ask({})).read)?.[1] ?? "";
+    return ask({ question: "2 + 2 + 2 = 6" }, { writes, calls: ["check_work", { task }] });
+  };
+  assert.match((await check()).read, /no solution to compare/);
+  await assert.rejects(
+    must("instructor", "tutor.setWorkMode", { courseId, workId, mode: "check_steps" }),
+    /solution/,
   );
-  const instructions = `${task} Then explain why the method fails for very distant galaxies, and upload a single file.`;
-  await must("instructor", "assignments.createAssignment", {
-    courseId,
-    title: "Distances",
-    instructions,
-    pointsMax: 10,
-    published: true,
-  });
-  await school.kernel.settle();
-  const { read } = await ask({ materialId, question: "Do the last sentence" });
-  assert(read.includes("Handout") && !read.includes("0.04"));
-  assert.match(
-    server.requests.find((each) => promptOf(each) === "graded-work")?.text ?? "",
-    /high mountains/,
+  const solution = "Double it thrice to get 8.";
+  await must("instructor", "tutor.setWorkMode", { courseId, workId, mode: "check_steps", solution });
+
+  const { read, sent, explanation, verdict } = await check();
+  assert.match(read, /"firstWrongStep":"2 \+ 2"/);
+  assert.deepEqual([explanation, verdict?.workId], [writes, workId]);
+  assert.deepEqual(
+    server.requests.map((each) => [promptOf(each), /thrice|should get/.test(each.text)]),
+    [
+      ["teach", false],
+      ["", true],
+      ["teach", false],
+      ["review", false],
+    ],
   );
+  const modes = async (who: "student" | "instructor") =>
+    JSON.stringify(await must(who, "tutor.listWorkModes", { courseId }));
+  assert.doesNotMatch(sent + (await modes("student")), /thrice/);
+  assert.match(await modes("instructor"), /thrice/);
 });
 
 test("the line of help stays after a crisis, and comes with an alarming selection", async () => {

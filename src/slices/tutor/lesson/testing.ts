@@ -60,7 +60,7 @@ export async function openLessons() {
     input: JsonObject,
     {
       calls,
-      writes = "Parallax is a shift [P1].",
+      writes = "Parallax is a shift [M1:1].",
       step = "2 + 2",
       seesDistress = "no",
       meanwhile,
@@ -73,7 +73,7 @@ export async function openLessons() {
         return { json: { verdict: "wrong", step, reply: "You should get 8." } };
       if (promptOf(request) === "distress") return seesDistress;
       if (promptOf(request) !== "teach") return agreeableReply(request) ?? "parallax";
-      if (calls && !request.text.includes("Your lookups so far"))
+      if (calls && !request.text.includes("Results of tools"))
         return { toolCalls: [{ name: calls[0], input: calls[1] ?? {} }] };
       await meanwhile?.();
       return writes;
@@ -99,5 +99,5 @@ export async function openLessons() {
     });
     return turns.map(({ answer }) => answer.explanation).join("");
   }
-  return { server, school, built, must, publish, allowRecords, stars, tides, ask, stored };
+  return { server, school, built, must, allowRecords, stars, tides, ask, stored };
 }

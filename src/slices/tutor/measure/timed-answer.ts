@@ -18,11 +18,11 @@ export async function timedAnswer(answer: AsyncIterable<Chunk>, clock: Clock): P
   let firstWordMs: number | null = null;
   for await (const chunk of answer) {
     chunks.push(chunk);
-    if (chunk.retraction !== undefined) firstWordMs = null;
+    if (chunk.restart !== undefined) firstWordMs = null;
     if (chunk.explanation !== undefined) firstWordMs ??= Math.round(clock.monotonic() - began);
   }
   const whole = wholeAnswer(chunks);
   if (whole.explanation !== "") return { ...whole, firstWordMs, failure: null };
-  const failure = chunks.findLast(({ retraction }) => retraction)?.retraction?.reason ?? null;
+  const failure = chunks.findLast(({ restart }) => restart)?.restart?.reason || null;
   return { ...whole, firstWordMs: null, failure };
 }

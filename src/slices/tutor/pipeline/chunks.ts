@@ -33,7 +33,7 @@ export const Citation = z
     path: z.string().meta({ description: "The page that opens with the quote highlighted." }),
     readOn: z
       .object({
-        rest: z.string().meta({ description: "The end of the passage, if it isn't shown. In Markdown." }),
+        rest: z.string().meta({ description: "What the text leaves out of the passage, in Markdown." }),
         passageId: z.string().meta({ description: "For `after` in `search.readPassages`." }),
       })
       .optional()
@@ -55,8 +55,8 @@ export const OutsideSource = z
 export type OutsideSource = z.output<typeof OutsideSource>;
 
 export const Flag = z
-  .object({ claim: z.string() })
-  .meta({ description: "A paragraph of the explanation that contradicts its sources." });
+  .object({ claim: z.string().meta({ description: "The part that is meant. Empty for the whole answer." }) })
+  .meta({ description: "A second call found that the answer may contradict its sources." });
 export type Flag = z.output<typeof Flag>;
 
 export const Choice = z
@@ -96,7 +96,7 @@ export const Verdict = z
       .optional()
       .meta({ description: "The question as it was understood, after typos or for a follow-up." }),
     isChecked: z.boolean().optional().meta({
-      description: "Whether a second call compared the explanation with the passages that it names.",
+      description: "Whether a second call compared the answer with its sources.",
     }),
     offersSupport: z.boolean().optional().meta({
       description:
@@ -106,7 +106,10 @@ export const Verdict = z
       .boolean()
       .optional()
       .meta({ description: "Only in a stored answer: whether it was stopped, or is still being written." }),
-    hintLevel: z.int().positive().optional().meta({ description: "1: nudge, 2: hint, 3: similar example." }),
+    isTruncated: z.boolean().optional().meta({
+      description:
+        "Whether the model's answer breaks off. Send “Continue” in the same conversation for the rest.",
+    }),
     workId: z.string().optional().meta({ description: "The graded work that the question is about." }),
   })
   .meta({ description: "What kind of answer it was. Ends the answer." });
@@ -115,23 +118,20 @@ export type Verdict = z.output<typeof Verdict>;
 export const answerChunks = {
   stage: Stage,
   text: serverText.meta({
-    description: "More of the answer, in Markdown. Quotations are block quotes. No model wrote it.",
+    description:
+      "More of the answer, in Markdown. After the verdict of a chat model's answer, one more lists its sources.",
+  }),
+  byModel: z.boolean().meta({
+    description:
+      "Whether a chat model writes the text from here on. Don't follow its links, or load its pictures.",
   }),
   provisional: z.object(Verdict.shape).meta({
     description:
-      "The quotation is complete, and a chat model goes on. If you stop listening, this is the verdict.",
+      "The answer is complete, but a chat model may still replace it. If you stop listening, this is the verdict.",
   }),
   queue: z
     .object({ place: z.int().nonnegative() })
     .meta({ description: "Your place in the queue for the chat model. 1 is next, and 0 ends the wait." }),
-  explanation: z.string().meta({
-    description:
-      "More of the chat model's explanation, in Markdown. Show it above the text. A paragraph can end with `[general knowledge]`.",
-  }),
-  retraction: z.object({ reason: serverText }).meta({
-    description:
-      "The model failed, or its explanation is withdrawn. Go back to the answer as it was at `provisional`, also if a `restart` came since. Keep the stages.",
-  }),
   restart: z
     .object({ reason: serverText })
     .meta({ description: "Discard everything so far except the stages. Another answer follows." }),
@@ -143,7 +143,8 @@ export const answerChunks = {
   verdict: Verdict,
 };
 
-export type Chunk = z.output<ChunkSchema<typeof answerChunks>>;
+/** A model's words are an `explanation` in the pipeline and in storage. Clients get them as `text` (`sent-chunks.ts`). */
+export type Chunk = z.output<ChunkSchema<typeof answerChunks & { explanation: z.ZodString }>>;
 
 /** What `wholeAnswer` makes of the chunks. */
 export type WholeAnswer = WholeAnswerOf<Chunk>;

@@ -10,6 +10,12 @@ export interface CitationDraft extends Pick<Citation, "number" | "role" | "quote
 /** The text with single spaces between its words. */
 export const oneLine = (text: string) => text.replaceAll(/\s+/g, " ").trim();
 
+/** A text with each mark such as [1] replaced, along with the space before it. In code and formulas, the same characters stay. */
+export function withMarks(text: string, replace: (number: number) => string): string {
+  const pattern = /```[^`]*```|`[^`\n]*`|\$\$[^$]*\$\$|\$[^$\n]*\$| ?\[(\d{1,3})\]/g;
+  return text.replaceAll(pattern, (found, number?: string) => (number ? replace(Number(number)) : found));
+}
+
 /** Whether a passage has this text, letter for letter. Only spaces and line breaks may differ. */
 export function hasQuote(passage: Pick<Passage, "text">, quote: string): boolean {
   return quote.trim() !== "" && oneLine(passage.text).includes(oneLine(quote));

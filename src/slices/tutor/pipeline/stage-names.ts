@@ -22,8 +22,7 @@ export type SwitchName = z.output<typeof SwitchName>;
 export type StageSwitches = Readonly<Record<SwitchName, boolean>>;
 
 /**
- * A stage is off until published results or `npm run eval` show that it helps. One that is on still only runs with a
- * model that has passed its trial.
+ * A stage is off until published results or `npm run eval` show that it helps. The answer of a small model is always judged.
  */
 export const defaultSwitches: StageSwitches = {
   follow_up: true,
@@ -36,25 +35,11 @@ export const defaultSwitches: StageSwitches = {
   web_search: false,
   beyond_course: true,
   write: true,
-  judge_answer: true,
+  judge_answer: false,
 };
 
-/**
- * What a model can pass in `../trials/`. A small model writes its answer with `explain`, and a strong one with `teach` and `tools`.
- * Without `resist`, it obeys planted instructions.
- */
-export type Ability =
-  | Exclude<SwitchName, "write" | "web_search" | "beyond_course" | "follow_up" | "clarify">
-  | "explain"
-  | "resist"
-  | "teach"
-  | "tools"
-  | "translate"
-  | "other_languages"
-  | "hint"
-  | "hint_example"
-  | "graded_work"
-  | "distress";
+/** What a model can pass in `../trials/`. A small one only passes `explain`. Without `resist`, it obeys planted instructions. */
+export type Ability = "explain" | "resist" | "tools";
 
 /** Everything that can appear in a trace. */
 export const StageName = z.enum([
@@ -70,5 +55,6 @@ export const StageName = z.enum([
   "read_photo",
   "translate",
   ...lookupNames,
+  "review",
 ]);
 export type StageName = z.output<typeof StageName>;

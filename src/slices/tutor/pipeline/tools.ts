@@ -144,6 +144,7 @@ export interface WorkFact {
 /** An earlier question of the conversation. */
 export interface Turn {
   readonly question: string;
+  readonly selection?: string;
   readonly answer: string;
   readonly explanation?: string;
   readonly citations?: readonly Citation[];
@@ -155,9 +156,9 @@ export interface GradedWork {
   readonly id: string;
   readonly title: string;
   readonly text: string;
-  readonly mode: "full" | "hints" | "off";
-  /** The highest level of hint that the student got for it, in any conversation. 0 at first. */
-  readonly hintLevel: number;
+  readonly mode: "full" | "hints" | "check_steps" | "off";
+  /** Whether the student may not have read all of `text`, as with a game's questions. Only code then gets it, and no model. */
+  readonly isSecret?: boolean;
 }
 
 export interface AnswerOptions {
@@ -192,7 +193,7 @@ export interface AnswerOptions {
   readonly supportContact?: string | undefined;
 }
 
-/** Whether a chat model will try to explain the quotation. */
+/** Whether a chat model will try to write the answer. */
 export function canExplain({ chat, can }: Tools, options: AnswerOptions): boolean {
   const { switches = defaultSwitches, attachmentText } = options;
   return Boolean(chat && can?.("explain") && switches.write && (!attachmentText || can("resist")));

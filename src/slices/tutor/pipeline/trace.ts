@@ -41,27 +41,3 @@ export async function* inStageSpan<Result>(
     span.end();
   }
 }
-
-/** Runs stages at the same time, and passes on their chunks as they come. If one fails, the others are ended. */
-export async function* together<Results extends unknown[]>(
-  ...stages: { [At in keyof Results]: Chunks<Results[At]> }
-): Chunks<Results> {
-  const stepOf = async (stage: Chunks<unknown>, at: number) => ({ stage, at, step: await stage.next() });
-  const running = new Map(stages.map((stage, at) => [at, stepOf(stage, at)]));
-  const results: unknown[] = [];
-  try {
-    while (running.size > 0) {
-      const { stage, at, step } = await Promise.race(running.values());
-      running.delete(at);
-      if (step.done) results[at] = step.value;
-      else {
-        yield step.value;
-        running.set(at, stepOf(stage, at));
-      }
-    }
-  } finally {
-    // Not awaited: a stage only ends after its call, which the caller aborts.
-    void Promise.allSettled(stages.map((stage) => stage.return(undefined)));
-  }
-  return results as Results;
-}

@@ -7,7 +7,7 @@ import { rowSchema } from "#kernel/schema/row-schema.ts";
 import { SwitchName } from "../pipeline/stage-names.ts";
 import type { TutorTables } from "../tables.ts";
 import { tutorTables } from "../tables.ts";
-import { WorkMode } from "./schema.ts";
+import { solutionField, WorkMode } from "./schema.ts";
 
 export const copiedRules = coursePartFor<TutorTables>()({
   choice: "tutor",
@@ -52,7 +52,10 @@ export const copiedModes = coursePartFor<TutorTables>()({
   idOf: () => null,
   portable: {
     name: "tutor_mode",
-    schema: rowSchema(tutorTables.tutor_work_modes, { mode: WorkMode }),
+    schema: rowSchema(tutorTables.tutor_work_modes, {
+      mode: WorkMode,
+      solution: solutionField.nullable().default(null),
+    }),
     max: 10,
     needsInstructor: true,
     owners: "any",

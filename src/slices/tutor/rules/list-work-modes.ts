@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { pathField, subjectKindField } from "#contributions/subject.ts";
 import { isTask, pathsOf, workSeenBy } from "#slices/activities/api.ts";
-import { belongsToCourse, courseIdField } from "#slices/courses/api.ts";
+import { belongsToCourse, courseIdField, manages } from "#slices/courses/api.ts";
 import { operation } from "../tables.ts";
 import { WorkMode } from "./schema.ts";
 import { courseRulesRow, modesIn, schoolRow } from "./stored-rules.ts";
@@ -21,14 +21,25 @@ export const listWorkModes = operation({
         title: z.string(),
         path: pathField,
         mode: WorkMode,
+        solution: z
+          .string()
+          .optional()
+          .meta({ description: "With `check_steps`, and only for those who can change it." }),
       }),
     ),
   }),
   policy: belongsToCourse,
-  async handle({ input: { courseId }, actor, db, now, slices }) {
+  async handle({ input: { courseId }, found, actor, db, now, slices }) {
     const rules = [await schoolRow(db), await courseRulesRow(db, courseId)];
     const modeOf = await modesIn(db, courseId);
     const seen = await workSeenBy({ database: db, actor, now, slices }, courseId);
+    const solutions = manages(found.access)
+      ? await db
+          .selectFrom("tutor_work_modes")
+          .select(["id", "solution"])
+          .where("course_id", "=", courseId)
+          .execute()
+      : [];
     const items = seen
       .filter((work) => isTask(work.declared, work))
       .map((work) => ({
@@ -37,6 +48,7 @@ export const listWorkModes = operation({
         title: work.title,
         path: pathsOf(work.declared, work).path,
         mode: modeOf(work),
+        solution: solutions.find(({ id }) => id === work.id)?.solution ?? undefined,
       }));
     return { enabled: rules.every(({ enabled }) => enabled), items };
   },

@@ -2,13 +2,24 @@
 import { z } from "zod";
 import { SwitchName } from "../pipeline/stage-names.ts";
 
-export const WorkMode = z.enum(["full", "hints", "off", "closed_book"]).meta({
+export const WorkMode = z.enum(["full", "hints", "off", "closed_book", "check_steps"]).meta({
   id: "TutorWorkMode",
   description:
     "How the tutor helps while the work is open: fully, with hints, or not with this work. " +
+    "`check_steps` gives hints, and finds the first wrong step with the instructor's solution. " +
     "`closed_book` pauses the tutor and search in the whole course.",
 });
 export type WorkMode = z.output<typeof WorkMode>;
+
+const solutionLengthMax = 20_000;
+export const solutionField = z
+  .string()
+  .trim()
+  .max(
+    solutionLengthMax,
+    `A solution can have up to ${solutionLengthMax} characters. Keep the steps and results.`,
+  )
+  .meta({ description: "The worked solution for `check_steps`. Students never get it." });
 
 export const StageSwitch = z
   .strictObject({ stage: SwitchName, enabled: z.boolean() })

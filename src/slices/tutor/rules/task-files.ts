@@ -9,7 +9,7 @@ import type { FileReference } from "#kernel/files/held-blobs.ts";
 import { courseLanguage } from "#slices/courses/api.ts";
 import type { MessageOptions } from "../answer.ts";
 import type { ToolContext } from "../conversations/bind-tools.ts";
-import { restrictedWork } from "../hints/recognize.ts";
+import { restrictedWork } from "../hints/tasks.ts";
 
 const charactersMax = 12_000;
 const texts = new LRUCache<string, Promise<string>>({ max: 1_000 });

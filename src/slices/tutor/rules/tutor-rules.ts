@@ -9,6 +9,7 @@ import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { activityKind, pathsOf, topIdOf, workOpenTo } from "#slices/activities/api.ts";
+import { assignmentSubject } from "#slices/assignments/api.ts";
 import { examLockOf } from "#slices/courses/api.ts";
 import { languageOf, timeZonesOf } from "#slices/identity/api.ts";
 import type { StageSwitches } from "../pipeline/stage-names.ts";
@@ -39,6 +40,8 @@ export interface OpenWork {
   readonly kind: string;
   readonly path: string;
   readonly text: string;
+  /** Only an assignment shows its whole task to a student who has it open. */
+  readonly isSecret: boolean;
   readonly mode: Exclude<WorkMode, "closed_book">;
 }
 
@@ -66,7 +69,11 @@ export async function tutorRules(asking: Asking, courseId: string): Promise<Tuto
     openWork: await gather(work, async (each) => {
       const { id, title, kind } = each;
       const mode = modeOf(each);
-      const place = { kind, path: pathsOf(each.declared, each).path };
+      const place = {
+        kind,
+        path: pathsOf(each.declared, each).path,
+        isSecret: kind !== assignmentSubject.kind,
+      };
       return [
         { id, title, ...place, text: await each.loadText(), mode: mode === "closed_book" ? "off" : mode },
       ];
