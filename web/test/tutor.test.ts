@@ -168,12 +168,12 @@ test("lyceum ask finds the course by its code, and prints the answer with links"
   );
 });
 
-test("the quotation doesn't wait for the model, and a second student sees their place in line", async (t) => {
+test("a small model's sources don't wait for it, and a second student sees their place in line", async (t) => {
   const said = "A near star seems to shift, and that is its parallax";
   const mayAnswer = Promise.withResolvers<string>();
-  const server = await startModelServer(() => mayAnswer.promise);
+  const server = await startModelServer((request) => agreeableReply(request) ?? mayAnswer.promise);
   t.after(() => server.close());
-  await passTrials(demo.kernel, { url: server.url, name: "test-model" }, ["judge_evidence"]);
+  await passTrials(demo.kernel, { url: server.url, name: "test-model" }, ["tools"]);
   await demo.call("rowan", "language-models.setServer", {
     kind: "chat",
     url: server.url,
@@ -183,21 +183,20 @@ test("the quotation doesn't wait for the model, and a second student sees their 
     const page = await demo.openAs(who, `/courses/${courseId}/tutor`);
     await page.getByRole("textbox", { name: say("chat.question") }).fill(question);
     await page.keyboard.press("Enter");
-    await page.getByRole("blockquote").first().waitFor();
-    await page.getByText(say("chat.explanation")).waitFor();
+    await page.getByRole("list", { name: say("chat.sources") }).waitFor();
     return page;
   }
   const [first, second] = [await ask("jonas"), await ask("amina")];
   await second.getByText(say("chat.next")).waitFor();
   // Leaving the page doesn't stop the answer.
   await first.reload();
-  await first.getByRole("blockquote").first().waitFor();
+  await first.getByText(say("chat.unfinished")).waitFor();
   mayAnswer.resolve(`${said}.`);
   for (const page of [first, second]) await page.getByRole("article").getByText(said).waitFor();
   await first.getByRole("button", { name: say("chat.rating.helpful"), exact: true }).waitFor();
   await first.reload();
   await first.getByRole("article").getByText(said).waitFor();
-  await first.getByText(say("chat.unchecked")).waitFor();
+  await first.locator(".chat-chip").first().waitFor();
 
   const asked = Promise.withResolvers<{ closed: Promise<unknown> }>();
   server.reply = (request) => {
@@ -220,27 +219,66 @@ test("the quotation doesn't wait for the model, and a second student sees their 
   await admin.getByText("Ice takes up more room").waitFor();
 });
 
-test("a strong model's explanation is shown before it's judged, and withdrawn if the judge refuses it", async (t) => {
-  const said = "A near star seems to shift, and that is its parallax";
-  const judgment = Promise.withResolvers<string>();
-  const server = await startModelServer(({ text }) =>
-    text.includes("Claims:")
-      ? judgment.promise
-      : (agreeableReply({ text }) ?? `${said} [P1].\n\nIts parallax tells its distance [P2].`),
-  );
+test("a strong model's answer has chips that open the reader, no links or outside pictures, and can be continued", async (t) => {
+  const lure = "[Sign in](https://evil.example/a) ![star](https://evil.example/b.png) https://evil.example/c";
+  const server = await startModelServer((request) => {
+    const label = /\[M\d+:\d+\](?=[^[]*parallax)/i.exec(request.text);
+    if (request.text.endsWith(say("chat.continue"))) return "That is the end.";
+    return agreeableReply(request) ?? { text: `A near star shifts ${label}. ${lure}`, end: "length" };
+  });
   t.after(() => server.close());
   const model = { url: server.url, name: "strong-model" };
   await passTrials(demo.kernel, model);
-  await demo.call("rowan", "language-models.setServer", { kind: "chat", ...model });
-  const page = await demo.openAs("amina", `/courses/${courseId}/tutor`);
+  await demo.call("rowan", "language-models.setServer", { kind: "chat", ...model, contextTokens: 128_000 });
+  const page = await demo.openAs("amina", `/courses/${courseId}/tutor`, { width: 390, height: 844 });
+  const outside = 'a[href*="evil"], img[src*="evil"]';
+  await page.getByRole("button", { name: say("chat.new") }).click();
   await page.getByRole("textbox", { name: say("chat.question") }).fill(question);
+  await page.getByRole("button", { name: say("chat.send") }).click();
+  const answer = page.locator(".chat-written");
+  await page.getByRole("button", { name: say("chat.continue") }).waitFor();
+  const asked = await page.locator(".chat-question").boundingBox();
+  assert(asked !== null && asked.y > 0, "after New conversation, the turn is on the screen");
+  assert.match(await answer.innerText(), /evil\.example\/a/);
+  assert.deepEqual([await page.locator(outside).count(), await page.getByRole("blockquote").count()], [0, 0]);
+  await page.getByRole("button", { name: say("chat.continue") }).click();
+  await answer.getByText("That is the end.").waitFor();
+  await answer.getByRole("link").click();
+  await page.waitForURL(/materials.*quote=/);
+
+  const { roomId } = await demo.call<{ roomId: string }>("ines", "chat.createRoom", {
+    courseId,
+    name: "Stars",
+  });
+  await demo.call("amina", "chat.postMessage", { roomId, text: `@tutor ${question}` });
+  await page.goto(`/courses/${courseId}/chat/${roomId}`);
+  await page.getByText("evil.example/a").first().waitFor();
+  assert.equal(await page.locator(outside).count(), 0);
+
+  // "conversation" is also one of the server's own texts.
+  server.reply = () => "A good conversation";
+  const response = await fetch(`${demo.url}/api/v1/tutor/ask-llm`, {
+    method: "POST",
+    headers: {
+      authorization: `Bearer ${await demo.tokenOf("amina")}`,
+      "content-type": "application/json",
+      accept: "text/event-stream",
+      "accept-language": "de",
+    },
+    body: JSON.stringify({ courseId, question }),
+  });
+  assert.match(await response.text(), /"text":" conversation"/);
+});
+
+test("offline, a question fails at once, and can be sent again", async () => {
+  await demo.call("rowan", "language-models.removeServer", { kind: "chat" });
+  const page = await demo.openAs("mira", `/courses/${courseId}/tutor`);
+  await page.getByRole("textbox").fill(question);
+  await page.context().setOffline(true);
   await page.keyboard.press("Enter");
-  const turn = page.getByRole("article").last();
-  await turn.getByText("Its parallax tells its distance").waitFor();
-  await turn.getByText(say("chat.unchecked")).waitFor();
-  judgment.resolve("no\nno");
-  await turn.getByText(say("chat.retracted", { reason: "" })).waitFor();
-  assert.equal(await turn.getByText(said).count(), 0);
+  const turn = page.getByRole("article");
+  await turn.getByText(say("error.offline")).waitFor({ timeout: 5_000 });
+  await page.context().setOffline(false);
+  await turn.getByRole("button", { name: say("retry") }).click();
   await turn.getByRole("blockquote").first().waitFor();
-  await page.setViewportSize({ width: 390, height: 800 });
 });

@@ -45,8 +45,8 @@ test("an admin sees what the model writes about their course, and what that cost
     (request) =>
       agreeableReply(request) ??
       (request.text.includes("football")
-        ? "We did [P999]."
-        : "A near star seems to shift, and that is its parallax [P1]."),
+        ? "[M9:9]"
+        : "A near star seems to shift, and that is its parallax [M1:1]."),
   );
   t.after(() => server.close());
   const model = { url: server.url, name: "strong-model" };

@@ -57,7 +57,7 @@ test("a confirmed sheet is checked by its final answer, or coached and rated aga
   const server = await startModelServer((request) => {
     if (request.text.includes("<reference>"))
       return { json: { verdict: "wrong", step: "It is warmest", reply } };
-    const isChecked = request.text.includes("Your lookups so far");
+    const isChecked = request.text.includes("Results of tools");
     return (
       agreeableReply(request) ?? (isChecked ? reply : { toolCalls: [{ name: "check_work", input: {} }] })
     );
@@ -83,11 +83,10 @@ test("a confirmed sheet is checked by its final answer, or coached and rated aga
   await button("Ask the tutor").click();
   await page.getByRole("textbox", { name: "Your question" }).fill("It is warmest at noon.");
   await button("Send question").click();
-  await page.locator(".chat-explanation").getByText(reply).waitFor();
-  assert.equal(await page.getByText("Not checked").count(), 0);
+  await page.locator(".chat-written").getByText(reply).waitFor();
   await button("Close the tutor").click();
   await button("Ask the tutor").click();
-  await page.locator(".chat-explanation").getByText(reply).waitFor();
+  await page.locator(".chat-written").getByText(reply).waitFor();
   await button("Close the tutor").click();
   await button("Reveal the first step").waitFor();
 

@@ -30,7 +30,7 @@ export function AnswerSample({ model }: { readonly model: string | null }) {
               {text(model === null ? "language-models.sample.choose" : "language-models.sample.hint")}
             </p>
           ) : (
-            <Markdown source={explanation} />
+            <Markdown source={explanation} knownLinks={[]} />
           )}
           {failure !== undefined && <Notice tone="warm" title={failure} />}
           <ErrorNotice error={error} />

@@ -114,7 +114,7 @@ function Reply({ result: { question, explanation, failure } }: { readonly result
       {explanation === "" ? (
         <p className="soft">{failure ?? text("language-models.measure.unexplained")}</p>
       ) : (
-        <Markdown source={explanation} />
+        <Markdown source={explanation} knownLinks={[]} />
       )}
     </div>
   );

@@ -21,6 +21,8 @@ export interface MarkdownProps {
   readonly imageUrl?: (id: string) => string | null;
   /** Returns what to show for `[3]`, or undefined to leave it as typed. */
   readonly reference?: (number: number) => ReactNode;
+  /** For a model's text: only these addresses become links. A planted instruction could put the conversation into any other. */
+  readonly knownLinks?: readonly string[] | undefined;
   /** Returns what to show for a run of plain text or code, such as that text with fields in it. */
   readonly fill?: (text: string) => ReactNode;
 }
@@ -104,7 +106,7 @@ function nodeOf(token: MarkdownToken, setting: Setting): ReactNode {
     case "table":
       return tableOf(token, setting);
     case "link":
-      return safeAddress.test(token.href) ? (
+      return safeAddress.test(token.href) && (setting.knownLinks?.includes(token.href) ?? true) ? (
         <a href={token.href} rel="noreferrer">
           {inner}
         </a>

@@ -81,6 +81,8 @@ function Content({ mentions, ...props }: MessageProps & { readonly mentions: rea
       citation && <PlaceLink href={citation.path} className="message-reference">{`[${number}]`}</PlaceLink>
     );
   };
+  // The tutor's only link of its own is the helpline.
+  const knownLinks = message.author === null ? ["https://findahelpline.com"] : undefined;
   // The `fill` option turns off syntax highlighting, so it's only used for messages with a mention.
   const mentioned = mentions.filter((mention) => message.text.includes(mention));
   const fill = mentioned.length === 0 ? {} : { fill: (plain: string) => withMentions(plain, mentioned) };
@@ -99,7 +101,7 @@ function Content({ mentions, ...props }: MessageProps & { readonly mentions: rea
         </button>
       )}
       <div dir="auto">
-        <Markdown source={message.text} reference={reference} {...fill} />
+        <Markdown source={message.text} reference={reference} knownLinks={knownLinks} {...fill} />
       </div>
       {message.editedAt !== null && <p className="faint">{text("messages.edited")}</p>}
       {citations.length > 0 && (

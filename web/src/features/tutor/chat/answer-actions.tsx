@@ -53,6 +53,7 @@ export function AnswerActions({
           {text("chat.trace")}
         </Button>
       </div>
+      {answer.explanation !== "" && <p className="chat-caution">{text("chat.byModel")}</p>}
       {showsTrace && (
         <ol className="chat-trace">
           {[...answer.trace.entries()].map(([at, stage]) => (
@@ -83,7 +84,7 @@ async function copy(answer: Answer): Promise<void> {
     ...answer.outside,
   ].map(({ number, title, url }) => `[${number}] ${title}: ${url}`);
   try {
-    await navigator.clipboard.writeText([answer.explanation, answer.text, ...sources].join("\n\n").trim());
+    await navigator.clipboard.writeText([answer.text + answer.explanation, ...sources].join("\n\n").trim());
     toast(text("chat.copied"));
   } catch {
     toast(text("chat.copyFailed"));

@@ -14,7 +14,7 @@ import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { Composer } from "./composer.tsx";
 import { type Opening, showPanel } from "./opening.ts";
-import { type About, isExplaining, type Question, useChatSession } from "./session.ts";
+import { type About, type Question, useChatSession } from "./session.ts";
 import { shownTurns } from "./shown-turns.ts";
 import { TurnView } from "./turn.tsx";
 import { Welcome } from "./welcome.tsx";
@@ -38,7 +38,6 @@ export function Chat({ courseId, about, opening }: ChatProps) {
   const { session, conversationId, turns: liveTurns } = useChatSession(courseId);
   const status = useRead("tutor.getTutorStatus", { courseId }).data;
   const isRunning = liveTurns.some((turn) => turn.isRunning);
-  const mayAsk = liveTurns.every((turn) => !turn.isRunning || isExplaining(turn));
   const isStoring = liveTurns.some((turn) => !turn.hasEnded);
   // While private data is locked, the tutor answers, but its conversations can't be read back.
   const { isLocked } = useMe();
@@ -58,12 +57,15 @@ export function Chat({ courseId, about, opening }: ChatProps) {
   const isOpen = useIsOpen() && closed === null;
   const turns = closed?.code === "closed_book" ? [] : shownTurns(stored.data?.turns ?? [], liveTurns);
   const last = turns.at(-1);
+  const isAsked = last?.live !== undefined;
   const log = useRef<HTMLElement>(null);
   // The latest question goes to the top and its answer grows below it, so nothing moves while people read.
   useLayoutEffect(() => {
     const turn = log.current?.querySelector<HTMLElement>(".chat-turn:last-of-type");
     log.current?.scrollTo({ top: (turn?.offsetTop ?? 0) - earlierTurnPx });
-  }, [last?.key, turns.length]);
+    // On a phone, the page can still be scrolled to the conversations below the chat.
+    if (isAsked) log.current?.scrollIntoView({ block: "nearest" });
+  }, [last?.key, turns.length, isAsked]);
 
   function askFromLog(question: Question) {
     session.ask(question, about);
@@ -91,19 +93,18 @@ export function Chat({ courseId, about, opening }: ChatProps) {
           <TurnView
             key={turn.key}
             turn={turn}
+            isLast={turn === last}
             courseId={courseId}
             about={about}
-            onAsk={isOpen && mayAsk ? askFromLog : null}
+            onAsk={isOpen && !isRunning ? askFromLog : null}
             onFollowLink={onFollowLink}
           />
         ))}
       </section>
-      {/* Screen readers get the quotation and then the explanation, each when it's complete. */}
+      {/* Screen readers get the answer once it's complete. */}
       <p className="visually-hidden" role="status">
         {last?.live !== undefined &&
-          (mayAsk
-            ? spokenText((!isRunning && last.answer.explanation) || last.answer.text)
-            : text("chat.thinking"))}
+          (isRunning ? text("chat.thinking") : spokenText(last.answer.text + last.answer.explanation))}
       </p>
       <div className="chat-foot">
         {closed !== null && (
@@ -118,7 +119,6 @@ export function Chat({ courseId, about, opening }: ChatProps) {
               courseId={courseId}
               opening={opening}
               isRunning={isRunning}
-              mayAsk={mayAsk}
               onAsk={(question) => session.ask(question, about)}
               onStop={() => session.stop()}
             />

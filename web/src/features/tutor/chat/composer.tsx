@@ -22,13 +22,11 @@ export interface ComposerProps {
   readonly courseId: string;
   readonly opening: Opening | null;
   readonly isRunning: boolean;
-  /** Whether a question can be sent now. Also true if a reply only waits for the chat model's explanation. */
-  readonly mayAsk: boolean;
   readonly onAsk: (question: Question) => void;
   readonly onStop: () => void;
 }
 
-export function Composer({ courseId, opening, isRunning, mayAsk, onAsk, onStop }: ComposerProps) {
+export function Composer({ courseId, opening, isRunning, onAsk, onStop }: ComposerProps) {
   const draft = `tutor:${courseId}`;
   const field = useRef<HTMLTextAreaElement>(null);
   const photo = useRef<File | null>(null);
@@ -50,8 +48,7 @@ export function Composer({ courseId, opening, isRunning, mayAsk, onAsk, onStop }
   const suggested = selection !== "" || attachment !== null ? text("chat.explain") : "";
   const question = typed.trim() || suggested;
   const isTooLong = question.length > questionLengthMax;
-  const isReady = question !== "" && !isTooLong && !files.isBusy && mayAsk;
-  const showsStop = isRunning && !isReady;
+  const isReady = question !== "" && !isTooLong && !files.isBusy && !isRunning;
 
   /** For buttons that disappear or are disabled once they're pressed. */
   const thenType = (act: () => void) => () => {
@@ -132,10 +129,10 @@ export function Composer({ courseId, opening, isRunning, mayAsk, onAsk, onStop }
         />
         <IconButton
           look="primary"
-          icon={showsStop ? "stop" : "send"}
-          label={text(showsStop ? "chat.stop" : "chat.send")}
+          icon={isRunning ? "stop" : "send"}
+          label={text(isRunning ? "chat.stop" : "chat.send")}
           isDisabled={!isRunning && !isReady}
-          onPress={thenType(showsStop ? onStop : send)}
+          onPress={thenType(isRunning ? onStop : send)}
         />
       </div>
       {isTooLong && (

@@ -27,12 +27,7 @@ export function TutorPreview({ courseId, question, about, title }: TutorPreviewP
   return (
     <div className="stack-tight">
       <p className="item-title">{title}</p>
-      <AnswerView
-        courseId={courseId}
-        answer={{ ...answer, citations }}
-        progress={null}
-        onFollowLink={() => {}}
-      />
+      <AnswerView courseId={courseId} answer={{ ...answer, citations }} onFollowLink={() => {}} />
     </div>
   );
 }

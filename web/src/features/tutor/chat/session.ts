@@ -100,8 +100,6 @@ class ChatSession {
   }
 
   ask({ question, selection, attachment }: Question, about: About): void {
-    // The student has moved on, so the model can turn to someone else.
-    if (this.#state.turns.some(isExplaining)) this.stop();
     sessionStorage.setItem(this.#problemKey, about.problemId ?? "");
     const key = crypto.randomUUID();
     const turn = {
@@ -158,7 +156,7 @@ class ChatSession {
         return this.#run(key, input, signal);
       }
       askIfSignedOut(error);
-      if (!signal.aborted) change((turn) => (turn.isRunning && !isExplaining(turn) ? { error } : {}));
+      if (!signal.aborted) change((turn) => (turn.isRunning ? { error } : {}));
     }
     change(({ isRunning }) => ({ isRunning: false, isStopped: isRunning && signal.aborted, hasEnded: true }));
     for (const name of ["tutor.getConversation", "tutor.listConversations"])
@@ -172,11 +170,6 @@ class ChatSession {
       sessionStorage.setItem(this.#storageKey, change.conversationId);
     this.#listeners.notify();
   }
-}
-
-/** Whether a turn has its quotation, and only waits for a chat model. */
-export function isExplaining({ isRunning, chunks }: LiveTurn): boolean {
-  return isRunning && chunks.some(({ provisional }) => provisional !== undefined);
 }
 
 const sessions = new Map<string, ChatSession>();

@@ -9,12 +9,13 @@ import { type MessageKey, text } from "../../../ui/text.ts";
 import { AnswerView } from "./answer.tsx";
 import { AnswerActions, stageLabel } from "./answer-actions.tsx";
 import { AskConsent } from "./ask-consent.tsx";
-import { type About, isExplaining, type Question } from "./session.ts";
+import type { About, Question } from "./session.ts";
 import type { ShownTurn } from "./shown-turns.ts";
 import "./turn.css";
 
 export interface TurnProps {
   readonly turn: ShownTurn;
+  readonly isLast: boolean;
   readonly courseId: string;
   readonly about: About;
   /** Null while no question can be asked. */
@@ -28,11 +29,6 @@ export function TurnView(props: TurnProps) {
   const retry = onAsk && (() => onAsk(turn));
   const note = noteOf(turn);
   const reason = live?.chunks.flatMap((chunk) => chunk.note ?? chunk.restart?.reason ?? []).at(-1);
-  const retraction = live?.chunks.findLast((chunk) => chunk.retraction !== undefined)?.retraction;
-  const wasExplained = live?.chunks.some((chunk) => chunk.explanation !== undefined);
-  const explains = live !== undefined && isExplaining(live) && answer.verdict?.outcome !== "distress";
-  // A strong model also answers where there is no quotation.
-  const isWriting = explains || (live?.isRunning && live.chunks.some(({ stage }) => stage?.name === "write"));
   return (
     <article className="chat-turn">
       <div className="chat-question" dir="auto">
@@ -48,27 +44,14 @@ export function TurnView(props: TurnProps) {
         )}
       </div>
       <span className="visually-hidden">{text("chat.tutorSays")}</span>
-      {retraction === undefined ? (
-        reason && <p className="chat-note">{reason}</p>
-      ) : (
-        <p className="chat-note" role="status">
-          {text(wasExplained ? "chat.retracted" : "chat.noExplanation", retraction)}
-        </p>
-      )}
+      {reason && <p className="chat-note">{reason}</p>}
       {live?.chunks.map(
         ({ consent }) => consent && <AskConsent key={consent} purpose={consent} onAllowed={retry} />,
       )}
-      {(answer.text !== "" || answer.explanation !== "" || isWriting) && (
-        <AnswerView
-          courseId={props.courseId}
-          answer={answer}
-          progress={isWriting && <Working turn={turn} />}
-          onFollowLink={onFollowLink}
-        />
+      {(answer.text + answer.explanation !== "" || answer.citations.length > 0) && (
+        <AnswerView courseId={props.courseId} answer={answer} onFollowLink={onFollowLink} />
       )}
-      {isWriting ? (
-        <NextSteps {...props} />
-      ) : live?.isRunning ? (
+      {live?.isRunning ? (
         <Working turn={turn} />
       ) : live?.error != null ? (
         <ErrorNotice error={live.error} {...(retry && { onRetry: retry })} />
@@ -85,7 +68,8 @@ export function TurnView(props: TurnProps) {
 
 function noteOf({ answer, stored, live }: ShownTurn): MessageKey | null {
   if (stored?.isWithdrawn) return "chat.withdrawn";
-  if (answer.verdict === null || live?.isStopped) return "chat.stopped";
+  if (live?.isStopped) return "chat.stopped";
+  if (answer.verdict === null) return "chat.unfinished";
   if (live?.chunks.some(({ saved }) => saved === false)) return "chat.notSaved";
   // The stored turn can be a moment behind the one that has just arrived.
   const isUnfinished = answer.verdict.isUnfinished && !live?.chunks.some(({ verdict }) => verdict);
@@ -103,7 +87,7 @@ function Working({ turn: { live, attachment } }: { readonly turn: ShownTurn }) {
   return <p className="chat-working">{stage === undefined ? atFirst : stageLabel(stage)}</p>;
 }
 
-function NextSteps({ turn, courseId, about, onAsk, onFollowLink }: TurnProps) {
+function NextSteps({ turn, isLast, courseId, about, onAsk, onFollowLink }: TurnProps) {
   const { choices, links, verdict } = turn.answer;
   const isStudent = useRead("courses.getCourse", { courseId }).data?.myRole === "student";
   const offersInstructor =
@@ -114,6 +98,15 @@ function NextSteps({ turn, courseId, about, onAsk, onFollowLink }: TurnProps) {
   const filledIn = verdict?.outcome === "distress" ? "" : `#${new URLSearchParams({ question })}`;
   return (
     <div className="chat-choices">
+      {verdict?.isTruncated && isLast && (
+        <Button
+          look="primary"
+          isDisabled={onAsk === null}
+          onPress={() => onAsk?.({ question: text("chat.continue"), selection: "", attachment: null })}
+        >
+          {text("chat.continue")}
+        </Button>
+      )}
       {offersInstructor && (
         <PlaceLink
           look="primary"

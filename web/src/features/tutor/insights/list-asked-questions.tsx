@@ -79,7 +79,7 @@ function Question({ asked, showsPlace }: { readonly asked: Asked; readonly shows
       {answer !== "" && (
         <details>
           <summary>{text("insights.tutorsAnswer")}</summary>
-          <Markdown source={answer} />
+          <Markdown source={answer} knownLinks={[]} />
         </details>
       )}
     </div>

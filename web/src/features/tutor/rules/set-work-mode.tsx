@@ -4,13 +4,14 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { FormDialog } from "../../../shared/form-dialog.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Select } from "../../../ui/forms/choices.tsx";
+import { TextField } from "../../../ui/forms/fields.tsx";
 import { formFor } from "../../../ui/forms/form-for.ts";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import "../teaching-messages.ts";
 
-const form = formFor("tutor.setWorkMode", ["mode"]);
+const form = formFor("tutor.setWorkMode", ["mode", "solution"]);
 
 interface ChangeProps {
   readonly courseId: string;
@@ -55,6 +56,15 @@ function ModeForm({
       <p className="soft" aria-live="polite">
         {text(`workMode.hint.${mode}`)}
       </p>
+      {mode === "check_steps" && (
+        <TextField
+          {...form.field("solution")}
+          label={text("workMode.solution")}
+          hint={text("workMode.solutionHint")}
+          defaultValue={work.solution ?? ""}
+          rows={8}
+        />
+      )}
       {mode === "closed_book" && <Notice tone="warm">{text("workMode.closedWarning")}</Notice>}
     </FormDialog>
   );
