@@ -63,6 +63,7 @@ function ModeForm({
           hint={text("workMode.solutionHint")}
           defaultValue={work.solution ?? ""}
           rows={8}
+          isRequired
         />
       )}
       {mode === "closed_book" && <Notice tone="warm">{text("workMode.closedWarning")}</Notice>}
