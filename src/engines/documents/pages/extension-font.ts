@@ -42,7 +42,7 @@ const characters = new Map(
   ceilingright ⌉ angbracketleft ⟨ angbracketright ⟩ vextendsingle | vextenddouble ∥ slash / backslash \\ radical √ hat ˆ tilde ˜
   summation ∑ product ∏ coproduct ∐ integral ∫ contintegral ∮ union ⋃ intersection ⋂ unionsq ⨆ unionmulti ⨄ logicaland ⋀
   logicalor ⋁ circledot ⨀ circleplus ⨁ circlemultiply ⨂`
-    .matchAll(/(\w+) (\S)/g)
+    .matchAll(/\b(\w+) (\S)/g)
     .map(([, name = "", character = ""]) => [name, character]),
 );
 

@@ -41,14 +41,19 @@ export interface TrialResult {
 /** The tests that a chat model takes. Add one with `modelTrial`. */
 export const modelTrials = contributionPoint<Trial>();
 
-/** Declares a trial, for a slice's `contributes`. Trials run in the order of the slices and of that list. */
+/** Declares a trial, for a slice's `contributes`. */
 export function modelTrial<Case>(trial: Trial<Case>): Contribution & { readonly trial: Trial<Case> } {
   return { ...modelTrials(trial), trial };
 }
 
-/** All trials, in order. */
+/** All trials, each after those that it needs. */
 export function allTrials(slices: Contributors): Trial[] {
-  return modelTrials.of(slices);
+  const all = modelTrials.of(slices);
+  const withNeeded = (trial: Trial): Trial[] => [
+    ...all.filter(({ ability }) => trial.needs?.includes(ability)).flatMap(withNeeded),
+    trial,
+  ];
+  return [...new Set(all.flatMap(withNeeded))];
 }
 
 /** Tries the cases until the outcome is certain, so a good model skips `mistakesMax` of them. It needs no school. */

@@ -33,7 +33,7 @@ function repeating(ability: string, needs: string[] = []) {
 }
 
 const explain = repeating("explain");
-const contributes = [explain, repeating("judge", ["explain"]), repeating("grade", ["judge"])];
+const contributes = [repeating("grade", ["judge"]), explain, repeating("judge", ["explain"])];
 const server = await startModelServer();
 after(() => server.close());
 

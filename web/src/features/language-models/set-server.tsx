@@ -217,7 +217,7 @@ export function ServerDialog({ start, saved, currency, onClose }: ServerDialogPr
       )}
       {kind === "chat" && (
         <>
-          {provider !== undefined && priceFields}
+          {provider !== undefined && typed.name !== "" && priceFields}
           <Checkbox isSelected={seesImages} onChange={setSeesImages}>
             {text("language-models.pictures")}
           </Checkbox>
