@@ -270,6 +270,32 @@ test("a strong model's answer has chips that open the reader, no links or outsid
   assert.match(await response.text(), /"text":" conversation"/);
 });
 
+test("a student is asked once before their words go to a provider", async (t) => {
+  const server = await startModelServer(() => "A near star seems to shift.");
+  t.after(() =>
+    Promise.all([server.close(), demo.call("rowan", "language-models.removeServer", { kind: "chat" })]),
+  );
+  const model = { url: server.url, name: "hosted-model" };
+  await passTrials(demo.kernel, model);
+  const prices = { inputPrice: 1, outputPrice: 1 };
+  await demo.call("rowan", "language-models.setServer", {
+    kind: "chat",
+    ...model,
+    isHosted: true,
+    ...prices,
+  });
+  const page = await demo.openAs("amina", `/courses/${courseId}/tutor`, { width: 390, height: 844 });
+  await page.getByRole("button", { name: say("chat.new") }).click();
+  await page.getByRole("textbox", { name: say("chat.question") }).fill(question);
+  await page.getByRole("button", { name: say("chat.send") }).click();
+  const asking = page.getByText(say("chat.consent.hosted_models"));
+  await asking.waitFor();
+  assert.equal(server.requests.length, 0);
+  await page.getByRole("button", { name: say("chat.consent.allow") }).click();
+  await page.locator(".chat-written").getByText("A near star seems to shift.").waitFor();
+  await asking.waitFor({ state: "detached" });
+});
+
 test("offline, a question fails at once, and can be sent again", async () => {
   await demo.call("rowan", "language-models.removeServer", { kind: "chat" });
   const page = await demo.openAs("mira", `/courses/${courseId}/tutor`);

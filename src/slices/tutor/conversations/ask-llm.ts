@@ -57,7 +57,7 @@ export const askLlm = operation({
       .object({ conversationId: z.string(), turnId: z.string() })
       .meta({ description: "Comes first. Use these ids to follow up, or to rate the answer." }),
     note: serverText.meta({ description: "Why the school's chat model wasn't used this time." }),
-    consent: z.enum(["tutor_records", "hosted_photos"]).meta({
+    consent: z.enum(["tutor_records", "hosted_photos", "hosted_models"]).meta({
       id: "TutorConsent",
       description:
         "The tutor could answer better with your consent to this. Decide with `consent.setChoice`, and ask again.",
@@ -78,7 +78,7 @@ export const askLlm = operation({
     countQuestion(context, kindOfQuestion(input));
     const { options, remembered } = await optionsFor(context);
     const asker = { courseId: input.courseId, personId: personOf(context.actor).personId };
-    const { tools, sources, attachment, attached, note } = await toolsFor(context, options);
+    const { tools, sources, attachment, attached, note, consentNote } = await toolsFor(context, options);
     const send = chunkSender();
     if (input.preview) {
       // It comes while the student types, so it can't wait for the reranker.
@@ -108,6 +108,14 @@ export const askLlm = operation({
       yield { turn };
       for await (const chunk of answer(input.question, tools, { ...options, ...attached })) {
         if (note !== undefined && chunk.verdict?.outcome === "quoted") yield { note };
+        // Someone in distress isn't asked about anything else.
+        if (
+          consentNote !== undefined &&
+          chunk.verdict &&
+          chunk.verdict.outcome !== "distress" &&
+          !options.closed
+        )
+          yield* [{ note: consentNote }, { consent: "hosted_models" as const }];
         if (hasText(chunk) && !chunks.some(hasText)) recordFirstText({}, clock.monotonic() - began);
         chunks.push(chunk);
         // From here on, the student finds the turn after a reload, while the model works.
@@ -166,6 +174,7 @@ async function toolsFor(context: AskContext, options: AnswerOptions) {
       ...(attachment?.isPhoto && !attachment.photo && { scan: { needsConsent } }),
     },
     note: models?.reason ? (models.budgetNote ?? whyQuoted[models.reason]) : undefined,
+    consentNote: models?.consentNote,
   };
 }
 

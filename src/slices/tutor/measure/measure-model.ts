@@ -58,7 +58,9 @@ export const measureModel = operation({
     for (const question of questions) {
       const asking = { ...context, input: AskInput.parse({ courseId, question }) };
       const { options } = await optionsFor(asking);
-      const models = await modelsFor(context, { courseId, personId, purpose: "tutor", ability: "explain" });
+      // As a batch, it waits behind students, and the admin needn't be asked about their own test questions.
+      const use = { courseId, personId, purpose: "tutor", ability: "explain" };
+      const models = await modelsFor({ ...context, isBatch: true }, use);
       if (models.chat === null)
         throw new Refusal(
           "no_chat_model",

@@ -44,7 +44,9 @@ export function TurnView(props: TurnProps) {
         )}
       </div>
       <span className="visually-hidden">{text("chat.tutorSays")}</span>
-      {reason && <p className="chat-note">{reason}</p>}
+      {reason && !live?.chunks.some(({ consent }) => consent === "hosted_models") && (
+        <p className="chat-note">{reason}</p>
+      )}
       {live?.chunks.map(
         ({ consent }) => consent && <AskConsent key={consent} purpose={consent} onAllowed={retry} />,
       )}
