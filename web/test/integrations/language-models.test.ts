@@ -45,7 +45,7 @@ test("an admin sees what the model writes about their course, and what that cost
     (request) =>
       agreeableReply(request) ??
       (request.text.includes("football")
-        ? "[M9:9]"
+        ? "[M999:9]"
         : "A near star seems to shift, and that is its parallax [M1:1]."),
   );
   t.after(() => server.close());
