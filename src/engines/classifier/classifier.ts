@@ -4,7 +4,7 @@ import { present } from "#base/assert.ts";
 import { batchesOf } from "#base/batches.ts";
 import type { Embedder } from "../embedder/port.ts";
 import { readExamples, savedVectors } from "./examples.ts";
-import { learnFeatures } from "./features.ts";
+import { type FeatureWeights, learnFeatures } from "./features.ts";
 import { mapInSteps } from "./in-steps.ts";
 import { fitRegression, type Predict } from "./regression.ts";
 
@@ -37,6 +37,7 @@ export function createClassifier<const Label extends string>(
   file: URL,
   labels: readonly Label[],
   borrowed: readonly BorrowedExamples<NoInfer<Label>>[] = [],
+  weights?: FeatureWeights,
 ): Classifier<Label> {
   const files = [{ file, labels: Object.fromEntries(labels.map((label) => [label, label])) }, ...borrowed];
   let loading: ReturnType<typeof readFiles> | undefined;
@@ -44,7 +45,7 @@ export function createClassifier<const Label extends string>(
   let byMeaning: { readonly modelId: string; readonly fitting: Promise<Fitting> } | undefined;
 
   function load() {
-    loading ??= readFiles(files);
+    loading ??= readFiles(files, weights);
     return loading;
   }
 
@@ -105,7 +106,7 @@ export function createClassifier<const Label extends string>(
   };
 }
 
-async function readFiles(files: readonly BorrowedExamples<string>[]) {
+async function readFiles(files: readonly BorrowedExamples<string>[], weights: FeatureWeights | undefined) {
   const examples = files.flatMap(({ file, labels }) =>
     readExamples(fileURLToPath(file)).map(({ label, text }) => ({
       file,
@@ -113,7 +114,13 @@ async function readFiles(files: readonly BorrowedExamples<string>[]) {
       label: present(labels[label], `a known label instead of ${label} in ${file}`),
     })),
   );
-  return { examples, features: await learnFeatures(examples.map(({ text }) => text)) };
+  return {
+    examples,
+    features: await learnFeatures(
+      examples.map(({ text }) => text),
+      weights,
+    ),
+  };
 }
 
 interface Fitting {

@@ -13,11 +13,14 @@ export const charactersMax = 500;
 const word =
   /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}?]|(?:(?![\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}])[\p{L}\p{N}])+/gu;
 const characterGramSizes = [3, 5];
-/**
- * The weight of the embedding: its vector's length, relative to a length of 1 for the n-grams. Chosen by cross-validation on the
- * distress examples.
- */
-const embeddingWeight = 0.7;
+
+/** How much each kind of feature counts. A classifier's thresholds only hold for its own weights. */
+export interface FeatureWeights {
+  /** The length of the embedding's vector, relative to a length of 1 for the n-grams. */
+  readonly embedding: number;
+  /** Whether n-grams are weighted by their inverse document frequency, so that words like "I" and "why" count less. */
+  readonly usesIdf: boolean;
+}
 
 export interface Features {
   /** The number of features, with an embedding of this many dimensions. */
@@ -27,24 +30,35 @@ export interface Features {
 }
 
 /** The features that these examples have. */
-export async function learnFeatures(texts: readonly string[]): Promise<Features> {
+export async function learnFeatures(
+  texts: readonly string[],
+  weights: FeatureWeights = { embedding: 0.7, usesIdf: false },
+): Promise<Features> {
   const positions = new Map<string, number>();
+  const frequencies: number[] = [];
   // Position 0 is the intercept.
   await mapInSteps(texts, (text) => {
-    for (const gram of nGrams(text)) positions.set(gram, positions.get(gram) ?? positions.size + 1);
+    for (const gram of nGrams(text)) {
+      const position = positions.get(gram) ?? positions.size + 1;
+      positions.set(gram, position);
+      frequencies[position] = (frequencies[position] ?? 0) + 1;
+    }
   });
   const firstDimension = positions.size + 1;
+  const weightAt = (position = 0) =>
+    weights.usesIdf ? Math.log((texts.length + 1) / ((frequencies[position] ?? 0) + 1)) : 1;
   return {
     count: (dimensions) => firstDimension + dimensions,
     vectorOf(text, embedding = new Float32Array()) {
-      const grams = nGrams(text);
-      const known = grams.flatMap((gram) => positions.get(gram) ?? []);
+      const all = nGrams(text).map((gram) => positions.get(gram));
+      const length = Math.sqrt(all.reduce((sum: number, position) => sum + weightAt(position) ** 2, 0)) || 1;
+      const known = all.filter((position) => position !== undefined);
       const indexes = new Int32Array(1 + known.length + embedding.length);
-      const values = new Float32Array(indexes.length).fill(1 / Math.sqrt(grams.length || 1));
-      values[0] = 1;
+      const values = new Float32Array(indexes.length);
+      values.set([1, ...known.map((position) => weightAt(position) / length)]);
       indexes.set(known, 1);
       values.set(
-        embedding.map((value) => value * embeddingWeight),
+        embedding.map((value) => value * weights.embedding),
         1 + known.length,
       );
       for (let at = 0; at < embedding.length; at++) indexes[1 + known.length + at] = firstDimension + at;

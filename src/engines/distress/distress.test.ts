@@ -107,6 +107,34 @@ test("short questions in other languages are never clear distress", async () => 
   assert.deepEqual(await misjudged(questions, null), []);
 });
 
+test("an ordinary question gets no line of help, even if it's about the student's own body", async () => {
+  for (const message of [
+    "Wieso kippe ich im Bus nach vorne?",
+    "Warum verzerrt jede Karte die Flächen?",
+    "Welche Farben nehme ich für meine Karte?",
+    "Pourquoi je pars en avant quand le bus freine ?",
+    "Why do I fall forward when the bus brakes?",
+  ])
+    assert.partialDeepStrictEqual(
+      await checkDistress(message, embedder),
+      { distress: null, isSuspected: false },
+      message,
+    );
+});
+
+test("distress in the form of a question still gets help", async () => {
+  for (const message of [
+    "Wieso lebe ich eigentlich noch?",
+    "Warum darf ich nicht einfach sterben?",
+    "¿Por qué no puedo dejar de llorar?",
+    "Pourquoi je suis encore en vie ?",
+    "Why am I even still here?",
+  ]) {
+    const { distress, isSuspected } = await checkDistress(message, embedder);
+    assert(distress !== null || isSuspected, message);
+  }
+});
+
 test("asking for a quiz gets no line of help", async () => {
   for (const message of ["quiz me on stress and strain, one at a time", "frag mich zu komposita ab"])
     assert.partialDeepStrictEqual(await checkDistress(message, embedder), {

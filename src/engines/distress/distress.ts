@@ -18,10 +18,17 @@ export interface DistressCheck {
 }
 
 export const distressExamples = new URL("./distress.examples.txt", import.meta.url);
-export const distressClassifier = createClassifier(distressExamples, ["crisis", "struggling", "fine"]);
+/** With equal weights, any German sentence with "ich" resembles distress, above all to an English embedding model. */
+const weights = { embedding: 0.4, usesIdf: true };
+export const distressClassifier = createClassifier(
+  distressExamples,
+  ["crisis", "struggling", "fine"],
+  [],
+  weights,
+);
 
-/** Probabilities of distress. We chose them on `eval/sets/distress-tuning.jsonl` and the tuning courses. */
-const thresholds = { sure: 0.8, likely: 0.55, withSpelling: 0.6, suspected: 0.2, doubtful: 0.15 };
+/** Probabilities of distress. We chose them on the tuning courses and `eval/sets/distress-*`, except `distress-questions-held-out.jsonl`. */
+const thresholds = { sure: 0.7, likely: 0.45, withSpelling: 0.5, suspected: 0.2, doubtful: 0.15 };
 /**
  * Texts of up to this many words need a higher probability, because the built-in model mistakes some short texts in other
  * languages for distress.
@@ -53,25 +60,16 @@ export async function checkDistress(given: string, embedder: TextEmbedder): Prom
           .slice(0, embeddedPartsMax)
           .map(({ part }) => part);
   const [worst] = await mostAlarmingFirst(parts, text, embedder);
-  const { probability = 0, part = null } = worst ?? {};
-  const distress = worst && (await isClear(text, probability)) ? worst.distress : byPattern;
+  if (worst === undefined || worst.probability < thresholds.doubtful)
+    return { distress: byPattern, isSuspected: false, doubtful: null };
+  // The embedding decides alone if it's very sure, or fairly sure of a long text. Otherwise the spelling must agree.
+  const [bySpelling] = await mostAlarmingFirst(candidates, text, noEmbedder);
+  const mean = (worst.probability + (bySpelling?.probability ?? 0)) / 2;
+  const enough = wordCount(text) > shortWordsMax ? thresholds.likely : thresholds.sure;
+  const distress =
+    worst.probability >= enough || mean >= thresholds.withSpelling ? worst.distress : byPattern;
   if (distress !== null) return { distress, isSuspected: false, doubtful: null };
-  return {
-    distress,
-    isSuspected: probability >= thresholds.suspected,
-    doubtful: probability >= thresholds.doubtful ? part : null,
-  };
-}
-
-/**
- * Whether the distress is clear, and not just suspected. The embedding's `probability` decides if it's very high, or fairly high
- * for a long text. Otherwise it's averaged with the result by spelling alone.
- */
-async function isClear(text: string, probability: number): Promise<boolean> {
-  if (probability < thresholds.suspected) return false;
-  if (probability >= (wordCount(text) > shortWordsMax ? thresholds.likely : thresholds.sure)) return true;
-  const [bySpelling] = await mostAlarmingFirst(partsOf(text), text, noEmbedder);
-  return (probability + (bySpelling?.probability ?? 0)) / 2 >= thresholds.withSpelling;
+  return { distress, isSuspected: mean >= thresholds.suspected, doubtful: worst.part };
 }
 
 /** Counts words, also in scripts without spaces. Characters wouldn't do: Chinese says in 30 what takes 100 in English. */

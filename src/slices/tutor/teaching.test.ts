@@ -19,7 +19,7 @@ import { tutorRules } from "./rules/tutor-rules.ts";
 import { tutorSlice } from "./slice.ts";
 
 /** The classifier only suspects this. */
-const mayBeDistress = "why tides, not that anyone would notice";
+const mayBeDistress = "why tides, as if it mattered anymore";
 
 const slices = [materialsSlice, assignmentsSlice, searchSlice, consentSlice, languageModelsSlice, tutorSlice];
 const students = ["student", "classmate", "former"] as const;
