@@ -204,6 +204,7 @@ test("a request for a summary or a plan gets the materials to read, and what a c
     ["summarise chapter 2", ["Stacks", "Queues"]],
     ["make me a study plan for chapter 2", ["Stacks", "Queues"]],
     ["Summarize chapter 8", []],
+    ["give me a summary of the earlier lectures", []],
     ["my exam is in 7 days, make me a plan", []],
   ] as const) {
     const { text, citations } = await ask(question, {}, { materialId: "Trees" });

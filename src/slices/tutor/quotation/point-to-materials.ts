@@ -1,21 +1,21 @@
 /** Only a chat model can write a summary or a plan. Without one, the tutor says so, and names the materials to read. */
-import { asMarkdown } from "#engines/documents/passages/blocks.ts";
 import { termsOf } from "#engines/text-analysis/wording.ts";
 import { translatable } from "#shared/languages.ts";
 import type { Chunks, Verdict } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Message, OutlineEntry, Tools } from "../pipeline/tools.ts";
 import { summaryHeading } from "./choose.ts";
 import { cite } from "./cite.ts";
-import { currentMaterial } from "./context.ts";
+import { currentMaterial, passagesMax } from "./context.ts";
 import { wholeExcerpt } from "./excerpts.ts";
 import { wholeMaterial } from "./follow-up.ts";
+import { gate } from "./gate.ts";
 import { reply } from "./nothing-found.ts";
 import { materialsNamedIn, tokensOf } from "./place-names.ts";
 import { onlyFinds } from "./quote.ts";
 
 const materialsMax = 6;
 
-/** Null, without a reply, if the message asks for the summary of a topic. Search finds that. */
+/** Null, without a reply, if the message asks for the summary of a topic that search finds. */
 export async function* pointToMaterials(
   message: Message,
   tools: Tools,
@@ -23,13 +23,14 @@ export async function* pointToMaterials(
 ): Chunks<Verdict | null> {
   const { wish, topic } = message;
   const meant = materialsMeant(message, await tools.outline(), options);
-  if (meant.length === 0 && wish === "summary" && topic !== "" && !/\d/.test(topic)) return null;
+  const isTopic = meant.length === 0 && wish === "summary" && topic !== "" && !/\d/.test(topic);
+  if (isTopic && gate(await tools.retrieve(topic, passagesMax), topic) === "answer") return null;
   const starts = await Array.fromAsync(meant.slice(0, materialsMax), async ({ materialId }) => {
     const all = (await wholeMaterial(materialId, tools)).filter(({ text }) => text.trim() !== "");
     return [...all.filter(({ heading }) => summaryHeading.test(heading)), ...all].slice(0, 1);
   });
   tools.noteSources?.(starts.flat());
-  const citations = await cite({ quoted: [], further: starts.flat().flatMap(wholeExcerpt) }, tools);
+  const citations = await cite({ quoted: starts.flat().flatMap(wholeExcerpt) }, tools);
   yield { text: `${onlyFinds}\n\n` };
   if (wish === "plan") yield { link: { label: translatable("Calendar"), path: "/calendar" } };
   const [first] = citations;
@@ -37,9 +38,7 @@ export async function* pointToMaterials(
     const next = "Name a topic or a material, and I'll show you where to read about it.";
     return yield* reply("asked_back", next, await tools.topics());
   }
-  const lines = citations.map(({ title, number }) => `- ${asMarkdown(title)} [${number}]`);
-  if (meant.length > materialsMax) lines.push(`- ${translatable(`and ${meant.length - materialsMax} more`)}`);
-  yield { text: ["Here is where to read:", lines.join("\n")].join("\n\n") };
+  yield { text: "Here is where to start reading:" };
   for (const citation of citations) yield { citation };
   return { outcome: "closest", offersInstructor: false, searchedFor: first.title };
 }
