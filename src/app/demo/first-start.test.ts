@@ -102,6 +102,22 @@ async function visitLectures(url: string, courseId: string): Promise<void> {
     body: JSON.stringify({ courseId, question: "What is my grade?" }),
   });
   assert.match(await reply.text(), /Midterm\*\*: 17 of 20/);
+  const examples = (await mira("tutor.listConversations", { courseId })).items.filter(({ title }) =>
+    title.startsWith("AI example"),
+  );
+  assert.equal(examples.length, 2);
+  for (const { conversationId } of examples) {
+    const { turns } = await mira("tutor.getConversation", { conversationId });
+    assert.equal(turns.length, 3);
+    for (const { answer, isWithdrawn } of turns) {
+      assert(answer.verdict?.isExample && !isWithdrawn);
+      assert.equal(answer.explanation.match(/\[\d\]/g)?.length, answer.citations.length);
+      for (const { sourceId, path, heading } of answer.citations) {
+        const { items } = await mira("search.readPassages", { courseId, sourceId });
+        assert(items.some((slide) => slide.path === path && slide.heading === heading));
+      }
+    }
+  }
   const examId = present(
     columns.find(({ title }) => title === "Midterm"),
     "an exam",

@@ -9,6 +9,7 @@ import { categories, columns, lectureCourse, letters, sheetAnswers } from "./cou
 import { type Instructor, instructorOf } from "./instructor.ts";
 import { papers } from "./papers.ts";
 import { seedExam } from "./seed-exam.ts";
+import { seedTutorExamples } from "./seed-tutor-examples.ts";
 
 export async function seedLectures(caller: DemoCaller): Promise<void> {
   const courseId = await seedCourse(caller, lectureCourse);
@@ -21,6 +22,7 @@ export async function seedLectures(caller: DemoCaller): Promise<void> {
   await backdateEnrollments(caller.kernel, courseId, Date.now() - joinedDaysAgo * dayMs);
   const categoryIds = await seedGradebook(instructor);
   await Promise.all([seedSheet(instructor), seedExam(instructor, categoryIds.get("Exams") ?? null)]);
+  await seedTutorExamples(caller, instructor);
 }
 
 /** Returns the ids of the categories, by title. */

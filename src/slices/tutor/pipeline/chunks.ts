@@ -110,6 +110,9 @@ export const Verdict = z
       description:
         "Whether the model's answer breaks off. Send “Continue” in the same conversation for the rest.",
     }),
+    isExample: z.boolean().optional().meta({
+      description: "Only in the demo: an AI wrote the question and the answer in advance. The tutor didn't.",
+    }),
     workId: z.string().optional().meta({ description: "The graded work that the question is about." }),
   })
   .meta({ description: "What kind of answer it was. Ends the answer." });

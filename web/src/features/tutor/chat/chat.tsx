@@ -59,13 +59,17 @@ export function Chat({ courseId, about, opening }: ChatProps) {
   const last = turns.at(-1);
   const isAsked = last?.live !== undefined;
   const log = useRef<HTMLElement>(null);
+  const isExample = last?.answer.verdict?.isExample === true;
   // The latest question goes to the top and its answer grows below it, so nothing moves while people read.
   useLayoutEffect(() => {
-    const turn = log.current?.querySelector<HTMLElement>(".chat-turn:last-of-type");
+    // An example is read from its start.
+    const turn = log.current?.querySelector<HTMLElement>(
+      isExample ? ".chat-turn" : ".chat-turn:last-of-type",
+    );
     log.current?.scrollTo({ top: (turn?.offsetTop ?? 0) - earlierTurnPx });
     // On a phone, the page can still be scrolled to the conversations below the chat.
     if (isAsked) log.current?.scrollIntoView({ block: "nearest" });
-  }, [last?.key, turns.length, isAsked]);
+  }, [last?.key, turns.length, isAsked, isExample]);
 
   function askFromLog(question: Question) {
     session.ask(question, about);

@@ -4,7 +4,7 @@ import { useRead } from "../../../client/data.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Icon } from "../../../ui/icon.tsx";
-import { ErrorNotice } from "../../../ui/notice.tsx";
+import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { type MessageKey, text } from "../../../ui/text.ts";
 import { AnswerView } from "./answer.tsx";
 import { AnswerActions, stageLabel } from "./answer-actions.tsx";
@@ -28,6 +28,7 @@ export function TurnView(props: TurnProps) {
   const { answer, live } = turn;
   const retry = onAsk && (() => onAsk(turn));
   const note = noteOf(turn);
+  const isExample = answer.verdict?.isExample === true;
   const reason = live?.chunks.flatMap((chunk) => chunk.note ?? chunk.restart?.reason ?? []).at(-1);
   return (
     <article className="chat-turn">
@@ -43,7 +44,11 @@ export function TurnView(props: TurnProps) {
           </p>
         )}
       </div>
-      <span className="visually-hidden">{text("chat.tutorSays")}</span>
+      {isExample ? (
+        <Notice>{text("chat.example")}</Notice>
+      ) : (
+        <span className="visually-hidden">{text("chat.tutorSays")}</span>
+      )}
       {reason && !live?.chunks.some(({ consent }) => consent === "hosted_models") && (
         <p className="chat-note">{reason}</p>
       )}
@@ -61,7 +66,9 @@ export function TurnView(props: TurnProps) {
         <>
           {note !== null && <p className="chat-note">{text(note)}</p>}
           <NextSteps {...props} />
-          {answer.verdict?.outcome !== "distress" && <AnswerActions turn={turn} onRetry={retry} />}
+          {answer.verdict?.outcome !== "distress" && !isExample && (
+            <AnswerActions turn={turn} onRetry={retry} />
+          )}
         </>
       )}
     </article>
