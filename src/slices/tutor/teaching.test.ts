@@ -332,8 +332,24 @@ eachCourse("teaching with the tutor", slices, (school) => {
     assert.equal(await hits("humps"), 0);
   });
 
+  test("a turn that an earlier version stored still opens", async () => {
+    const chunks = JSON.stringify([
+      { stage: { name: "translate", state: "done", durationMs: 1, detail: "" } },
+      { text: "> The Moon pulls." },
+      { flag: { claim: "It pushes." } },
+      { explanation: "It pushes." },
+      { verdict: { outcome: "hint", offersInstructor: false, hintLevel: 2 } },
+    ]);
+    const { conversationId } = await ask("student", "Why tides?", "hint", { chunks });
+    const answer = { text: "> The Moon pulls.", explanation: "It pushes.", flags: [{ claim: "It pushes." }] };
+    assert.partialDeepStrictEqual(await must("student", "tutor.getConversation", { conversationId }), {
+      turns: [{ answer }],
+    });
+  });
+
   test("a copy of the course keeps its rules, modes and answers", async () => {
-    await teach("tutor.setWorkMode", { workId: (await buildAssignment(built)).assignmentId, mode: "off" });
+    const choice = { mode: "check_steps", solution: "Two bulges." };
+    await teach("tutor.setWorkMode", { workId: (await buildAssignment(built)).assignmentId, ...choice });
     await teach("tutor.updateCourseRules", { version: 1, enabled: false });
     await teach("tutor.createCourseAnswer", { question: "Why salty?", answer: "Rivers." });
     await teach("courses.copyCourse", { code: "SEA-COPY", term: "Next" });
@@ -343,7 +359,7 @@ eachCourse("teaching with the tutor", slices, (school) => {
     });
     courseId = String(items[0]?.courseId);
     assert.equal((await rulesOf("instructor")).closed?.code, "tutor_off");
-    assert.partialDeepStrictEqual(await list("tutor.listWorkModes"), [{ mode: "off" }]);
+    assert.partialDeepStrictEqual(await list("tutor.listWorkModes"), [choice]);
     assert.partialDeepStrictEqual(await list("search.search", { text: "rivers" }), [
       { kind: "course_answer" },
     ]);
