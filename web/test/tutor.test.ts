@@ -183,7 +183,7 @@ test("a small model's sources don't wait for it, and a second student sees their
     const page = await demo.openAs(who, `/courses/${courseId}/tutor`);
     await page.getByRole("textbox", { name: say("chat.question") }).fill(question);
     await page.keyboard.press("Enter");
-    await page.getByRole("list", { name: say("chat.sources") }).waitFor();
+    await page.getByRole("list", { name: say("chat.sources") }).first().waitFor();
     return page;
   }
   const [first, second] = [await ask("jonas"), await ask("amina")];
