@@ -7,6 +7,7 @@ import { buildAssignment } from "../assignments/fixtures.ts";
 import { assignmentsSlice } from "../assignments/slice.ts";
 import { type BuiltCourse, buildBareCourse, type Persona } from "../courses/fixtures.ts";
 import { eachCourse, runScenarios, type Scenario, turnedAway } from "../courses/testing.ts";
+import { languageModelsSlice } from "../language-models/slice.ts";
 import { buildMaterial, pdfOf } from "../materials/fixtures.ts";
 import { materialsSlice } from "../materials/slice.ts";
 import { buildThread, matrixInputs } from "./fixtures.ts";
@@ -18,7 +19,7 @@ interface Given {
 }
 type Row = Scenario<keyof typeof matrixInputs, Given>;
 
-const slices = [materialsSlice, assignmentsSlice, forumSlice];
+const slices = [languageModelsSlice, materialsSlice, assignmentsSlice, forumSlice];
 const staff: readonly Persona[] = ["admin", "instructor", "assistant"];
 
 const asked = async (built: BuiltCourse): Promise<Given> => ({ thread: await buildThread(built) });

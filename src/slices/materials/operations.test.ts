@@ -5,6 +5,7 @@ import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import type { BuiltCourse, Persona } from "../courses/fixtures.ts";
 import { buildBareCourse } from "../courses/fixtures.ts";
 import { eachCourse, runScenarios, type Scenario, turnedAway } from "../courses/testing.ts";
+import { languageModelsSlice } from "../language-models/slice.ts";
 import { buildMaterial, type matrixInputs, pdfOf, png, sendFile } from "./fixtures.ts";
 import type { Material } from "./schema.ts";
 import { materialsSlice } from "./slice.ts";
@@ -311,9 +312,9 @@ const scenarios: readonly Row[] = [
   },
 ];
 
-runScenarios("materials", [materialsSlice], scenarios);
+runScenarios("materials", [languageModelsSlice, materialsSlice], scenarios);
 
-eachCourse("a course's contents", [materialsSlice], (built) => {
+eachCourse("a course's contents", [languageModelsSlice, materialsSlice], (built) => {
   test("stand in the order in which they came, page after page, for everybody", async () => {
     const { test: kernel, people } = built();
     const { courseId } = await buildBareCourse(kernel, people.instructor, { code: "ORDER-1" });

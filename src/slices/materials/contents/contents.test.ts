@@ -6,11 +6,12 @@ import { hourMs } from "#base/time-units.ts";
 import { onSqlite } from "#engines/store/testing/each-engine.ts";
 import { buildBareCourse, type Persona } from "../../courses/fixtures.ts";
 import { eachCourse } from "../../courses/testing.ts";
+import { languageModelsSlice } from "../../language-models/slice.ts";
 import { buildMaterial, pdfOf, png, sendFile } from "../fixtures.ts";
 import type { Material } from "../schema.ts";
 import { materialsSlice } from "../slice.ts";
 
-eachCourse("the contents of a course", [materialsSlice], (built) => {
+eachCourse("the contents of a course", [languageModelsSlice, materialsSlice], (built) => {
   const as = (who: Persona) => ({
     must: <Output>(operation: string, input: JsonObject) =>
       built().test.must<Output>(built().people[who].token, `materials.${operation}`, input),

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { test } from "node:test";
 import { eachCourse } from "../../courses/testing.ts";
+import { languageModelsSlice } from "../../language-models/slice.ts";
 import { png, sendFile } from "../fixtures.ts";
 import type { Material } from "../schema.ts";
 import { materialsSlice } from "../slice.ts";
@@ -10,7 +11,7 @@ import { materialsSlice } from "../slice.ts";
 const demoFile = (name: string) =>
   readFile(new URL(`../../../app/demo/content/sky/${name}`, import.meta.url));
 
-eachCourse("titles of uploads", [materialsSlice], (built) => {
+eachCourse("titles of uploads", [languageModelsSlice, materialsSlice], (built) => {
   async function titleFor(fileName: string, content: string | Uint8Array): Promise<string> {
     const { course, people, test } = built();
     const uploadId = await sendFile(built(), people.instructor, fileName, Buffer.from(content));
