@@ -39,5 +39,5 @@ export async function compileSources(root: string, entry: string, out: string): 
 /** Copies the files next to the server's code that aren't code: prompts, examples, the demo school's content. */
 export async function copyAssets(root: string, out: string): Promise<void> {
   for (const file of globSync("src/**/*.*", { cwd: root, exclude: notAssets }))
-    await cp(join(root, file), join(out, file));
+    if (statSync(join(root, file)).isFile()) await cp(join(root, file), join(out, file));
 }
