@@ -158,7 +158,8 @@ export const talkSecrets = [
       await asker.does("tutor.askLlm", { question: `I feel hopeless. ${text()}`, attachmentId });
       const { turnId } = await asker.does("tutor.askLlm", { question: text() });
       await asker.does("tutor.rateAnswer", { turnId, rating: either("helpful", "unhelpful") });
-      await asker.does("language-models.setConsent", { consent: "any" });
+      // Admins see who has consented, but not who then asks.
+      for (const each of [student, friend]) await each.does("language-models.setConsent", { consent: "any" });
       const model = { kind: "chat", host: "model.example", name: "big", purpose: "tutor", prompt: "write@1" };
       const sent = { ...model, characters: 20, removed: 0, text: text() };
       await system("language-models.beginCall", {
