@@ -12,6 +12,7 @@ import { coursesTaughtBy } from "#slices/courses/api.ts";
 import { type BuiltCourse, buildCourse } from "#slices/courses/fixtures.ts";
 import { coursesSlice } from "#slices/courses/slice.ts";
 import { identitySlice } from "#slices/identity/slice.ts";
+import { languageModelsSlice } from "#slices/language-models/slice.ts";
 import { materialsSlice } from "#slices/materials/slice.ts";
 import type { SearchResult } from "#slices/search/schema.ts";
 import { searchSlice } from "#slices/search/slice.ts";
@@ -23,6 +24,7 @@ export async function prove({ count, print }: ProofOptions): Promise<void> {
     identitySlice({ coursesTaughtBy }),
     coursesSlice,
     activitiesSlice,
+    languageModelsSlice,
     materialsSlice,
     searchSlice,
   ];
