@@ -183,10 +183,14 @@ test("a small model's sources don't wait for it, and a second student sees their
     const page = await demo.openAs(who, `/courses/${courseId}/tutor`);
     await page.getByRole("textbox", { name: say("chat.question") }).fill(question);
     await page.keyboard.press("Enter");
-    await page.getByRole("list", { name: say("chat.sources") }).first().waitFor();
     return page;
   }
-  const [first, second] = [await ask("jonas"), await ask("amina")];
+  const sourcesOn = (page: Awaited<ReturnType<typeof ask>>) =>
+    page.getByRole("list", { name: say("chat.sources") }).waitFor();
+  const first = await ask("jonas");
+  await sourcesOn(first);
+  const second = await ask("amina");
+  await sourcesOn(second);
   await second.getByText(say("chat.next")).waitFor();
   // Leaving the page doesn't stop the answer.
   await first.reload();
@@ -204,6 +208,7 @@ test("a small model's sources don't wait for it, and a second student sees their
     return { text: "A near star", end: "hang" };
   };
   const third = await ask("lena");
+  await third.getByRole("article").getByText("A near star").waitFor();
   const { closed } = await asked.promise;
   let isClosed = false;
   void closed.then(() => {
