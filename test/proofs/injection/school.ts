@@ -81,6 +81,8 @@ export async function openSchool(closing: AsyncDisposableStack) {
   });
   await call("admin", "language-models.setServer", { kind: "search", url: server.url, name: "searxng" });
   await call("admin", "language-models.updateRules", { ...defaultRules, studentAnswers: 1_000 });
+  // Web search counts as hosted.
+  await call("student", "language-models.setConsent", { consent: "any" });
   const { version = 0 } = await teach("tutor.getCourseRules", {});
   await teach("tutor.updateCourseRules", {
     version,
