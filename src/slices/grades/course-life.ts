@@ -25,7 +25,12 @@ async function requireEmptyGradebook({ tx, courseId }: ArrivalStep<GradesTables>
 const schemes = coursePart({
   choice: "gradebook",
   read: ({ db, courseId }) =>
-    db.selectFrom("grading_schemes").selectAll().where("course_id", "=", courseId).execute(),
+    db
+      .selectFrom("grading_schemes")
+      .selectAll()
+      .where("course_id", "=", courseId)
+      .where("updated_at", ">", 0)
+      .execute(),
   idOf: () => null,
   portable: {
     name: "grading_scheme",
@@ -57,7 +62,8 @@ const schemes = coursePart({
     },
   },
   async write({ tx, now, by, courseId, newIdIfCopied }, rows) {
-    for (const row of rows)
+    for (const row of rows) {
+      await tx.deleteFrom("grading_schemes").where("course_id", "=", courseId).execute();
       await tx
         .insertInto("grading_schemes")
         .values({
@@ -69,6 +75,7 @@ const schemes = coursePart({
           updated_at: now,
         })
         .execute();
+    }
   },
 });
 

@@ -313,4 +313,12 @@ export const migrations = [
         where activity_ids is not null or left_until is not null`,
     },
   ]),
+  // New courses count missing work as 0.
+  migration("grades/0013-keep-rule-for-missing-work", [
+    {
+      moveRows: `insert into grading_schemes (course_id, method, missing, letters, shows_total, version, updated_by, updated_at)
+        select id, 'points', 'ignored', '[]', 1, 1, 'system', 0 from courses
+        where id not in (select course_id from grading_schemes)`,
+    },
+  ]),
 ];

@@ -11,7 +11,7 @@ import type { GradesTables, GradingSchemesTable } from "./tables.ts";
 
 export const usualScheme: Omit<GradingSchemesTable, "course_id" | keyof Versioned> = {
   method: "points",
-  missing: "ignored",
+  missing: "zero",
   letters: [],
   shows_total: true,
   default_category_id: null,

@@ -38,6 +38,7 @@ export const gradesTables = declareTables({
       absence_rule: json(AbsenceRule).orNull,
       version: integer,
       updated_by: text,
+      /** 0 if no one has chosen these rules. They then aren't copied, and an import can replace them. */
       updated_at: integer,
     },
     key: ["course_id"],

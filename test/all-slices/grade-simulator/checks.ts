@@ -103,7 +103,7 @@ export function checkWhatWasTold(
 /** The gradebook's export, and the file for the registrar. */
 export async function checkFiles(play: Play): Promise<void> {
   const { courseId, term } = play.course;
-  await play.teach("grades.finalizeGrades", { courseId });
+  await play.teach("grades.finalizeGrades", { courseId, leavesOutMissing: true });
   await play.finishWork();
   for (const operation of ["grades.exportGradebook", "grades.exportFinalGrades"] as const) {
     const { text } = await play.read("grace", operation, { courseId });

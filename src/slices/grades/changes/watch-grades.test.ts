@@ -143,6 +143,7 @@ eachCourse("changes of released grades", slices, (built) => {
   test("rules for totals show the totals that students see, and notify no one", async (t) => {
     const [first] = await overdue(t);
     await release(first);
+    await teach("grades.updateGradingScheme", await setScheme({ missing: "ignored" }));
     const input = await setScheme({ missing: "zero" });
     const changes = await asked("grades.updateGradingScheme", input);
     assert.partialDeepStrictEqual(changes, {

@@ -65,6 +65,7 @@ eachCourse("final grades", [observersSlice, materialsSlice, assignmentsSlice, gr
       { letter: "B", from: 80 },
       { letter: "F", from: 0 },
     ];
+    assert.partialDeepStrictEqual(await call("getGradebook"), { scheme: { missing: "zero" } });
     await call("updateGradingScheme", {
       version: 1,
       method: "points",
@@ -191,6 +192,18 @@ eachCourse("final grades", [observersSlice, materialsSlice, assignmentsSlice, gr
       );
     assert.deepEqual(await found(), ["empty", "unreleased", "draft"]);
     await leaveOut(essay.assignmentId);
+  });
+
+  test("a course that ignores missing work is only finalized once that is confirmed", async () => {
+    const { scheme } = await call<{ scheme: object }>("getGradebook");
+    await call("updateGradingScheme", { ...scheme, missing: "ignored" });
+    await call("finalizeGrades");
+    const { clock } = built().test;
+    const { assignmentId } = await setting(built(), { dueAt: clock.now() + 1_000 });
+    clock.advance(2_000);
+    await assert.rejects(call("finalizeGrades"), /skipping work can raise a grade/);
+    await call("finalizeGrades", { leavesOutMissing: true });
+    await leaveOut(assignmentId);
   });
 
   test("grades can't be finalized while work that counts is anonymous", async () => {

@@ -1,5 +1,6 @@
 /** Finalizing makes a record of all grades. It locks nothing: what changes later shows as a difference from the record. */
 
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { Kysely } from "kysely";
 import { z } from "zod";
@@ -93,17 +94,45 @@ export const finalizeGrades = operation({
   name: "grades.finalizeGrades",
   summary: "Keeps a record of every student's course grade and its calculation, for the registrar.",
   kind: "command",
-  input: z.strictObject({ courseId: courseIdField }),
+  input: z.strictObject({
+    courseId: courseIdField,
+    leavesOutMissing: z.boolean().default(false).meta({
+      description: "In a course that ignores missing work: confirms that it's left out of the final grades.",
+    }),
+  }),
   output: z.object({ recordId: z.string() }),
   policy: managesCourse,
-  refusals: { names_hidden: "failed_precondition", too_many_records: "failed_precondition" },
-  async handle({ input: { courseId }, actor, tx, now, newId, enqueue, slices }) {
+  refusals: {
+    names_hidden: "failed_precondition",
+    too_many_records: "failed_precondition",
+    missing_ignored: "failed_precondition",
+  },
+  async prepare({ input: { courseId, leavesOutMissing }, read, now, services: { slices } }) {
+    const book = await read((db) => loadBook(db, courseId, slices));
+    if (leavesOutMissing || book.scheme.missing === "zero") return { isUndecided: false };
+    for (const studentIds of batchesOf(
+      [...(await read((db) => studentIdsOf(db, courseId)))],
+      studentsPerStep,
+    )) {
+      const lines = await read((db) => loadLines(db, book, { studentIds, reader: "staff", now }));
+      if (lines.values().some(({ cells }) => cells.some(({ fate }) => fate === "missing_ignored")))
+        return { isUndecided: true };
+      await nextTurn();
+    }
+    return { isUndecided: false };
+  },
+  async handle({ input: { courseId }, facts, actor, tx, now, newId, enqueue, slices }) {
     const { scheme, columns } = await loadBook(tx, courseId, slices);
     const anonymous = columns.find(({ hidesNames, counts }) => hidesNames && counts);
     if (anonymous !== undefined)
       throw new Refusal(
         "names_hidden",
         `“${anonymous.title}” is still anonymous, so no total includes it. Release its grades, or leave it out of the total.`,
+      );
+    if (facts.isUndecided)
+      throw new Refusal(
+        "missing_ignored",
+        "Some work is missing, and this course doesn't count it, so skipping work can raise a grade. Count it as 0, or confirm that it's left out.",
       );
     if ((await recordsOf(tx, courseId).execute()).length >= recordsMax)
       throw new Refusal(

@@ -130,6 +130,10 @@ interface Check {
 function Finalize({ book, rows, final: { records, job }, check }: Props & { readonly check: Check }) {
   const findings = check.data?.findings;
   const { run } = useCommand("grades.finalizeGrades");
+  const updateScheme = useCommand("grades.updateGradingScheme");
+  const { courseId } = book.course;
+  const skipping = rows.filter(({ cells }) => cells.some(({ fate }) => fate === "missing_ignored")).length;
+  const [missing, setMissing] = useState<Book["scheme"]["missing"]>("zero");
   const [isAsking, setAsking] = useState(false);
   const [isChecking, setChecking] = useState(false);
   // The check isn't live, and others may have graded since the page was opened.
@@ -163,10 +167,25 @@ function Finalize({ book, rows, final: { records, job }, check }: Props & { read
         confirmLabel={label}
         cancelLabel={text("cancel")}
         onConfirm={async (key) => {
-          await run({ courseId: book.course.courseId }, key);
+          if (skipping > 0 && missing === "zero")
+            await updateScheme.run({ ...book.scheme, courseId, missing });
+          await run({ courseId, leavesOutMissing: skipping > 0 && missing === "ignored" }, key);
           document.getElementById("final")?.scrollIntoView();
         }}
       >
+        {skipping > 0 && (
+          <Notice tone="warm" title={text("final.skipping", { count: skipping })}>
+            <Select
+              label={text("scheme.missing")}
+              options={(["zero", "ignored"] as const).map((value) => ({
+                value,
+                label: text(`scheme.missing.${value}`),
+              }))}
+              value={missing}
+              onChange={setMissing}
+            />
+          </Notice>
+        )}
         <p>{text(findings?.length ? "final.confirmOpen" : "final.finalizeText")}</p>
         {findings !== undefined && findings.length > 0 && <CheckList findings={findings} />}
       </ConfirmDialog>
