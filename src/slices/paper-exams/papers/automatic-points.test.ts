@@ -24,6 +24,18 @@ test("a filled or scribbled box goes to a person if the student crosses the othe
   assert.equal(pointsOf([filled, cross]), null);
   assert.equal(pointsOf([scribble, cross, tick, cross]), null);
   assert.equal(pointsOf([filled, filled, cross]), null);
+  assert.equal(pointsOf([filled, filled, filled, filled, cross]), null);
+});
+
+test("a solid box goes to a person if the student has corrected another answer, or crossed it unclearly", () => {
+  const solid = { questionId: "q0", marked: [0], isSure: true, coverage: filled };
+  for (const other of [
+    { marked: [0, 1], coverage: filled },
+    { marked: [1], coverage: cross },
+  ]) {
+    const page = { question_ids: [], readings: [solid, { questionId: "q1", isSure: false, ...other }] };
+    assert.equal(automaticPoints({ id: "q0", correct: [0], hundredths_max: 200 }, [page]), null);
+  }
 });
 
 test("a paper's only answer counts if it's a cross or a solid fill, but not if it's a scribble", () => {

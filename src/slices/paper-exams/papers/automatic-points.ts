@@ -11,10 +11,14 @@ const [crossBelow, solidAbove] = [0.55, 0.97];
 
 /**
  * A cross that is scribbled over looks like a filled box. So we compare it with the student's other answers:
- * someone who crosses the other boxes has probably canceled this one. With nothing to compare, only a solid fill counts.
+ * someone who crosses any other box, or has marked two to correct an answer, may have canceled this one. With nothing to
+ * compare, only a solid fill counts.
  */
 function mayBeCanceled({ coverage }: Reading, others: readonly Reading[]): boolean {
   if (coverage === undefined) return false;
+  const marksOtherwise = ({ isSure, marked, coverage: covered = 1 }: Reading) =>
+    marked.length > 0 && (covered < crossBelow || (!isSure && marked.length > 1));
+  if (coverage > solidAbove && others.some(marksOtherwise)) return true;
   const coverages = others.flatMap((other) => (other.isSure ? (other.coverage ?? []) : []));
   // The lower third, because some of the others may be canceled too.
   const usual = coverages.toSorted((one, other) => one - other)[Math.floor(coverages.length / 3)];
