@@ -132,9 +132,11 @@ async function gradeClass(
   if (proposed.length > 0) {
     await control("ai.accept").waitFor();
     await look("review");
-    await control("ai.back").click();
-    await control("ai.acceptAll", proposed.length).click();
-    await page.getByRole("alertdialog").getByRole("button").last().click();
+    if (model === "chat") {
+      await control("ai.back").click();
+      await control("ai.acceptAll", proposed.length).click();
+      await page.getByRole("alertdialog").getByRole("button").last().click();
+    } else while ((await inState("graded")).length < 30) await gradeByKeys();
   }
   await control("ai.release").waitFor();
   assert.equal((await inState("graded")).length, 30);

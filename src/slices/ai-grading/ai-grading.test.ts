@@ -209,6 +209,10 @@ function gradeClass(built: () => BuiltCourse): void {
     assert.equal((await run("calibrate")).trials[0]?.verdict, "passed");
     await run("propose");
     assert(((await line(8)).proposedPoints ?? 0) >= 5);
+    assert.equal(
+      await refusal("acceptProposals", { answers: [seenWithRun(await line(8))] }),
+      "grade_by_hand",
+    );
     for (const at of [0, 2, 4, 6]) await give(at, 5);
     assert.equal((await line(8)).state, "outdated");
     await run("propose");

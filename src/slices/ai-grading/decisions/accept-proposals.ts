@@ -8,7 +8,8 @@ import { decide, decisionRefusals, eachUnchanged, loadAnswers, seenProposal } fr
 /** Only levels and points are taken. A model's words could give away the notes, or another student's answer. */
 export const acceptProposals = operation({
   name: "ai-grading.acceptProposals",
-  summary: "Accepts proposed grades as your own. Skips answers that are flagged, changed or already graded.",
+  summary:
+    "Accepts a chat model's proposals as your grades. Skips answers that are flagged, changed or already graded.",
   kind: "command",
   assistantsMay: "give grades",
   input: z.strictObject({
@@ -28,6 +29,11 @@ export const acceptProposals = operation({
       throw new Refusal(
         "grade_by_hand",
         "Handwriting can be misread, so accept each proposal next to its picture.",
+      );
+    if (entries.some(({ state, proposal }) => state === "proposed" && proposal?.model === null))
+      throw new Refusal(
+        "grade_by_hand",
+        "Without a chat model, proposals only compare wording. Read each answer, and accept them one by one.",
       );
     return eachUnchanged(context, entries, async (entry, { runId }) => {
       const origin = seenProposal(entry, runId);

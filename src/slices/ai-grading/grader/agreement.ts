@@ -19,18 +19,26 @@ const tiny = 1e-9;
 const kappaMin = 0.7;
 /** Fewer pairs reach that bar by luck too often. */
 const pairsMin = 6;
+/** Kappa is also high if every proposal is off toward the middle. So most must match, or be off by this share of the maximum. */
+const errorShareMax = 0.1;
 
 /**
  * Whether grades may be proposed after a trial on `tried` answers. It's `unclear` if too few of them got a proposal,
  * or if all grades were the same.
  */
-export function trialVerdict({
-  kappa,
-  count,
-  tried,
-}: Pick<Agreement, "kappa" | "count"> & { readonly tried: number }): "passed" | "failed" | "unclear" {
+export function trialVerdict(
+  {
+    kappa,
+    count,
+    tried,
+    exact,
+    error,
+  }: Pick<Agreement, "kappa" | "count" | "exact" | "error"> & { readonly tried: number },
+  pointsMax: number,
+): "passed" | "failed" | "unclear" {
   if (kappa === null || count < Math.max(pairsMin, tried / 2)) return "unclear";
-  return kappa >= kappaMin ? "passed" : "failed";
+  const isClose = (exact ?? 0) >= 0.5 || (error ?? Infinity) <= errorShareMax * pointsMax;
+  return kappa >= kappaMin && isClose ? "passed" : "failed";
 }
 
 /** For whole grades, or for one criterion. */

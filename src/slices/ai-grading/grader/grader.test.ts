@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import test, { after } from "node:test";
 import { noEmbedder } from "#engines/embedder/port.ts";
 import { type Reply, startModelServer } from "#engines/language-models/testing/model-server.ts";
-import { agreementOf } from "./agreement.ts";
+import { agreementOf, trialVerdict } from "./agreement.ts";
 import { answerSpace } from "./answer-space.ts";
 import { proposeByModel } from "./by-model.ts";
 import { gradeFirst, proposeByNeighbors } from "./by-neighbors.ts";
@@ -289,5 +289,16 @@ test("the similarity report shows copied passages, but not the task or short ans
   assert.deepEqual(
     pairs.map(({ ids, passages }) => [ids, passages]),
     [[["id0", "id1"], [{ one: copied, other: copied.toUpperCase() }]]],
+  );
+});
+
+test("a check doesn't pass if the proposals have the right order, but are far from the grades", () => {
+  function verdictFor(low: number, high: number) {
+    const pairs = [0, 0, 0, 0, 4, 4, 4, 4].map((given) => ({ given, proposed: given > 0 ? high : low }));
+    return trialVerdict({ ...agreementOf(pairs), tried: 8 }, 4);
+  }
+  assert.deepEqual(
+    [verdictFor(1, 3), verdictFor(0.25, 3.75), verdictFor(0, 3)],
+    ["failed", "passed", "passed"],
   );
 });

@@ -66,7 +66,7 @@ export const startStep = operation({
       if (!hasPassed(task, trial.model))
         throw new Refusal(
           "agreement_too_low",
-          `AI matched your grade on ${trialReport(trial).matched} of ${trial.tried} answers, and the check didn't pass. Grade a few more, then check again.`,
+          `AI matched your grade on ${trialReport(task, trial).matched} of ${trial.tried} answers, and the check didn't pass. Grade a few more, then check again.`,
         );
       return { usesChatModel: trial.model !== null };
     }),

@@ -86,7 +86,7 @@ export const getTask = operation({
       examples: all.filter(({ isExample }) => isExample).length,
       examplesNeeded: gradesNeeded,
       gradeFirst: ranked.flatMap((id) => open.get(id)?.id ?? []).slice(0, gradesNeeded),
-      trials: task.trials.map(trialReport),
+      trials: task.trials.map((trial) => trialReport(task, trial)),
       isCalibrated: currentTrial(task) !== null,
       disagreements: entries
         .toSorted((one, other) => gapOf(other) - gapOf(one))

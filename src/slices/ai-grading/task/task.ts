@@ -105,16 +105,23 @@ export function currentTrial({
 }
 
 /** Whether this model's latest trial with today's rubric and notes passed. Without that, it proposes nothing. */
-export function hasPassed({ trials, bases }: Pick<Task, "trials" | "bases">, model: string | null): boolean {
+export function hasPassed(
+  { trials, bases, grading }: Pick<Task, "trials" | "bases" | "grading">,
+  model: string | null,
+): boolean {
   const latest = trials.find(
     (trial) => trial.model === model && bases.includes(trial.basis) && trial.count > 0,
   );
-  return latest !== undefined && trialVerdict(latest) === "passed";
+  return latest !== undefined && trialVerdict(latest, grading.pointsMax) === "passed";
 }
 
 /** A trial as the API shows it. */
-export function trialReport({ basis: _, ...trial }: StoredTrial): Trial {
-  return { ...trial, matched: Math.round((trial.exact ?? 0) * trial.count), verdict: trialVerdict(trial) };
+export function trialReport({ grading }: Task, { basis: _, ...trial }: StoredTrial): Trial {
+  return {
+    ...trial,
+    matched: Math.round((trial.exact ?? 0) * trial.count),
+    verdict: trialVerdict(trial, grading.pointsMax),
+  };
 }
 
 /** The job of the latest step, until it ends. */

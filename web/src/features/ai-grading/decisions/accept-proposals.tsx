@@ -1,23 +1,21 @@
-/** Accepts all proposals that aren't flagged, after a reminder of how far to trust them. */
+/** Accepts all of a chat model's proposals that aren't flagged. */
 import { useState } from "react";
 import { command } from "../../../client/client.ts";
 import { refresh } from "../../../client/data.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
-import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { ConfirmDialog } from "../../../ui/dialog.tsx";
 import { Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
 import { Verdict } from "../task/agreement.tsx";
-import { answerPath, inBatches, isByWording, type Task } from "../task/task.ts";
+import { inBatches, type Task } from "../task/task.ts";
 
 export function AcceptProposals({ task }: { readonly task: Task }) {
   const [isOpen, setOpen] = useState(false);
-  const ready = task.answers.flatMap(({ state, answerId, version, runId }) =>
-    state === "proposed" && runId !== null ? [{ answerId, version, runId }] : [],
+  const ready = task.answers.flatMap(({ state, answerId, version, runId, model }) =>
+    state === "proposed" && runId !== null && model !== null ? [{ answerId, version, runId }] : [],
   );
-  const byWording = isByWording(task);
   const label = text("ai.acceptAll", { count: ready.length });
 
   async function accept() {
@@ -32,28 +30,16 @@ export function AcceptProposals({ task }: { readonly task: Task }) {
     <IfOpen>
       {ready.length > 0 && <Button onPress={() => setOpen(true)}>{label}</Button>}
       <ConfirmDialog
-        title={text(byWording ? "ai.acceptReadTitle" : "ai.acceptTitle")}
+        title={text("ai.acceptTitle")}
         isOpen={isOpen}
         onClose={() => setOpen(false)}
         confirmLabel={label}
         cancelLabel={text("cancel")}
         onConfirm={accept}
       >
-        {byWording && (
-          <Notice tone="warm" title={text("ai.wordingOnly")}>
-            <p>{text("ai.wordingOnlyHint")}</p>
-            {ready[0] !== undefined && (
-              <div>
-                <PlaceLink look="plain" href={answerPath(task, ready[0].answerId)}>
-                  {text("ai.review")}
-                </PlaceLink>
-              </div>
-            )}
-          </Notice>
-        )}
         <p>{text("ai.acceptText")}</p>
         {task.showsGrades && <Notice tone="warm" title={text("ai.shownAtOnce")} />}
-        <Verdict task={task} hidesGood={byWording} />
+        <Verdict task={task} />
       </ConfirmDialog>
     </IfOpen>
   );

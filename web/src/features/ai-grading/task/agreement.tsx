@@ -24,10 +24,8 @@ export function Verdict({
     isCalibrated,
     pointsMax,
   },
-  hidesGood = false,
 }: {
   readonly task: Task;
-  readonly hidesGood?: boolean;
 }) {
   if (trial === undefined) return null;
   const { count, tried, matched, error, model } = trial;
@@ -37,7 +35,6 @@ export function Verdict({
         <p>{text(count === 0 ? "ai.verdict.none" : "ai.verdict.outdated")}</p>
       </Notice>
     );
-  if (trial.verdict === "passed" && hidesGood) return null;
   // Without a chat model, even full agreement says nothing about a wrong fact in the next answer.
   const said = trial.verdict === "passed" && model === null ? "passedByWording" : trial.verdict;
   return (
