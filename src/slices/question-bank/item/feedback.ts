@@ -22,6 +22,7 @@ export const quantityFeedback = {
   missingUnit: translatable("The unit is missing."),
   onlyNumber: translatable("Enter only the number, without a unit."),
   close: translatable("This is close. Check your rounding, or give more digits."),
+  notCalculated: translatable("This repeats the question's numbers. Calculate the result."),
   unreadable: translatable("This can't be read as one number. Check the number and its unit."),
   unknownUnit: translatable("We can't tell what this unit means here. Check its spelling and its capitals."),
   ambiguous: translatable("This number can be read in two ways. Check its comma or point."),

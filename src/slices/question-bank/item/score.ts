@@ -12,6 +12,7 @@ import { type ItemGap, type ItemOption, typedLengthMax } from "./parts.ts";
 import { matchNumeric } from "./quantities/match-numeric.ts";
 import { isBlank } from "./response.ts";
 import type { Variant } from "./variant.ts";
+import { saysTheSame } from "./wording.ts";
 
 /** Without a credit, a person has to grade it. */
 type Match =
@@ -66,8 +67,12 @@ function scoreByType(variant: Variant, response: ItemResponse): ItemScore {
   switch (variant.type) {
     case "multiple_choice":
       return scoreChoices(variant, optionIds);
-    case "short_text":
-      return whole(matchText(variant, typed));
+    case "short_text": {
+      const match = matchText(variant, typed);
+      // The key *peat* also fits the question "Is it peat or sand?".
+      const isCopy = match?.match !== "exact" && saysTheSame(typed, variant.text);
+      return whole(isCopy && (match?.credit ?? 0) > 0 ? { credit: null, feedback: "" } : match);
+    }
     case "math":
       return whole(matchMath(variant, typed, response));
     case "numeric":

@@ -137,3 +137,49 @@ test("long whole numbers keep their digits in variables, texts and solutions", (
   assert.equal(variant.text, "18446744073709551616, 6.02e+23");
   assert.equal(solutionOf(variant).response.text, "18446744073709551615");
 });
+
+test("an answer that repeats the question goes to a person, and one that solves it counts", () => {
+  const keyOf = {
+    numeric: (value: string) => ({ numbers: [{ value }] }),
+    math: (text: string) => ({ answers: [{ text }] }),
+    short_text: (text: string) => ({ answers: [{ text, match: "wildcard" }] }),
+  };
+  for (const [type, text, key, copied, solved] of [
+    ["numeric", "What is 144 / 12?", "12", ["144/12"], ["12", "12.0"]],
+    ["numeric", "What is 144 divided by 12?", "12", ["144/12"], ["12"]],
+    ["numeric", "Write $\\frac{3}{4}$ as a decimal.", "0.75", ["3/4", "3 / 4"], ["0.75"]],
+    ["numeric", "What is 10^3?", "1000", ["10^3"], ["1000"]],
+    ["numeric", "Which is larger, 2/3 or 3/5?", "2/3", [], ["2/3"]],
+    ["numeric", "3 of 4 balls are red. What share is that?", "0.75", [], ["3/4"]],
+    ["math", "Factor $x^2-5x+6$.", "(x-2)(x-3)", ["x^2-5x+6", "6-5x+x*x"], ["(x-3)(x-2)", "(2-x)(3-x)"]],
+    ["math", "Factor x² − 5x + 6 completely.", "(x-2)(x-3)", ["x^2-5x+6"], ["(x-3)*(x-2)"]],
+    ["math", "Expand $f(x) = (x+1)^2$.", "x^2+2x+1", ["(x+1)^2", "(1+x)(x+1)"], ["1+2x+x^2"]],
+    ["math", "Simplify $\\frac{x^2-1}{x-1}$.", "x+1", ["(x^2-1)/(x-1)"], ["1+x"]],
+    ["math", "Simplify sin(x)^2 + cos(x)^2.", "1", ["sin(x)^2+cos(x)^2"], ["1"]],
+    ["math", "What is 3 * 4?", "12", ["3*4", "4*3"], ["12"]],
+    ["math", "Differentiate $e^x$.", "e^x", [], ["e^x", "exp(x)"]],
+    ["math", "Differentiate $(x+1)^2$.", "2x+2", [], ["2(x+1)"]],
+    ["short_text", "Is it peat or sand?", "*peat*", ["is it peat or sand"], ["It's peat"]],
+  ] as const) {
+    const variant = variantOf(ItemContent.parse({ type, text, ...keyOf[type](key) }), 1);
+    for (const typed of [...copied, ...solved])
+      assert.equal(
+        score(variant, ItemResponse.parse({ text: typed })).fraction,
+        solved.some((each) => each === typed) ? 1 : null,
+        `${text} ${typed}`,
+      );
+  }
+});
+
+test("an equation that always holds is no solution, but a calculation is", () => {
+  const shareOf = (key: string, text: string) =>
+    score(
+      variantOf(ItemContent.parse({ type: "math", text: "Solve it.", answers: [{ text: key }] }), 1),
+      ItemResponse.parse({ text }),
+    ).fraction;
+  assert.deepEqual(
+    ["1 = 1", "x = x", "2/2 = 1", "x = 1.0 = 1"].map((text) => shareOf("x = 1", text)),
+    [0, 0, 1, 1],
+  );
+  assert.equal(shareOf("x = 1, y = 2", "1 = 1, 2 = 2"), 0);
+});

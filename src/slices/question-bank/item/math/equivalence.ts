@@ -93,6 +93,13 @@ function compareUnnamed(key: Tree, answer: Tree, domain: Domain): Sameness {
     : compareValues(key, answer, domain).sameness;
 }
 
+/** `1 = 1` is neither a calculation nor a solution, although each of its sides may be the key. */
+function compareResults(key: Member, { name, value }: Member, domain: Domain): Sameness {
+  const sides = new Set(operandsOf(value).map((side) => JSON.stringify(side)));
+  const saysNothing = name === null && isA(value, "Equal") && sides.size === 1;
+  return saysNothing ? "different" : compareUnnamed(key.value, value, domain);
+}
+
 /** Null unless it has two sides that are numbers. */
 function equationOf({ name, value }: Member): Tree | null {
   const equation = name === null ? value : node("Equal", name, value);
@@ -113,7 +120,7 @@ function compareMembers(key: Member, answer: Member, domain: Domain): Sameness {
     (wanted !== null && answer.name === null && given !== null && variablesOf(given).length > 0)
   )
     return asEquations();
-  const sameness = compareUnnamed(key.value, answer.value, domain);
+  const sameness = compareResults(key, answer, domain);
   if (key.name === null || answer.name === null || key.name === answer.name) return sameness;
   if (sameness === "different") return asEquations();
   const names = [key.name, answer.name];
@@ -128,7 +135,7 @@ const namesOf = (members: readonly Member[]) => [...new Set(members.flatMap(({ n
 
 /** `x = 1, y = 2`. Without names, the values must be in the key's order. */
 function compareSystems(keys: readonly Member[], answers: readonly Member[], domain: Domain): Sameness {
-  const compare = (key: Member, answer: Member) => compareUnnamed(key.value, answer.value, domain);
+  const compare = (key: Member, answer: Member) => compareResults(key, answer, domain);
   const names = namesOf(keys);
   const given = answers.flatMap(({ name, value }) =>
     shapeOf(value) === "array" && name === null

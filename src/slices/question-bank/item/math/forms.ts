@@ -118,7 +118,7 @@ export function hasForm(form: MathForm, key: Tree, answer: Tree): boolean {
   });
 }
 
-const commonDivisor = (a: number, b: number): number => (b === 0 ? a : commonDivisor(b, a % b));
+export const commonDivisor = (a: number, b: number): number => (b === 0 ? a : commonDivisor(b, a % b));
 
 /**
  * Whether the answer may just be another notation for the key, as 1/x² is for x⁻². It must use variables no more often

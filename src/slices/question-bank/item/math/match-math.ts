@@ -11,6 +11,7 @@ import { mayBeRight, mayBeUnsolved, restsOnCase, type Setting } from "./doubts.t
 import { compareAnswers } from "./equivalence.ts";
 import { compareForms } from "./forms.ts";
 import { type Key, keysOf, type MathQuestion, namesIn, variablesIn } from "./key.ts";
+import { mayBeUnchanged } from "./rewriting.ts";
 
 export interface MathMatch {
   /** The share of the points. Null if a person has to grade it, or practice has to ask again. */
@@ -97,8 +98,11 @@ export function matchMath(
     for (const [at, key] of keys.entries()) {
       const { form = "any", credit = 0, feedback = "" } = question.answers[at] ?? {};
       const reason = reasonFor(key, form, answer, setting);
-      if (reason === "equivalent" && mayBeUnsolved(key.tree ?? 0, answer, { text: question.text, typed }))
-        return unmatched("undecided");
+      const { text } = question;
+      const mayBeUndone = (wanted: Tree) =>
+        mayBeUnsolved(wanted, answer, { text, typed }) ||
+        (form === "any" && credit > 0 && mayBeUnchanged(wanted, answer, text, setting));
+      if (reason === "equivalent" && mayBeUndone(key.tree ?? 0)) return unmatched("undecided");
       if (reason === "equivalent" && (credit === 1 || !misses.includes("undecided")))
         return { credit, feedback, reason, reading };
       if (credit > 0 && reason !== "different" && reason !== "equivalent") misses.push(reason);

@@ -115,7 +115,7 @@ function mayFit(typed: string, [first, ...others]: readonly ItemUnit[]): boolean
   );
 }
 
-const searchedLengthMax = 2_000;
+export const searchedLengthMax = 2_000;
 const searchedMax = 12;
 
 /** Whether the answer only repeats the question, as 5 km does for "Give 5 km in m". */
