@@ -160,6 +160,34 @@ eachCourse(
       );
     });
 
+    test("graded homework tells nothing about an answer while a classmate can still play", async () => {
+      const { test, course, people } = built();
+      const closesAt = test.clock.now() + dayMs;
+      const { gameId } = await buildGame(built(), { settings, closesAt, isGraded: true });
+      const mistakes = async () => (await call("games.listOwnMistakes", { gameId }, "student")).items.length;
+      await start(gameId);
+      for (const [at, text] of ["11", "0"].entries()) {
+        await answer(gameId, at + 1, text);
+        assert.partialDeepStrictEqual(await look(gameId), {
+          stage: { reveal: { solution: null, explanation: "" } },
+          player: { outcome: null, points: 0, streak: 0 },
+        });
+        const { own } = await call("games.getGame", { gameId }, "student");
+        assert.deepEqual(own, { points: 0, correct: 0, isFinished: false });
+        await call("games.continueHomework", { gameId, number: at + 1 }, "student");
+      }
+      await call("activities.setExtension", {
+        courseId: course.courseId,
+        activityId: gameId,
+        studentId: people.classmate.id,
+        closesAt: closesAt + dayMs,
+      });
+      await wait(dayMs);
+      assert.equal(await mistakes(), 0);
+      await wait(dayMs);
+      assert.equal(await mistakes(), 1);
+    });
+
     test("the report shows what most players missed, and the class gets one practice game of it", async () => {
       const closesAt = built().test.clock.now() + dayMs;
       const { gameId } = await buildGame(built(), { settings, closesAt, isGraded: true });
@@ -174,14 +202,14 @@ eachCourse(
         players.map(({ outcomes }) => outcomes.join()),
         ["correct,wrong,correct", "correct,wrong,unanswered"],
       );
+      await assert.rejects(call("games.practiceMissed", { gameId }), /Wait until/);
+      await wait(dayMs);
       const { items: own } = await call("games.listOwnMistakes", { gameId }, "student");
       assert.deepEqual(
         own.map(({ number }) => number),
         [2],
       );
       assert.deepEqual(await call("games.listOwnMistakes", { gameId }), { items: [] });
-      await assert.rejects(call("games.practiceMissed", { gameId }), /Wait until/);
-      await wait(dayMs);
       const practice = await call("games.practiceMissed", { gameId }, "student");
       assert.deepEqual(await call("games.practiceMissed", { gameId }), practice);
       await play(practice.gameId, "student", "0");

@@ -109,8 +109,8 @@ export const ListedGame = z
     canHost: z.boolean(),
     own: z
       .object({
-        points: z.int(),
-        correct: z.number().meta({ description: "With partial credit." }),
+        points: z.int().meta({ description: "0 while you play graded homework." }),
+        correct: z.number().meta({ description: "With partial credit. 0 while you play graded homework." }),
         isFinished: z.boolean(),
       })
       .nullable()

@@ -1,11 +1,11 @@
-/** Answers in games count toward skills: those of homework immediately, and those of a live game when it's over. */
+/** Answers in games count toward skills: those of ungraded homework immediately, and the others when the game is over. */
 
 import { type CourseEvidence, learningEvidence } from "#contributions/evidence.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { on } from "#kernel/declare/event.ts";
 import { withActivities } from "#slices/activities/api.ts";
-import { gameDeleted, gameFinished, homeworkAnswered } from "../events.ts";
-import { showsResults } from "../results/results.ts";
+import { gameDeleted, gameFinished, gameUpdated, homeworkAnswered } from "../events.ts";
+import { loadMarksShownFrom } from "../results/results.ts";
 import { isItem } from "../rules/questions.ts";
 import { gameSubject } from "../subjects.ts";
 import type { GamesTables } from "../tables.ts";
@@ -15,7 +15,7 @@ export const gameEvidence = learningEvidence({
   about: gameSubject,
   changes: [
     on([homeworkAnswered], ({ courseId, studentId }) => ({ courseId, studentIds: [studentId] })),
-    on([gameFinished, gameDeleted], ({ courseId }) => ({ courseId })),
+    on([gameFinished, gameUpdated, gameDeleted], ({ courseId }) => ({ courseId })),
   ],
   async ofStudents(database, { courseIds, studentIds }) {
     const db = tablesOf<GamesTables>(database);
@@ -39,7 +39,9 @@ export const gameEvidence = learningEvidence({
       .where("id", "in", [...new Set(rows.map((row) => row.game_id))])
       .execute();
     const byGame = Map.groupBy(rows, (row) => row.game_id);
-    return (await withActivities(db, games)).flatMap((game) => {
+    const played = await withActivities(db, games);
+    const shownFrom = await loadMarksShownFrom(db, played);
+    return played.flatMap((game) => {
       const { questions } = game;
       return (byGame.get(game.id) ?? []).flatMap((row): CourseEvidence | [] => {
         const question = questions[row.number - 1];
@@ -51,7 +53,7 @@ export const gameEvidence = learningEvidence({
           taskId: question.itemId,
           at: game.pace === "homework" ? (row.finished_at ?? row.active_at) : game.phase_started_at,
           credit: row.fraction,
-          shownFrom: showsResults(game) ? 0 : Infinity,
+          shownFrom: shownFrom(game.id),
           subjectId: game.id,
         };
       });

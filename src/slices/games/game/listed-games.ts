@@ -5,7 +5,7 @@ import type { Database } from "#engines/store/port.ts";
 import { type Actor, changedBy } from "#kernel/declare/actor.ts";
 import { extensionsOf, knownTo, termsOf } from "#slices/activities/api.ts";
 import { courseNames, loadAccessByCourse, loadAssigned, takesPart, teaches } from "#slices/courses/api.ts";
-import { loadResults } from "../results/results.ts";
+import { hidesMarks, loadResults } from "../results/results.ts";
 import type { ListedGame } from "../schema.ts";
 import { type GameHead, gameTiming, isOver } from "./games.ts";
 
@@ -33,6 +33,10 @@ export async function listedGames(
     const access = accessByCourse.get(row.course_id);
     if (access === undefined || !takesPart(access)) return [];
     const own = resultOf(row, personId);
+    const isFinished = own?.finishedAt !== null;
+    // A running total would tell whether the last answer was right.
+    const { points = 0, hundredths = 0 } =
+      ((isFinished || !hidesMarks(row) || isOver(row, now)) && own) || {};
     return {
       gameId: row.id,
       courseId: row.course_id,
@@ -50,10 +54,7 @@ export async function listedGames(
       createdAt: row.created_at,
       version: row.version,
       canHost: teaches(access),
-      own:
-        own === undefined
-          ? null
-          : { points: own.points, correct: own.hundredths / 100, isFinished: own.finishedAt !== null },
+      own: own === undefined ? null : { points, correct: hundredths / 100, isFinished },
     };
   });
 }

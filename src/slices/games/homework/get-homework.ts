@@ -6,6 +6,7 @@ import { personById } from "#slices/identity/api.ts";
 import { isOver, withOwnDate } from "../game/games.ts";
 import { loadTotals, storedAnswer } from "../game/players.ts";
 import { playsHomework } from "../policy.ts";
+import { hidesMarks } from "../results/results.ts";
 import { suggestedName } from "../rules/names.ts";
 import { outcomeOf } from "../rules/points.ts";
 import { revealKey } from "../rules/questions.ts";
@@ -14,6 +15,8 @@ import { GamePlayer, GameStage } from "../rules/views.ts";
 import { gameIdField } from "../schema.ts";
 import { type GamesTable, type GamesTables, operation } from "../tables.ts";
 import { loadProgress, type Progress, playRefusals, requireGameKeys } from "./progress.ts";
+
+const noMarks = { outcome: null, points: 0, streak: 0 };
 
 /** The output has the same types as a live game, without the countdown and the leaderboard between questions. */
 export const getHomework = operation({
@@ -27,6 +30,9 @@ export const getHomework = operation({
     player: GamePlayer.nullable().meta({ description: "Null until you have started." }),
     suggestedName: z.string(),
     canPlayAgain: z.boolean(),
+    hidesMarks: z.boolean().meta({
+      description: "True while you play a graded game. It then has no solution, outcome, points or streak.",
+    }),
     now: z.int().meta({ description: "The server's clock, in milliseconds UTC." }),
   }),
   clockFields: ["now"],
@@ -35,9 +41,11 @@ export const getHomework = operation({
   async handle({ found, actor, db, now, slices }) {
     const row = await withOwnDate(db, found.row, changedBy(actor));
     const personId = changedBy(actor);
-    const keys = await requireGameKeys({ database: db, actor, now, slices }, found);
+    const allowed = await requireGameKeys({ database: db, actor, now, slices }, found);
     const progress = await loadProgress(db, row, personId, exactTime(now));
     const phase: GameStage["phase"] = progress?.phase ?? (isOver(row, now) ? "podium" : "lobby");
+    const isHiding = hidesMarks(row) && phase !== "podium";
+    const keys = isHiding ? null : allowed;
     const ranked = phase === "podium" ? await rankPlayers(db, row) : [];
     const own = ranked.find(({ entry }) => entry.id === progress?.player.id);
     const standing = { place: own?.place ?? null, behind: own?.behind ?? 0, playerCount: ranked.length };
@@ -67,9 +75,10 @@ export const getHomework = operation({
         })),
         teams: [],
       },
-      player: progress && { ...playerView(progress, keys !== null), ...standing },
+      player: progress && { ...playerView(progress, keys !== null), ...standing, ...(isHiding && noMarks) },
       suggestedName: phase === "lobby" ? suggestedName((await personById(db, personId))?.name ?? "") : "",
       canPlayAgain: row.practice_of !== null && !isOver(row, now),
+      hidesMarks: isHiding,
       now: exactTime(now),
     };
   },

@@ -1,11 +1,12 @@
 import { z } from "zod";
+import { hasCome } from "#base/time.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import { answerIdOf } from "../contributions/evidence.ts";
 import { seesGame } from "../policy.ts";
 import { loadQuestions } from "../rules/questions.ts";
 import { gameIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
-import { showsResults } from "./results.ts";
+import { loadMarksShownFrom } from "./results.ts";
 
 const OwnMistake = z
   .object({
@@ -22,10 +23,13 @@ export const listOwnMistakes = operation({
   kind: "read",
   underView: "closed",
   input: z.strictObject({ gameId: gameIdField }),
-  output: z.object({ items: z.array(OwnMistake).meta({ description: "Empty until a live game is over." }) }),
+  output: z.object({
+    items: z.array(OwnMistake).meta({ description: "Empty until a live or graded game is over." }),
+  }),
   policy: seesGame,
-  async handle({ found: { row: game }, actor, db }) {
-    if (!showsResults(game)) return { items: [] };
+  async handle({ found: { row: game }, actor, db, now }) {
+    const shownFrom = await loadMarksShownFrom(db, [game]);
+    if (!hasCome(shownFrom(game.id), now)) return { items: [] };
     const rows = await db
       .selectFrom("game_players as player")
       .innerJoin("game_answers as answer", (join) =>

@@ -6,7 +6,7 @@ import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { FactSource } from "#slices/activities/api.ts";
 import { courseStaff } from "#slices/courses/api.ts";
 import type { GameHead } from "../game/games.ts";
-import { selectGames } from "../game/games.ts";
+import { selectGames, withLastDates } from "../game/games.ts";
 import type { GamesTables } from "../tables.ts";
 
 export interface Result {
@@ -18,8 +18,19 @@ export interface Result {
 }
 
 /** Whether players may see their stored points. During a live game, those include the open question. */
-export const showsResults = ({ pace, phase }: Pick<GameHead, "pace" | "phase">): boolean =>
+const showsResults = ({ pace, phase }: Pick<GameHead, "pace" | "phase">): boolean =>
   pace === "homework" || phase === "podium";
+
+/** Whether it hides which answers were right while it's played, because that gives the key to classmates. */
+export const hidesMarks = ({ pace, graded }: GameHead): boolean => pace === "homework" && graded;
+
+/** By game, the time from which players may know which of their answers were right. Infinity if no such time is known. */
+export async function loadMarksShownFrom(database: Database, games: readonly GameHead[]) {
+  const times = new Map(games.filter(showsResults).map(({ id }) => [id, 0]));
+  for (const game of await withLastDates(database, games.filter(hidesMarks)))
+    times.set(game.id, game.closes_at ?? Infinity);
+  return (gameId: string): number => times.get(gameId) ?? Infinity;
+}
 
 /** Loads the results of these people in these games. There is none for someone who didn't play or was removed. */
 export async function loadResults(

@@ -89,7 +89,7 @@ function OwnResult({ game }: { readonly game: Game }) {
       : "games.joinHint";
   return (
     <div className="card stack">
-      {own === null ? (
+      {own === null || (game.isGraded && !own.isFinished && !isOver) ? (
         <p>{text(isOver ? "games.notPlayed" : openHint)}</p>
       ) : (
         <>

@@ -77,7 +77,7 @@ interface ScreenProps {
 
 function Screen({
   gameId,
-  progress: { courseId, stage, player, suggestedName, canPlayAgain },
+  progress: { courseId, stage, player, suggestedName, canPlayAgain, hidesMarks },
   run,
 }: ScreenProps) {
   const { phase, number } = stage;
@@ -105,6 +105,7 @@ function Screen({
     <PlayerScreen
       stage={stage}
       player={player}
+      hidesMarks={hidesMarks}
       onAnswer={(answer) => run(command("games.answerHomework", { gameId, number, answer }))}
       actions={
         phase === "podium" ? (

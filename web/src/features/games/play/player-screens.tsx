@@ -15,6 +15,8 @@ import { Timer } from "./timer.tsx";
 interface PlayerScreenProps {
   readonly stage: Stage;
   readonly player: Player;
+  /** Graded homework doesn't say whether an answer was right. */
+  readonly hidesMarks?: boolean;
   readonly onAnswer: (answer: Answer) => Promise<Problem | null>;
   /** Buttons and links below a reveal or the podium. */
   readonly actions: ReactNode;
@@ -28,7 +30,7 @@ export function ownDeadline({ startedAt, endsAt }: Stage, { timeFactor }: Player
 }
 
 export function PlayerScreen(props: PlayerScreenProps) {
-  const { stage, player } = props;
+  const { stage, player, hidesMarks } = props;
   return (
     <>
       <Phase key={`${stage.phase} ${stage.number}`} {...props} />
@@ -37,7 +39,11 @@ export function PlayerScreen(props: PlayerScreenProps) {
         <span className="board-name" dir="auto">
           {player.name}
         </span>
-        <b>{text("play.points", { points: pointsText(player.points), count: player.points })}</b>
+        {hidesMarks ? (
+          <span>{text("play.pointsLater")}</span>
+        ) : (
+          <b>{text("play.points", { points: pointsText(player.points), count: player.points })}</b>
+        )}
       </footer>
     </>
   );
