@@ -45,6 +45,7 @@ export async function buildLargeClass(caller: DemoCaller, students: number) {
       title: `Quiz ${quiz}`,
       published: true,
       attemptsMax: null,
+      reviewAnswers: "after_submit",
       parts: [{ slots }],
     };
     const { quizId = "" } = await call("quizzes.createQuiz", settings);

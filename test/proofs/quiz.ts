@@ -103,6 +103,7 @@ async function createQuiz({ as, instructor, courseId }: QuizSchool): Promise<str
     title: "Sums",
     timeLimitMinutes: 30,
     attemptsMax: 2,
+    reviewAnswers: "after_submit" as const,
     password,
     published: true,
     parts,

@@ -89,6 +89,7 @@ export async function seedQuiz(
     closesAt: (Math.floor(now / dayMs) + 9.75) * dayMs,
     timeLimitMinutes: 15,
     attemptsMax: 2,
+    reviewAnswers: "after_submit",
     parts: [{ slots: [...items.map(({ itemId, points }) => ({ itemId, points })), draw] }],
     published: true,
   });

@@ -17,7 +17,7 @@ export function buildItem(
   });
 }
 
-/** A published quiz with one part. Returns its id. */
+/** A published quiz with one part, whose students can review their answers at once. Returns its id. */
 export async function buildQuiz(
   { test, people, course }: BuiltCourse,
   slots: JsonObject[],
@@ -28,6 +28,7 @@ export async function buildQuiz(
     title: "Planets",
     published: true,
     parts: [{ slots }],
+    reviewAnswers: "after_submit",
     ...settings,
   };
   return (await test.must<SavedQuiz>(people.instructor.token, "quizzes.createQuiz", input)).quizId;

@@ -21,6 +21,7 @@ export async function quizInputs(
     title: "Cell quiz",
     parts,
     published: true,
+    reviewAnswers: "after_submit",
     closesAt: kernel.clock.now() + 365 * dayMs,
   };
   const { quizId = "" } = await make(instructor, "quizzes.createQuiz", createQuiz);

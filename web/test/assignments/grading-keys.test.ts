@@ -89,6 +89,7 @@ test("identical answers in a quiz get one grade, and a regrade request is accept
   const { itemId } = await demo.call<Ids>("ines", "question-bank.createItem", { courseId, content });
   const { quizId } = await demo.call<Ids>("ines", "quizzes.createQuiz", {
     ...{ courseId, title: "Tide exam", published: true, parts: [{ slots: [{ itemId, points: 10 }] }] },
+    reviewAnswers: "after_submit",
   });
   const path = `/courses/${courseId}/quizzes/${quizId}`;
   let review = "";

@@ -57,6 +57,7 @@ before(async () => {
     courseId,
     title: "Week 1",
     published: true,
+    reviewAnswers: "after_submit",
     parts: [{ slots }],
   }));
   await updateSkillsNow(demo.kernel, courseId);

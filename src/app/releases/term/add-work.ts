@@ -29,6 +29,7 @@ export function adding({ term, courseId, itemId, addQuestion, threads, note, idO
     quiz: (title: string, settings: JsonObject) =>
       add("quiz", title, "quizId", "quizzes.createQuiz", {
         ...{ courseId, isGraded: true, published: true, parts: [{ slots: [{ itemId, points: 20 }] }] },
+        reviewAnswers: "after_submit",
         ...settings,
       }),
     survey: async (title: string, settings: JsonObject) =>

@@ -67,13 +67,15 @@ export async function newQuizRow(
   const others = await activitiesIn(tx, [courseId], quizSubject.kind);
   if (others.length >= quizzesMax)
     throw new Refusal("course_quizzes_full", `A course can have at most ${quizzesMax} quizzes.`);
+  const hidesNothing = settings.isGraded === false || settings.reviewSolutions === "after_submit";
+  const defaults = { ...defaultSettings, ...(hidesNothing && { reviewAnswers: "after_submit" as const }) };
   return newActivity(
     { actor, now },
     {
       id,
       course_id: courseId,
       kind: quizSubject.kind,
-      ...columnsOfSettings(changedSettings({ ...defaultSettings, title: settings.title }, settings)),
+      ...columnsOfSettings(changedSettings({ ...defaults, title: settings.title }, settings)),
       ...(await columnsOfParts(tx, courseId, parts)),
       quit_password: settings.requiresExamBrowser ? newQuitPassword(random) : null,
       corrections: {},

@@ -58,7 +58,7 @@ export const QuizSettings = z
     asksCertainty: z.boolean().meta({ description: "Whether points depend on how sure students are." }),
     /** When students see their grade. */
     reviewGrade: ReviewTime,
-    /** When they see the questions, with their answers and points. */
+    /** When they see the questions, with their answers and points. In a graded quiz, that is after closing by default. */
     reviewAnswers: ReviewTime,
     /** When they see the correct answers. */
     reviewSolutions: ReviewTime,
@@ -70,7 +70,7 @@ export const QuizSettings = z
   .meta({ id: "QuizSettings" });
 export type QuizSettings = z.output<typeof QuizSettings>;
 
-/** Correct answers stay hidden until no one can use them. */
+/** Correct answers stay hidden until no one can use them, and so do the points of each answer, which give away a two-way choice. */
 export const defaultSettings: Omit<QuizSettings, "title"> = {
   instructions: "",
   isGraded: true,
@@ -89,7 +89,7 @@ export const defaultSettings: Omit<QuizSettings, "title"> = {
   tryPenaltyPercent: 33,
   asksCertainty: false,
   reviewGrade: "after_submit",
-  reviewAnswers: "after_submit",
+  reviewAnswers: "after_close",
   reviewSolutions: "after_close",
   regradeRequestDays: regradeRequestDaysUsual,
 };
