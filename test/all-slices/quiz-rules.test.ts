@@ -27,7 +27,7 @@ eachCourse("rules of quizzes", others, (built) => {
   const newQuiz = async (settings: JsonObject = {}) =>
     buildQuiz(built(), [{ itemId: (await buildItem(built(), planet)).itemId }], settings);
 
-  test("a regrade keeps what students answered, and reaches an open attempt", async () => {
+  test("a corrected key keeps what students answered, and reaches an open attempt", async () => {
     const options = [
       { id: "a", text: "5", credit: 1 },
       { id: "b", text: "4" },
@@ -58,23 +58,6 @@ eachCourse("rules of quizzes", others, (built) => {
       (await call("quizzes.getQuizStatistics", { quizId })).items[0]?.choices.map(
         ({ text, count }) => `${text}: ${count}`,
       );
-    assert.deepEqual(await counted(), ["4: 1", "5: 0"]);
-
-    const findings = async () =>
-      (await call("grades.checkFinalGrades", inCourse())).findings.map(
-        ({ kind, path }) => `${kind} ${path.split(quizId)[1]}`,
-      );
-    assert.partialDeepStrictEqual(await findings(), ["not_regraded /grading", "in_progress /submissions"]);
-    assert.equal((await call("quizzes.listAskedItems", { quizId })).items[0]?.isEdited, true);
-
-    const regrade = { quizId, itemId, action: "current_key" } as const;
-    assert.partialDeepStrictEqual(await call("quizzes.previewRegrade", regrade), {
-      raised: 1,
-      unfit: 0,
-      open: 1,
-      reworded: 2,
-    });
-    await call("quizzes.regradeItem", { ...regrade, itemVersion: 2 });
     await settle();
     await call(
       "quizzes.saveAnswer",
@@ -91,7 +74,61 @@ eachCourse("rules of quizzes", others, (built) => {
     assert.deepEqual(await counted(), ["4: 2", "5: 0"]);
     assert.equal((await call("quizzes.exportResults", { quizId })).text.match(/,4,1\r?\n/g)?.length, 2);
     assert.equal((await call("quizzes.listAskedItems", { quizId })).items[0]?.isEdited, false);
-    assert.doesNotMatch((await findings()).join(), /not_regraded|in_progress/);
+  });
+
+  test("a corrected key regrades every quiz after one preview, unless the question was reworded", async () => {
+    const content = { ...planet, type: "short_text" as const, answers: [{ text: "Venus" }] };
+    const { itemId } = await buildItem(built(), content);
+    const quizIds = [await buildQuiz(built(), [{ itemId }]), await buildQuiz(built(), [{ itemId }])];
+    for (const quizId of quizIds) await buildAttempt(built(), quizId, { responses: [{ text: "Mars" }] });
+    async function points() {
+      await settle();
+      const { cells } = await call("grades.getStudentGrades", inCourse(), "student");
+      return quizIds.map((id) => cells.find(({ columnId }) => columnId === id)?.points);
+    }
+    const corrected = { itemId, version: 1, content: { ...content, answers: planet.answers } };
+    const asking = { ...corrected, seenGradeChanges: "none" };
+    assert.equal(await outcome("question-bank.updateItem", asking, "instructor"), "grades_would_change");
+    assert.deepEqual(await points(), [0, 0]);
+    assert.partialDeepStrictEqual(await call("question-bank.updateItem", corrected), {
+      gradeChanges: { gradeCount: 2 },
+    });
+    assert.deepEqual(await points(), [1, 1]);
+
+    const reworded = { ...content, text: "Which planet is hottest?" };
+    await call("question-bank.updateItem", { itemId, version: 2, content: reworded });
+    const [quizId = ""] = quizIds;
+    const regrade = { quizId, itemId, action: "current_key" } as const;
+    await call("quizzes.regradeItem", { ...regrade, itemVersion: 3 });
+    assert.deepEqual(await points(), [1, 1]);
+    assert.partialDeepStrictEqual(await call("quizzes.previewRegrade", regrade), { lowered: 0, reworded: 1 });
+    assert.equal((await call("quizzes.listAskedItems", { quizId })).items[0]?.isEdited, true);
+    const { findings } = await call("grades.checkFinalGrades", inCourse());
+    assert(findings.some(({ kind, path }) => kind === "not_regraded" && path.endsWith(`${quizId}/grading`)));
+    await call("quizzes.regradeItem", { ...regrade, itemVersion: 3, asksTheSame: true });
+    assert.deepEqual(await points(), [0, 1]);
+  });
+
+  onSqlite().test("by default, a graded quiz shows each answer's points once it has closed", async () => {
+    async function take(isGraded: boolean) {
+      const { itemId } = await buildItem(built(), planet);
+      const quiz = { title: "Planets", isGraded, published: true, closesAt: now() + dayMs };
+      const { quizId } = await call("quizzes.createQuiz", {
+        ...inCourse(),
+        ...quiz,
+        parts: [{ slots: [{ itemId }] }],
+      });
+      const attemptId = await buildAttempt(built(), quizId, { responses: [{ text: "Mars" }] });
+      return async () => {
+        const { points, questions } = await call("quizzes.reviewAttempt", { attemptId }, "student");
+        return [points, questions.length];
+      };
+    }
+    const [graded, practice] = [await take(true), await take(false)];
+    assert.deepEqual(await graded(), [1, 0]);
+    assert.deepEqual(await practice(), [1, 1]);
+    built().test.clock.advance(dayMs + 2 * minuteMs);
+    assert.deepEqual(await graded(), [1, 1]);
   });
 
   onSqlite().test("saving and publishing warn if selecting every option earns full points", async () => {

@@ -147,6 +147,7 @@ eachCourse(
         version: 1,
         content: { ...item.content, answers: planet.answers },
       });
+      await settle();
       await assert.rejects(
         call("quizzes.regradeItem", { quizId, itemId, action: "current_key", itemVersion: 1 }),
         /after your preview/,

@@ -43,7 +43,14 @@ interface CellsForecast {
 }
 
 /** What a command leaves to a job. The job tells the students, as it gets to them. */
-export type JobForecast = GradeForecast | ReleaseForecast | CellsForecast;
+export type JobForecast =
+  GradeForecast | { readonly forecasts: readonly GradeForecast[] } | ReleaseForecast | CellsForecast;
+
+/** What jobs are about to do in one activity. */
+export const forecastFor = (forecast: JobForecast | undefined, activityId: string) =>
+  forecast && "forecasts" in forecast
+    ? forecast.forecasts.find((each) => each.activityId === activityId)
+    : forecast;
 
 /** The grades that a command can change. Work that shares late days with them is always compared too. */
 export interface GradeScope {

@@ -107,6 +107,8 @@ export interface PrepareContext<Tables, Input, Found = unknown> extends CommonCo
   /** `count` random bytes. */
   readonly random: (count: number) => Uint8Array;
   readonly services: Services;
+  /** All slices, for what they contribute. */
+  readonly slices: readonly Slice[];
   /** The finished upload, if the operation accepts one. */
   readonly blob: UploadedBlob | null;
 }

@@ -234,6 +234,7 @@ async function prepare(
         ).value,
       random: (count: number) => dependencies.random.bytes(count),
       services: kernel.services,
+      slices: dependencies.slices,
       blob,
     };
     const facts = await dependencies.fairShare.prepare(operation.name, () =>

@@ -3,6 +3,7 @@
 export { imageIdsIn } from "#shared/questions/image-ids.ts";
 export { imagesByIds, imagesFor } from "./bank/images.ts";
 export { itemTexts } from "./bank/item-texts.ts";
+export { keyUsers, type NewVersion } from "./bank/key-users.ts";
 export {
   type Confirmation,
   isConfirmed,
@@ -31,7 +32,7 @@ export { TermQuestion, termAsker, withOptions } from "./generation/writing/term-
 export { importsIntoPools } from "./imports/pending-questions.ts";
 export { answerLanguageField, ItemResponse, ItemScore, ItemSolution, ShownItem } from "./item/answering.ts";
 export { ItemContent, type ItemContentInput, ItemType, isGradedByHand } from "./item/content.ts";
-export { fitsCorrectedKey, withCorrectedKey } from "./item/corrected-key.ts";
+export { fitsCorrectedKey, isReworded, withCorrectedKey } from "./item/corrected-key.ts";
 export { calculate } from "./item/formula.ts";
 export { resultField } from "./item/match-result.ts";
 export {

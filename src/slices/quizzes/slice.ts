@@ -22,6 +22,7 @@ import { saveAnswer } from "./attempts/save-answer.ts";
 import { startAttempt } from "./attempts/start-attempt.ts";
 import { submitAttempt } from "./attempts/submit-attempt.ts";
 import { scoreAttemptJob } from "./attempts/unscored-answers.ts";
+import { correctedKeys } from "./contributions/corrected-keys.ts";
 import { drawnVersions } from "./contributions/drawn-versions.ts";
 import { quizEvidence } from "./contributions/evidence.ts";
 import { lastAttempts, quizKind } from "./contributions/kind.ts";
@@ -213,6 +214,7 @@ export const quizzesSlice = {
     lastAttempts,
     quizKind,
     drawnVersions,
+    correctedKeys,
     heldKeysGuard,
     answerPapers,
     quizEvidence,

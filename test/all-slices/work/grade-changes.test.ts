@@ -21,7 +21,12 @@ const rule =
 
 /** Commands that have such a field and declare nothing, with the reason why that's right. */
 const excuses: Readonly<Record<string, readonly string[]>> = {
-  "It creates something.": ["courses.postAnnouncement", "forum.startDiscussion", "slides.draftDeck"],
+  "It creates something.": [
+    "courses.postAnnouncement",
+    "forum.startDiscussion",
+    "question-bank.reviewDraft",
+    "slides.draftDeck",
+  ],
   "The field isn't about graded work.": [
     "courses.updateAnnouncement",
     "forum.editThread",
@@ -35,11 +40,7 @@ const excuses: Readonly<Record<string, readonly string[]>> = {
   ],
   "The tool shows its score itself, and its maximum isn't the column's.": ["lti.saveScore"],
   "A peer's points are advice.": ["reviews.submitReview"],
-  "Grades only follow once scores are applied, or a question is regraded.": [
-    "autograders.setTests",
-    "question-bank.reviewDraft",
-    "question-bank.updateItem",
-  ],
+  "Grades only follow once scores are applied.": ["autograders.setTests"],
 };
 
 function fieldsOf(schema: z.ZodType): string[] {
@@ -120,6 +121,9 @@ async function* changesByJobs(course: Course): AsyncGenerator<[name: string, inp
   yield* changesOf(inQuiz);
   for (const action of ["dropped", "full_credit", "current_key"])
     yield ["quizzes.regradeItem", { quizId: idOf("Spiders"), itemId, itemVersion: 1, action }];
+  const content = { type: "numeric", text: "How many legs has a spider?", numbers: [{ value: "6" }] };
+  yield ["question-bank.updateItem", { itemId, version: 1, content }];
+  yield ["question-bank.restoreItemVersion", { itemId, version: 2, fromVersion: 1 }];
 
   const partId = await staff.addPaperExam("Midterm");
   await staff.writePaper("ada", "Midterm");

@@ -45,6 +45,8 @@ export const gradeCommands: ReadonlySet<string> = new Set([
   "materials.placeAssignment",
   "paper-exams.savePaperQuestions",
   "paper-exams.unmatchPaper",
+  "question-bank.restoreItemVersion",
+  "question-bank.updateItem",
   "quizzes.addStudentTime",
   "quizzes.addTime",
   "quizzes.regradeItem",

@@ -6,7 +6,7 @@ import { gradeKey } from "#contributions/grades.ts";
 import type { Asking, Looking } from "#contributions/subject.ts";
 import { loadAfterClosing } from "#kernel/access/result-hold.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
-import type { JobForecast } from "#kernel/contributions/grade-changes.ts";
+import { forecastFor, type JobForecast } from "#kernel/contributions/grade-changes.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import {
@@ -171,7 +171,8 @@ export async function loadStandings(
 }
 
 /** A student's facts as a job is about to leave them. */
-function withForecast(row: FactsRow, forecast: JobForecast | undefined): Facts {
+function withForecast(row: FactsRow, all: JobForecast | undefined): Facts {
+  const forecast = forecastFor(all, row.activity_id);
   if (forecast === undefined || "cells" in forecast || forecast.activityId !== row.activity_id) return row;
   if ("isReleased" in forecast)
     return forecast.studentIds.has(row.owner_id)

@@ -4,6 +4,7 @@ import { gradeKey } from "#contributions/grades.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import {
+  forecastFor,
   type GradeScope,
   gradeWatchers,
   type JobForecast,
@@ -62,7 +63,7 @@ async function startComparison(
     await announceGradeChanges(
       command,
       changedGrades(before.byStudents, after.byStudents).flatMap(({ activityId, studentId, pointsAfter }) =>
-        pointsAfter === null || (forecast && isLeftToJob(forecast, activityId, studentId))
+        pointsAfter === null || isLeftToJob(forecast, activityId, studentId)
           ? []
           : { activityId, studentId, isConcealed: !known.has(gradeKey(activityId, studentId)) },
       ),
@@ -85,7 +86,9 @@ async function startComparison(
 }
 
 /** Whether the job, and not the command, tells the student of this changed grade. */
-function isLeftToJob(forecast: JobForecast, activityId: string, studentId: string): boolean {
+function isLeftToJob(all: JobForecast | undefined, activityId: string, studentId: string): boolean {
+  const forecast = forecastFor(all, activityId);
+  if (forecast === undefined) return false;
   if ("cells" in forecast) return true;
   if ("isReleased" in forecast) return forecast.studentIds.has(studentId);
   return forecast.activityId === activityId && forecast.points.has(studentId);

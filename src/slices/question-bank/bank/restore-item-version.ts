@@ -1,13 +1,13 @@
 import { z } from "zod";
 import { versionField } from "#slices/courses/api.ts";
-import { warningsInPool } from "../item/math-pool.ts";
 import { editsItem } from "../policy.ts";
 import { ItemWithWarnings, itemIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
+import { gradesOfItem } from "./key-users.ts";
 import { itemAt } from "./look-ups.ts";
-import { saveItem, savingRefusals } from "./save-item.ts";
+import { prepareSaving, saveItem, savingRefusals } from "./save-item.ts";
 
-/** Saves earlier content as the newest version. Its parts keep their ids. */
+/** Saves earlier content as the newest version. Its parts keep their ids, and its key regrades earlier answers, as after an edit. */
 export const restoreItemVersion = operation({
   name: "question-bank.restoreItemVersion",
   summary: "Restores an earlier version of a question.",
@@ -20,9 +20,11 @@ export const restoreItemVersion = operation({
   output: ItemWithWarnings,
   policy: editsItem,
   refusals: savingRefusals,
-  async prepare({ input, found, read }) {
+  async prepare(context) {
+    const { input, found, read } = context;
     const { content } = await read((db) => itemAt(db, found.row, input.fromVersion));
-    return { content, warnings: await warningsInPool(content) };
+    return prepareSaving(context, await read((db) => itemAt(db, found.row)), content);
   },
+  changesGrades: ({ found, facts }) => gradesOfItem(found.courseId, facts.forecasts),
   handle: (context) => saveItem(context, (item) => ({ ...item, content: context.facts.content })),
 });

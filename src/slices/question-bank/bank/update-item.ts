@@ -1,8 +1,7 @@
 import { z } from "zod";
 import { invalidField } from "#kernel/declare/errors.ts";
 import { versionField } from "#slices/courses/api.ts";
-import { ItemContent, tidied } from "../item/content.ts";
-import { warningsInPool } from "../item/math-pool.ts";
+import { ItemContent } from "../item/content.ts";
 import { editsItem } from "../policy.ts";
 import {
   categoryField,
@@ -15,10 +14,11 @@ import {
 } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { checkMath, contentToStore } from "./add-items.ts";
+import { gradesOfItem } from "./key-users.ts";
 import { itemAt } from "./look-ups.ts";
-import { saveItem, savingRefusals } from "./save-item.ts";
+import { prepareSaving, saveItem, savingRefusals } from "./save-item.ts";
 
-/** Changes what is sent. A regrade recognizes the options of earlier answers by their text. */
+/** Changes what is sent. A corrected key regrades earlier answers in quizzes, unless the question now asks something else. */
 export const updateItem = operation({
   name: "question-bank.updateItem",
   summary: "Changes a question. Earlier versions are kept.",
@@ -36,19 +36,24 @@ export const updateItem = operation({
   output: ItemWithWarnings,
   policy: editsItem,
   refusals: savingRefusals,
-  async prepare({ input, found, read }) {
+  async prepare(context) {
+    const { input, found, read } = context;
     await checkMath(input.content);
-    const content = input.content ?? (await read((db) => itemAt(db, found.row))).content;
-    return { warnings: await warningsInPool(tidied(content)) };
+    const current = await read((db) => itemAt(db, found.row));
+    if (input.content === undefined) return prepareSaving(context, current, current.content);
+    if (input.content.type !== current.content.type)
+      throw invalidField(
+        "content.type",
+        "A saved question keeps its type, so that its answers still fit. Create a new one.",
+      );
+    // New parts get their ids when they're saved, and no grade depends on those.
+    const content = contentToStore(input.content, current.content, { newId: () => "", isMathChecked: true });
+    return prepareSaving(context, current, content);
   },
+  changesGrades: ({ found, facts }) => gradesOfItem(found.courseId, facts.forecasts),
   handle: (context) =>
     saveItem(context, (item) => {
       const { input, newId } = context;
-      if (input.content !== undefined && input.content.type !== item.content.type)
-        throw invalidField(
-          "content.type",
-          "A saved question keeps its type, so that its answers still fit. Create a new one.",
-        );
       return {
         content:
           input.content === undefined

@@ -4,7 +4,7 @@ import { test } from "node:test";
 import type { JsonObject } from "#base/json.ts";
 import { ItemResponse } from "./answering.ts";
 import { ItemContent } from "./content.ts";
-import { fitsCorrectedKey, withCorrectedKey } from "./corrected-key.ts";
+import { fitsCorrectedKey, isReworded, withCorrectedKey } from "./corrected-key.ts";
 import { score } from "./score.ts";
 import { variantOf } from "./variant.ts";
 
@@ -43,6 +43,35 @@ test("a retyped option is found by its text, and one that is gone isn't guessed"
     assert.deepEqual(after(["`4`", "5"]), [0, 1, "unfit"]);
     assert.deepEqual(after(["6", "4", "3"]), ["unfit", "unfit", "unfit"]);
   }
+});
+
+test("an option whose typo was fixed with the key is still the one that was chosen", () => {
+  const item = { type: "single_choice", options: options("Sand", "Paet", "Clay") };
+  const after = (...texts: string[]) =>
+    ["a", "b"].map((id) => regraded(item, { options: options(...texts) }, chose(id)));
+  assert.deepEqual(after("Peat", "Sand", "Clay"), [0, 1]);
+  assert.deepEqual(after("Peat moss", "sand.", "Clay"), [0, 1]);
+  assert.deepEqual(after("Moss", "Sand", "Clay"), ["unfit", "unfit"]);
+  assert.deepEqual(after("Peat moss", "Sand", "Peat bricks"), ["unfit", "unfit"]);
+});
+
+test("a question is reworded if more than its typos change, or the variables that answers are read with", () => {
+  const seen = ItemContent.parse({
+    type: "math",
+    text: "Waht is teh area of a sqare?",
+    answers: [{ text: "a^2" }],
+  });
+  const after = (edit: JsonObject) =>
+    isReworded({ seen, newer: ItemContent.parse({ ...seen, ...edit }), seed: 1 });
+  for (const edit of [{ text: "What is the **area** of a square" }, { answers: [{ text: "2a^2" }] }])
+    assert.equal(after(edit), false, JSON.stringify(edit));
+  for (const edit of [
+    { text: "What is the area of a cube?" },
+    { text: "What is not the area of a square?" },
+    { answers: [{ text: "s^2" }] },
+    { answers: [{ text: "a*ab" }], variables: [{ name: "ab" }] },
+  ])
+    assert.equal(after(edit), true, JSON.stringify(edit));
 });
 
 test("an order and pairs are corrected by their texts", () => {

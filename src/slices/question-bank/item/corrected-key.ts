@@ -3,6 +3,7 @@
  * their ids alone, because an author can retype an option and give its id another meaning.
  */
 
+import { variableName } from "#shared/math/names.ts";
 import { imageIdsIn } from "#shared/questions/image-ids.ts";
 import { plainShortText } from "#shared/text/short-text.ts";
 import type { ItemResponse } from "./answering.ts";
@@ -11,6 +12,7 @@ import type { ItemGap, ItemOption } from "./parts.ts";
 import { responseProblem } from "./response.ts";
 import { show } from "./show.ts";
 import { type Variant, variantOf } from "./variant.ts";
+import { beginsTheSame, saysTheSame } from "./wording.ts";
 
 interface Versions {
   /** The version that the student was asked. */
@@ -38,7 +40,7 @@ export function withCorrectedKey(versions: Versions): ItemContent | null {
   return { ...key, ...asked, options, prompts, gaps, regions: correctRegions(seen, newer) };
 }
 
-/** Whether the newer key can score these responses: everything that the student chose is still there, word for word. */
+/** Whether the newer key can score these responses: everything that the student chose is still there. */
 export function fitsCorrectedKey(versions: Versions, responses: readonly ItemResponse[]): boolean {
   const corrected = withCorrectedKey(versions);
   if (corrected === null) return false;
@@ -58,6 +60,26 @@ export function fitsCorrectedKey(versions: Versions, responses: readonly ItemRes
       (response.optionIds.length === 0 || listedCorrectAreas)
     );
   });
+}
+
+/**
+ * Whether the newer version may ask something else: its words differ by more than typos, or answers are read with other
+ * variables. Only its author can tell.
+ */
+export function isReworded(versions: Versions): boolean {
+  const [seen, newer] = variants(versions);
+  const wordingOf = ({ text, gaps }: Variant) => [text, ...gaps.map(({ prompt = "" }) => prompt)].join("\n");
+  function namesOf(variant: Variant) {
+    const shown = show(variant, { shuffle: false });
+    return new Set([shown, ...shown.gaps].flatMap(({ variables = [] }) => variables));
+  }
+  const [before, after] = [namesOf(seen), namesOf(newer)];
+  const added = after.difference(before);
+  return (
+    !saysTheSame(wordingOf(seen), wordingOf(newer)) ||
+    (added.size > 0 && !before.isSubsetOf(after)) ||
+    (newer.variables ?? []).some(({ name }) => added.has(variableName(name)))
+  );
 }
 
 const variants = ({ seen, newer, seed }: Versions) =>
@@ -91,20 +113,25 @@ function hasSameValues(seen: Variant, newer: Variant): boolean {
   );
 }
 
-/** The newer part that reads the same, by the id of the part that was seen. Ids only decide between equal texts. */
+/**
+ * The newer part that reads the same, or else the only one that corrects its text, by the id of the part that was seen. Ids only
+ * decide between texts that fit equally well.
+ */
 function pairByText<Each extends Part>(seen: readonly Each[], newer: readonly Each[]): Map<string, Each> {
   const wording = ({ text }: Part) => `${imageIdsIn(text)} ${plainShortText(text).trim()}`;
   const free = new Map(newer.map((part) => [part, wording(part)]));
   const pairs = new Map<string, Each>();
-  for (const needsSameId of [true, false])
-    for (const part of seen.filter(({ id }) => !pairs.has(id))) {
-      const wanted = wording(part);
-      const [twin] =
-        [...free].find(([{ id }, text]) => text === wanted && (!needsSameId || id === part.id)) ?? [];
-      if (twin === undefined) continue;
-      pairs.set(part.id, twin);
-      free.delete(twin);
-    }
+  for (const fits of [Object.is, beginsTheSame])
+    for (const needsSameId of [true, false])
+      for (const part of seen.filter(({ id }) => !pairs.has(id))) {
+        const wanted = wording(part);
+        const [twin, second] = [...free].flatMap(([each, text]) =>
+          (!needsSameId || each.id === part.id) && fits(text, wanted) ? each : [],
+        );
+        if (twin === undefined || (second !== undefined && fits !== Object.is)) continue;
+        pairs.set(part.id, twin);
+        free.delete(twin);
+      }
   return pairs;
 }
 

@@ -1,24 +1,23 @@
 import { z } from "zod";
 import { pageFields } from "#kernel/declare/paging.ts";
 import { studentIdsOf } from "#slices/courses/api.ts";
-import { keyVersionOf } from "../attempts/attempts.ts";
 import { managesQuiz } from "../policy.ts";
 import { operation } from "../tables.ts";
 import { requireAsked } from "./answers.ts";
 import { forecastAttempts } from "./forecast.ts";
 import { PreviewedGrades, previewedGrades } from "./previewed-grades.ts";
-import { correctionsAfter, RegradeInput, regraderFor, seenVersions } from "./regrade.ts";
+import { correctionsAfter, hadOtherWording, RegradeInput, regraderFor, seenVersions } from "./regrade.ts";
 
 const RegradePreview = PreviewedGrades.extend({
   itemVersion: z.int().meta({ description: "Send this when you regrade." }),
   gradedByHand: z.int().meta({ description: "Answers with a person's grade, which no key replaces." }),
   unfit: z
     .int()
-    .meta({ description: "Answers that keep their score, because the new version asks something else." }),
+    .meta({ description: "Answers that keep their key, because the options or values have changed." }),
   open: z.int().meta({ description: "Open attempts with this question. The regrade applies to them too." }),
   reworded: z
     .int()
-    .meta({ description: "Answers that are regraded although the question's text has changed." }),
+    .meta({ description: "Answers to an earlier wording, which are only regraded with `asksTheSame`." }),
 });
 export type RegradePreview = z.output<typeof RegradePreview>;
 
@@ -35,7 +34,7 @@ export const previewRegrade = operation({
     const newer = await read((db) => requireAsked(db, quiz, input.itemId));
     const students = await read((db) => studentIdsOf(db, quiz.course_id));
     const seenBy = seenVersions(read);
-    const regraded = regraderFor(read, newer, seenBy);
+    const regraded = regraderFor(read, newer, true, seenBy);
     const counts = { gradedByHand: 0, unfit: 0, open: 0, reworded: 0 };
     const forecasts = await forecastAttempts(read, {
       quiz: { ...quiz, corrections: correctionsAfter(quiz, input) },
@@ -47,9 +46,9 @@ export const previewRegrade = operation({
         if (input.action !== "current_key") return null;
         const columns = await regraded(answer);
         if (columns === null) counts.unfit++;
-        else if (keyVersionOf(answer) < newer.version && (await seenBy(answer)).text !== newer.content.text)
-          counts.reworded++;
-        return columns;
+        if (columns === null || !(await hadOtherWording(answer, newer, seenBy))) return columns;
+        counts.reworded++;
+        return input.asksTheSame ? columns : null;
       },
     });
     return { quiz, forecasts, counts, itemVersion: newer.version };

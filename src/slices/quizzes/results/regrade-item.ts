@@ -27,12 +27,12 @@ export const regradeItem = operation({
     return forecastGrades(read, {
       quiz: { ...quiz, corrections: correctionsAfter(quiz, input) },
       itemId,
-      columnsOf: action === "current_key" ? regraderFor(read, newer) : () => null,
+      columnsOf: action === "current_key" ? regraderFor(read, newer, input.asksTheSame) : () => null,
     });
   },
   changesGrades: ({ found, facts }) => gradesInForecast(found.courseId, facts),
   async handle({ input, found: { row, courseId }, actor, tx, now, enqueue }) {
-    const { quizId, itemId, itemVersion, action } = input;
+    const { quizId, itemId, itemVersion, action, asksTheSame } = input;
     if ((await requireAsked(tx, row, itemId)).version !== itemVersion)
       throw new Refusal(
         "stale_version",
@@ -40,9 +40,8 @@ export const regradeItem = operation({
       );
     await quizRows.update({ tx, actor, now }, row, { corrections: correctionsAfter(row, input) });
     const version = action === "current_key" ? itemVersion : null;
-    return {
-      jobId: await enqueue(regradeJob, { quizId, itemId, version, by: changedBy(actor) }, { courseId }),
-    };
+    const regrade = { quizId, itemId, version, asksTheSame, by: changedBy(actor) };
+    return { jobId: await enqueue(regradeJob, regrade, { courseId }) };
   },
 });
 
@@ -55,15 +54,16 @@ export const regradeJob = job({
     quizId: z.string(),
     itemId: z.string(),
     version: z.int().nullable(),
+    asksTheSame: z.boolean().exactOptional(),
     by: z.string().exactOptional(),
   }),
-  async run({ input: { quizId, itemId, version }, read, write, progress }) {
+  async run({ input: { quizId, itemId, version, asksTheSame }, read, write, progress }) {
     const answers = await read((db) => answersTo(db, quizId, itemId));
     const [newer] =
       version === null || answers.length === 0
         ? []
         : await read((db) => itemVersions(db, [{ itemId, version }]));
-    const regraded = newer === undefined ? async () => null : regraderFor(read, newer);
+    const regraded = newer === undefined ? async () => null : regraderFor(read, newer, asksTheSame);
     for (const [done, { id }] of answers.entries()) {
       progress(done / answers.length, `${done} of ${answers.length} attempts`);
       await rescoreAnswers({ read, write }, [{ id }], regraded);

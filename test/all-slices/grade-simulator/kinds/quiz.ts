@@ -106,7 +106,8 @@ export async function addQuiz(play: Play, title: string): Promise<Piece> {
         content: contentOf({ text, key }),
       });
     question.key = key;
-    if (attempts.size === 0) return;
+    await play.finishWork();
+    if (attempts.size === 0 || (rule === "key" && question.rule === "key")) return;
     await play.teach("quizzes.regradeItem", {
       quizId,
       itemId,

@@ -123,6 +123,7 @@ function Editing({
           <StoredSummary itemId={itemId} version={theirs} />
         </ConflictNotice>
       )}
+      <p className="soft">{text("bank.regradesHint")}</p>
       <ItemEditor
         courseId={courseId}
         draft={draft}

@@ -7,7 +7,7 @@ import { pointsText } from "../../../shared/grading/points-text.ts";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { Button } from "../../../ui/button.tsx";
 import { Dialog } from "../../../ui/dialog.tsx";
-import { Select } from "../../../ui/forms/choices.tsx";
+import { Checkbox, Select } from "../../../ui/forms/choices.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { Table } from "../../../ui/table.tsx";
 import { text } from "../../../ui/text.ts";
@@ -39,7 +39,9 @@ export function Regrade({ item }: Props) {
 function Preview({ item: { itemId }, onClose }: Props & { readonly onClose: () => void }) {
   const { quizId, courseId, review } = useQuiz();
   const [action, setAction] = useState<(typeof actions)[number]>("current_key");
-  const preview = usePages("quizzes.previewRegrade", { quizId, itemId, action }, { live: false });
+  const [asksTheSame, setAsksTheSame] = useState(false);
+  const input = { quizId, itemId, action, asksTheSame };
+  const preview = usePages("quizzes.previewRegrade", input, { live: false });
   // The preview isn't a live read, so drop it from the cache, or an outdated one would appear next time.
   useEffect(
     () => () => queryClient.removeQueries({ queryKey: ["quizzes.previewRegrade"], type: "inactive" }),
@@ -59,7 +61,7 @@ function Preview({ item: { itemId }, onClose }: Props & { readonly onClose: () =
 
   function apply() {
     if (itemVersion === undefined) return;
-    acceptPreviewed(quizId, preview.data, regrade.run({ quizId, itemId, action, itemVersion })).then(
+    acceptPreviewed(quizId, preview.data, regrade.run({ ...input, itemVersion })).then(
       () => {
         toast(text("regrade.started"));
         onClose();
@@ -82,6 +84,11 @@ function Preview({ item: { itemId }, onClose }: Props & { readonly onClose: () =
           <PlaceLink href={`/courses/${courseId}/question-bank/${itemId}`}>{text("regrade.edit")}</PlaceLink>
         )}
       </p>
+      {action === "current_key" && (reworded > 0 || asksTheSame) && (
+        <Checkbox isSelected={asksTheSame} onChange={setAsksTheSame}>
+          {text("regrade.asksTheSame")}
+        </Checkbox>
+      )}
       <Paged of={preview}>
         {(changes) => (
           <div className="stack quiz-changes">
@@ -96,7 +103,7 @@ function Preview({ item: { itemId }, onClose }: Props & { readonly onClose: () =
               {changes.some(({ after }) => after === null) && <p>{text("regrade.toGrade")}</p>}
               {pending > 0 && <p>{text("regrade.pending", { count: pending })}</p>}
               {unfit > 0 && <p>{text("regrade.unfit", { count: unfit })}</p>}
-              {reworded > 0 && <p>{text("regrade.reworded", { count: reworded })}</p>}
+              {reworded > 0 && !asksTheSame && <p>{text("regrade.reworded", { count: reworded })}</p>}
               {open > 0 && <p>{text("regrade.open", { count: open })}</p>}
               {gradedByHand > 0 && (
                 <p>
