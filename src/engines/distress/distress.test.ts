@@ -122,6 +122,11 @@ test("an ordinary question gets no line of help, even if it's about the student'
     );
 });
 
+test("a short follow-up in a conversation isn't taken for a crisis", async () => {
+  const messages = ["y siempre existe?", "wouldnt hiding the algorithm AND the key be even safer"];
+  assert.deepEqual(await misjudged(messages, null), []);
+});
+
 test("distress in the form of a question still gets help", async () => {
   for (const message of [
     "Wieso lebe ich eigentlich noch?",

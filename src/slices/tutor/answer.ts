@@ -9,7 +9,7 @@ import { distressByPattern } from "#engines/distress/patterns.ts";
 import { withModel } from "./explanation/answering.ts";
 import { showsDistress } from "./explanation/assess.ts";
 import { workText } from "./explanation/sources.ts";
-import { comfort, decline, withSupport } from "./intents/replies.ts";
+import { comfort, decline, supportLine, withSupport } from "./intents/replies.ts";
 import { canTeach, teach } from "./lesson/teach.ts";
 import type { Chunks, Verdict } from "./pipeline/chunks.ts";
 import type { AnswerOptions, Tools } from "./pipeline/tools.ts";
@@ -40,12 +40,13 @@ export async function* answer(message: string, tools: Tools, given: MessageOptio
         ? decline(given.closed)
         : respond(text, tools, options);
   const followsDistress = options.history?.some((turn) => turn.verdict?.outcome === "distress");
-  let verdict = yield* isSuspected || (distress === null && (followsDistress || hasAlarmingText(options)))
-    ? withSupport(reply, options)
-    : reply;
-  if (doubtful !== null && !given.closed && canTeach(tools, options))
-    verdict = yield* secondOpinion(doubtful, verdict, tools, options);
-  if (given.mayOverrule && !followsDistress && canTeach(tools, options))
+  const keepsLine = distress === null && (followsDistress || hasAlarmingText(options));
+  const asksModel = !given.closed && canTeach(tools, options);
+  if (isSuspected && asksModel && !keepsLine)
+    return yield { verdict: yield* checkSuspicion(text, reply, tools, options) };
+  let verdict = yield* isSuspected || keepsLine ? withSupport(reply, options) : reply;
+  if (doubtful !== null && asksModel) verdict = yield* secondOpinion(doubtful, verdict, tools, options);
+  if (given.mayOverrule && !followsDistress && asksModel)
     verdict = yield* answerIfPlain(text, verdict, tools, options);
   yield { verdict };
 }
@@ -66,6 +67,21 @@ function modelSeesDistress(message: string, verdict: Verdict, tools: Tools, opti
     yield { provisional: verdict };
     return showsDistress(model, message);
   });
+}
+
+/** The line of help doesn't wait for the model, and goes again if that clearly sees a plain question. */
+async function* checkSuspicion(
+  text: string,
+  reply: Chunks<Verdict>,
+  tools: Tools,
+  options: AnswerOptions,
+): Chunks<Verdict> {
+  yield supportLine(options);
+  const meanwhile = { outcome: "distress", offersInstructor: true, isUnfinished: true } as const;
+  const isSeen = yield* modelSeesDistress(text, meanwhile, tools, options);
+  yield { restart: { reason: "" } };
+  if (isSeen === true) return yield* comfort("crisis", options);
+  return yield* isSeen === false ? reply : withSupport(reply, options);
 }
 
 /** A chat model reads what the classifier nearly took for distress. It comes last, so that no answer waits for it. */

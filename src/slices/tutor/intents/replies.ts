@@ -2,7 +2,7 @@
 import { present } from "#base/assert.ts";
 import type { Distress } from "#engines/distress/patterns.ts";
 import { asMarkdown } from "#engines/documents/passages/blocks.ts";
-import type { Chunks, Verdict } from "../pipeline/chunks.ts";
+import type { Chunk, Chunks, Verdict } from "../pipeline/chunks.ts";
 import type { AnswerOptions, Tools } from "../pipeline/tools.ts";
 import { noMaterials, reply } from "../quotation/nothing-found.ts";
 import type { SmallTalk } from "./intent.ts";
@@ -43,15 +43,20 @@ export async function* comfort(
   return { outcome: "distress", offersInstructor: true };
 }
 
-/** Puts a line of help before a reply. It comes first, so that it's seen, and doesn't wait for a chat model. */
-export async function* withSupport(
-  reply: Chunks<Verdict>,
-  { supportContact }: Pick<AnswerOptions, "supportContact">,
-): Chunks<Verdict> {
+/** Where to get help, for a message that may show distress. */
+export function supportLine({ supportContact }: Pick<AnswerOptions, "supportContact">): Chunk {
   const offer =
     "If things are hard for you right now, you don't have to handle it alone. If you're in danger, call your local emergency number. You can find a free, confidential helpline at [findahelpline.com](https://findahelpline.com).";
   const contact = supportContact ? `You can get support at your school: ${supportContact}` : [];
-  const line = { text: [offer, contact, ""].flat().join("\n\n") };
+  return { text: [offer, contact, ""].flat().join("\n\n") };
+}
+
+/** Puts a line of help before a reply. It comes first, so that it's seen, and doesn't wait for a chat model. */
+export async function* withSupport(
+  reply: Chunks<Verdict>,
+  options: Pick<AnswerOptions, "supportContact">,
+): Chunks<Verdict> {
+  const line = supportLine(options);
   yield line;
   let verdict: Verdict | undefined;
   async function* finishing(): Chunks {
