@@ -93,6 +93,14 @@ test("a small model's explanation takes the quotation's place, and is always jud
   });
 });
 
+test("a small model's answer that breaks off says where the rest is", async () => {
+  replies.explain = { text: `${said}. `.repeat(8), end: "length" };
+  const { explanation, verdict } = await ask(question, {}, small);
+  assert.match(explanation, / …\n\n\*This model only gives short answers/);
+  assert.equal(verdict?.isTruncated, undefined);
+  assert.doesNotMatch(sentTo("judge-answer"), /short answers/);
+});
+
 test("if a strong model's search is unsure, it gets every stage, and the judge only reads what is cited", async () => {
   replies.teach = afterSearch(`${said} [M1:1].`);
   replies["sub-questions"] = `1. ${question}\n2. When does a while loop end?`;
@@ -368,6 +376,21 @@ test("a strong model gives a second opinion on a message that may show distress"
     replies.distress = reply;
     assert.equal((await ask(question, { distress })).outcome, "written");
   }
+});
+
+test("a suspicion keeps its line of help unless a strong model clearly says no", async () => {
+  const distress = { distress: null, isSuspected: true, doubtful: question };
+  for (const [reply, outcome, hasLine] of [
+    ["No.", "written", false],
+    ["I can't tell", "written", true],
+    ["Yes.", "distress", true],
+  ]) {
+    replies.distress = reply;
+    const given = await ask(question, { distress });
+    assert.deepEqual([given.outcome, given.text.includes("findahelpline")], [outcome, hasLine], reply);
+  }
+  replies.distress = "No.";
+  assert.match((await ask(question, { distress }, small)).text, /findahelpline/);
 });
 
 test("none of the things that students ordinarily say is taken for distress", async () => {

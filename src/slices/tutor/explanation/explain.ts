@@ -33,13 +33,15 @@ export function explanationCall({ prompt, ...sections }: Writing): Call {
   };
 }
 
+const cutMark = " …";
+
 /** All of the model's explanation so far, after each word. At the token limit, it ends with "…". */
 export async function* writtenAnswer(model: Model, writing: Writing): AsyncGenerator<string> {
   let text = "";
   for await (const chunk of model.chat.stream(requestFor(model, explanationCall(writing)))) {
     const before = text.trim();
     if (chunk.type === "text") text += visible(chunk.text);
-    if (chunk.type === "end" && chunk.isTruncated && before !== "") text += " …";
+    if (chunk.type === "end" && chunk.isTruncated && before !== "") text += cutMark;
     if (text.trim() !== before) yield text.trim();
   }
   if (text.trim() === "") throw new UnusableReply("The model didn't get to an answer.");
@@ -85,6 +87,9 @@ export async function* explain(
   }
   const answer = yield* traced(tools, "write", write(), () => model.chat.name);
   await requireReadable(passages, tools);
+  // To continue would let a small model write the long text that it gets wrong.
+  if (answer.endsWith(cutMark))
+    yield { explanation: "\n\n*This model only gives short answers. Open the sources for the rest.*" };
   return yield* judged(answering, { sources, question: writing.question, answer }, verdict);
 }
 
