@@ -299,6 +299,20 @@ test("a student is asked once before their words go to a provider", async (t) =>
   await page.getByRole("button", { name: say("chat.consent.allow") }).click();
   await page.locator(".chat-written").getByText("A near star seems to shift.").waitFor();
   await asking.waitFor({ state: "detached" });
+
+  // Students who never open the tutor are asked too, so a recorded choice doesn't show who uses it.
+  const home = await demo.openAs("mira", `/courses/${courseId}`);
+  await home.getByText(say("chat.consent.also.tutor_records")).click();
+  await home.getByRole("button", { name: say("chat.consent.allowAhead"), exact: true }).click();
+  await home.getByText(say("chat.consent.hosted_models")).waitFor({ state: "detached" });
+  const { choices } = await demo.call("mira", "consent.getChoices", {});
+  assert.deepEqual(
+    choices.filter(({ basis }) => basis === "choice").map(({ purpose, isGiven }) => [purpose, isGiven]),
+    [
+      ["hosted_models", true],
+      ["tutor_records", true],
+    ],
+  );
 });
 
 test("offline, a question fails at once, and can be sent again", async () => {

@@ -13,7 +13,10 @@ test("until a student has chosen, a provider gets nothing, and each answer says 
   }
   assert.deepEqual((await ask({ question: "I want to kill myself" })).consents, []);
 
+  const isAsked = async () => (await must("student", "language-models.getConsent", {})).isUndecided;
+  assert.equal(await isAsked(), true);
   await must("student", "consent.setChoice", { purpose: "hosted_models", isGiven: false });
+  assert.equal(await isAsked(), false);
   assert.deepEqual([(await ask({})).consents, server.requests], [[], []]);
   await must("student", "consent.setChoice", { purpose: "hosted_models", isGiven: true });
   assert.match((await ask({})).explanation, /Parallax is a shift/);

@@ -2,6 +2,7 @@
 
 import { Link } from "@tanstack/react-router";
 import { Loaded } from "../../../app/frame/loaded.tsx";
+import { useMe } from "../../../app/frame/me.ts";
 import type { Course } from "../../../client/contract.ts";
 import { usePages, useRead } from "../../../client/data.ts";
 import { isOpen, useCourse } from "../../../shared/course/course-context.ts";
@@ -25,11 +26,14 @@ const TopDecisions = lazyPart(
 );
 const JoinRequests = lazyPart(async () => (await import("../sign-up/list-join-requests.tsx")).JoinRequests);
 const AddSyllabus = lazyPart(async () => (await import("./add-syllabus.tsx")).AddSyllabus);
+const AskConsent = lazyPart(async () => (await import("../../tutor/chat/ask-consent.tsx")).AskConsent);
 
 export function CourseHomePage() {
   const course = useCourse();
   const { courseId } = course;
   const today = useRead("progress.getToday", { courseId });
+  const mayConsent = useMe().view === null && course.myRole === "student";
+  const consent = useRead("language-models.getConsent", mayConsent ? {} : null).data;
   const isDueFirst = useIsDueFirst(today.data);
   // In one column, "About this course" is far down the page.
   const isSyllabusFirst = useMedia("(max-width: 68rem)") && !course.mayTeach;
@@ -42,6 +46,7 @@ export function CourseHomePage() {
             <LiveNow today={data} isInCourse />
             {isSyllabusFirst && <Syllabus course={course} />}
             {isDueFirst && <DueList today={data} isInCourse />}
+            {consent?.isUndecided && <AskConsent purpose="hosted_models" />}
             {course.mayManage && isOpen(course) && <JoinRequests courseId={courseId} />}
             {course.mayManage && isOpen(course) && <FirstSteps course={course} />}
             <NextStep courseId={courseId} />
