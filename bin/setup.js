@@ -7,6 +7,8 @@ import { stopWithNpm } from "./stop-with-npm.js";
 if (isMainThread) {
   keepCompiledCode();
   stopWithNpm();
+  // Under `npm run dev`, Node would send a message for each import through the channels that our workers reply on.
+  delete process.env.WATCH_REPORT_DEPENDENCIES;
   // Child processes inherit these flags. They only need the import hooks, and some may not start programs or write files.
   process.execArgv = [
     ...process.execArgv.filter((flag) => !/^--import=.*\/bin\/setup\.js$/.test(flag)),

@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import test from "node:test";
 import type { SampleFunctions } from "./testing/sample-worker.ts";
 import { createThread, ThreadEnded } from "./thread.ts";
@@ -12,6 +13,18 @@ test("a call returns its result after its progress, and an error keeps its code"
   assert.equal(await thread.call("double", 21), 42);
   assert.deepEqual(progress, [1]);
   await assert.rejects(thread.call("fail"), { message: "The disk is full.", code: "ENOSPC" });
+});
+
+test("a thread also answers in Node's watch mode, as under `npm run dev`", () => {
+  const script = `import { createThread } from "${import.meta.resolve("./thread.ts")}";
+    console.log(await createThread(new URL("${program}")).call("double", 21));`;
+  const setup = import.meta.resolve("../../../bin/setup.js");
+  const printed = execFileSync(process.execPath, [`--import=${setup}`], {
+    input: script,
+    encoding: "utf8",
+    env: { ...process.env, FORCE_COLOR: "0", WATCH_REPORT_DEPENDENCIES: "1" },
+  });
+  assert.equal(printed, "42\n");
 });
 
 test("calls fail when their thread is stopped or crashes, and the next call starts a new one", async () => {
