@@ -301,7 +301,7 @@ test("a student is asked once before their words go to a provider", async (t) =>
   await asking.waitFor({ state: "detached" });
 
   // Students who never open the tutor are asked too, so a recorded choice doesn't show who uses it.
-  const home = await demo.openAs("mira", `/courses/${courseId}`);
+  const home = await demo.openAs("mira", `/courses/${courseId}/home`);
   await home.getByText(say("chat.consent.also.tutor_records")).click();
   await home.getByRole("button", { name: say("chat.consent.allowAhead"), exact: true }).click();
   await home.getByText(say("chat.consent.hosted_models")).waitFor({ state: "detached" });

@@ -7,6 +7,7 @@ export const headStarts = [
     ...loadCourseLayout(courseId, { read, pages }),
     read("progress.getToday", { courseId }),
     read("practice.getNextStep", { courseId }),
+    read("language-models.getConsent", {}),
     read("materials.getCourseContents", { courseId, onlySyllabus: true }),
     pages("courses.listAnnouncements", { courseId, list: "posted" }),
     read("courses.getCourse", { courseId }).then(async ({ myRole }) => {
