@@ -16,17 +16,17 @@ export interface Assigned {
   isFor(id: string, ownerId: string): boolean;
   /** The activities that aren't for this student. */
   hiddenFrom(studentId: string): string[];
-  /** What the owner was assigned, for `decideDates`. Empty if it isn't for them. */
-  of(id: string, ownerId: string): readonly Dates[];
+  /**
+   * What the owner was assigned, for `decideDates`. Empty if it isn't for them. A student also has the dates of `groupId`, or by
+   * default of their current group.
+   */
+  of(id: string, ownerId: string, groupId?: string | null): readonly Dates[];
   /** Like `of`, but lists the dates of all assignees (or those that `isWanted` accepts), and those for everyone else. */
   all(id: string, isWanted?: (assignee: { readonly id: string }) => boolean): readonly Dates[];
   /** The owner's dates without extensions, given the activity's. */
   datesOf(id: string, ownerId: string, activity: Partial<Dates>): Dates;
   /** The dates of each assignee, and of everyone else. */
   allDates(id: string, activity: Partial<Dates>): Dates[];
-  /**
-   * When the student got the activity through a change of sections or groups, or 0. Work that was due before then doesn't
-   * count as missing. Infinity if it's optional for them.
-   */
-  since(id: string, studentId: string): number;
+  /** Whether the student has only kept it so that they can finish what they may have started. */
+  isOptional(id: string, studentId: string): boolean;
 }

@@ -1,5 +1,6 @@
 /** What the guards and sections of the courses slice need to know about work. */
 
+import type { Database } from "#engines/store/port.ts";
 import { contributionPoint } from "#kernel/contributions/point.ts";
 import type { Question } from "#kernel/declare/policy.ts";
 import type { Dates } from "./assigned.ts";
@@ -47,42 +48,55 @@ export const staffMessages =
     ) => Promise<readonly { readonly at: number; readonly text: string; readonly isReply?: boolean }[]>
   >();
 
-/** How far one student is with one activity. */
-export interface WorkProgress {
-  readonly isStarted: boolean;
-  /** Also true if it was graded and then withdrawn. */
-  readonly isSubmitted: boolean;
-  readonly submittedAt: number | null;
-  /** The student, or the group with which they have submitted it. Before that, their current group. */
-  readonly ownerId: string | null;
-  /** If so, nothing that staff can see may depend on the fields above. */
+/** What decides how students owe an activity, besides its dates. */
+export interface OwedActivity {
+  readonly id: string;
+  readonly course_id: string;
+  readonly parent_id: string | null;
+  readonly group_set_id: string | null;
+}
+
+/** An activity, with how far some students and groups are. */
+export interface OwedWork extends OwedActivity {
+  /** If so, nothing that staff can see may depend on `progressOf`. */
   readonly isStartSecret: boolean;
-  readonly deadline: number | null;
-  /** Whether it's missing after the deadline unless they submit it. False if they had no chance to. */
-  readonly isExpected: boolean;
+  progressOf(ownerId: string): {
+    readonly isInProgress: boolean;
+    /** Also true if it was graded and then withdrawn. */
+    readonly isSubmitted: boolean;
+    /** The group with which a student has submitted it. */
+    readonly groupId: string | null;
+  };
+  hasExtension(ownerId: string): boolean;
+  /** The deadline with these assigned dates and the extensions of these owners. Null for a draft. */
+  deadlineOf(assigned: readonly Dates[], ownerIds: readonly string[]): number | null;
 }
 
 /** What the courses slice has to know about activities. Their slices come after it, so it can't import them. */
 export const workProgress = contributionPoint<{
-  /** The progress of each of these students in each of these activities, by `gradeKey`. Includes those in the trash. */
-  ofStudents(
-    looking: Looking,
-    courseId: string,
-    question: { readonly ids: ReadonlySet<string>; readonly studentIds: readonly string[] },
-  ): Promise<Iterable<readonly [string, WorkProgress]>>;
+  /** The activities of a course, with those in the trash. */
+  activitiesIn(database: Database, courseId: string): Promise<readonly OwedActivity[]>;
+  /** The activities among `ids`, with the progress of these students and groups. */
+  owedWork(
+    school: School,
+    question: {
+      readonly courseId: string;
+      readonly ids: ReadonlySet<string>;
+      readonly studentIds: readonly string[];
+      readonly groupIds: readonly string[];
+    },
+  ): Promise<readonly OwedWork[]>;
   /** Whether the activity is graded anonymously and anyone has started it. Staff must then not learn who has. */
   hidesWhoStarted(school: School, id: string): Promise<boolean>;
   /** The ids of all such activities of a course, including those in the trash. */
   startedAnonymousIds(school: School, courseId: string): Promise<string[]>;
-  /** The dates that an extension grants a student or group in the activity. */
-  grantedDates(school: School, id: string, ownerId: string): Promise<Partial<Dates>>;
-  /** The dates for everyone, if the id is an activity of the course. One in the trash only counts with `inTrash`. */
-  mainDates(
-    school: School,
-    courseId: string,
-    id: string,
-    options?: { readonly inTrash: true },
-  ): Promise<Dates | undefined>;
+  /** The title of work that the student's group in this set is in the middle of, if there is any. */
+  unfinishedWork(
+    looking: Looking,
+    member: { readonly courseId: string; readonly groupSetId: string; readonly personId: string },
+  ): Promise<string | undefined>;
+  /** The dates for everyone, if the id is an activity of the course. */
+  mainDates(school: School, courseId: string, id: string): Promise<Dates | undefined>;
   /** The activity's dates, but only those that staff can set for its kind. */
   settableDates(school: School, id: string): Promise<Partial<Dates> | undefined>;
 }>();

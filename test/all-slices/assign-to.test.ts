@@ -6,7 +6,6 @@ import type { JsonObject } from "#base/json.ts";
 import { seededRandom } from "#base/random.ts";
 import { dayMs, hourMs, minuteMs } from "#base/time-units.ts";
 import { openTestKernel, personToken } from "#kernel/testing.ts";
-import { buildGrade } from "#slices/assignments/fixtures.ts";
 import type { Assignment } from "#slices/assignments/schema.ts";
 import { type BuiltCourse, buildBareCourse, buildCourse, type Persona } from "#slices/courses/fixtures.ts";
 import { numberQuestion } from "#slices/games/fixtures.ts";
@@ -397,24 +396,18 @@ test("a member's dates are kept if any earlier deadline has passed while they we
   assert.deepEqual(await isMissing("student"), [false]);
 });
 
-test("a member's dates are kept if they submitted with the group, even if their grade is from another", async () => {
+test("a group that has missed its deadline doesn't get a new member's, and that member isn't late", async () => {
   const { groupSetId, groupId, place } = await pair("student");
-  await place("classmate", await addGroup(groupSetId, "Other"));
   const assignmentId = await assign({ groupSetId, ...staggered() });
-  await submit("classmate", assignmentId);
-  const [{ submissionId = null } = {}] = (
-    await call("instructor", "assignments.listSubmissions", { assignmentId, filter: "work" })
-  ).items;
-  await enroll("assistant", "teaching_assistant");
-  await buildGrade(school, { submissionId: String(submissionId) });
-  await call("instructor", "assignments.releaseGrades", { assignmentId });
-  await school.test.kernel.settle();
   goTo(day(3));
   await place("classmate", groupId);
   goTo(day(7));
   await submit("student", assignmentId);
   await place("classmate", null);
-  assert.deepEqual(await lateIn(assignmentId), [0, 0]);
+  const states = await Promise.all(
+    (["student", "classmate"] as const).map(async (who) => (await get(who, assignmentId)).mine?.state),
+  );
+  assert.deepEqual(states, ["late", "submitted"]);
 });
 
 test("a group keeps its submission if a member leaves while the assignment is in the trash", async () => {
@@ -491,13 +484,14 @@ test("a merge of two named accounts keeps the later dates, also for work in the 
   assert.deepEqual(await lateIn(assignmentId), [0, 0]);
 });
 
-test("work isn't missing for students whose group was removed before their deadline", async () => {
+test("students whose group was removed still owe its work, by their own deadline", async () => {
   const { groupSetId, groupId } = await pair("classmate");
   await assign({ groupSetId, ...staggered() });
   goTo(day(7));
   await call("instructor", "courses.removeGroup", { groupId });
-  goTo(day(10));
   assert.deepEqual(await isMissing("classmate"), [false]);
+  goTo(day(10));
+  assert.deepEqual(await isMissing("classmate"), [true]);
 });
 
 test("work isn't missing for a student who gets their first group after its deadline", async () => {

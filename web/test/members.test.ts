@@ -155,7 +155,6 @@ test("groups: a set is made, students are moved, one chooses and leaves; what ha
     .getByRole("button", { name: say("groups.signUpFor", { name: "Group 2" }) })
     .click();
   await mira.getByRole("region", { name: "Projects" }).getByText("Jonas Weber, Mira Osei").waitFor();
-  await mira.getByRole("region", { name: "Projects" }).getByText(say("groups.beforeSwitching")).waitFor();
   await mira
     .getByRole("region", { name: "Projects" })
     .getByRole("button", { name: say("groups.leave", { name: "Group 2" }) })

@@ -73,6 +73,7 @@ for (const [release, jo] of Object.entries({ "0.4.0": "Jo", "0.5.0": "Ivo" }))
     for (const { code } of kept.courses)
       found.push(...(await locksIn(code)).map((line) => `${code}: ${line}`));
     assert.deepEqual(found.sort(), [
+      "BIO: Report, Hana, deduction, 60, released",
       "ENG: Moved, Ben, deduction, 63, released",
       "ENG: Play, Cleo, deduction, 56, released",
       "ENG: Play, Dev, deduction, 42, released",

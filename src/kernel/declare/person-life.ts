@@ -129,6 +129,8 @@ export interface AccountMerge {
   readonly into: string;
   /** The admin who asked for it, for columns such as `changed_by`. */
   readonly by: string;
+  /** For work that both accounts did: whose the admin has chosen, by the activity's id. */
+  readonly chosen?: Readonly<Record<string, "from" | "into">> | null;
 }
 
 /** Something that both accounts have but only one can keep, for the preview of a merge. */
@@ -142,6 +144,8 @@ export interface MergeConflict {
   readonly from: string;
   /** What the merge does about it. */
   readonly result: string;
+  /** Set if the admin can choose which account's grade counts in this activity. `result` is then what happens without a choice. */
+  readonly activityId?: string;
 }
 
 /** What erasing needs: a step, and the count for the report. */
@@ -221,4 +225,14 @@ export function personLifeFor<Tables>() {
     mergeFirst: spec.mergeFirst?.bind(spec),
     mergeConflicts: spec.mergeConflicts?.bind(spec) ?? (async () => []),
   });
+}
+
+/** Which of the two accounts' things the admin has chosen in an activity. Undefined without a choice. */
+export function chosenIn<Thing>(
+  merge: AccountMerge,
+  activityId: string,
+  both: Record<"from" | "into", Thing>,
+) {
+  const side = merge.chosen?.[activityId];
+  return side && both[side];
 }

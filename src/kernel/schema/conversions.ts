@@ -28,7 +28,7 @@ export const conversionTables = declareTables({
     personal: [],
   }),
 });
-type ConversionTables = RowsOf<typeof conversionTables>;
+export type ConversionTables = RowsOf<typeof conversionTables>;
 
 /**
  * Converts a part of one item. Returns where to go on, or null if the item is done. It only changes how things are stored, so it

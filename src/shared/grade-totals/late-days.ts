@@ -23,7 +23,7 @@ export interface LateWork {
 
 /** A student's late days, as they concern one activity. */
 export interface LateDays {
-  /** The late days that this activity can use, after the work that is due before it has taken its share. */
+  /** The late days that this activity can use, after the work that comes before it has taken its share. */
   readonly available: number;
   readonly spent: number;
   /** The late days that the student has left for the term, after all their work. */
@@ -36,19 +36,40 @@ export function inOrderOfDueDates<Each extends LateWork>(works: readonly Each[])
   return works.toSorted((one, other) => dueKey(one) - dueKey(other) || (one.id < other.id ? -1 : 1));
 }
 
-/** The late days of each of one student's `works`, by id. */
+/**
+ * The late days of each of one student's `works`, by id. A teammate can submit group work at any time, so that only gets what the
+ * student's own work leaves, attempt by attempt in the order in which they came in.
+ */
 export function spendLateDays(
   { days, daysEach }: LateDayRule,
   works: readonly LateWork[],
 ): Map<string, LateDays> {
+  const byDueDate = inOrderOfDueDates(works);
+  const arrivals = byDueDate
+    .filter(({ work }) => work.isShared)
+    .flatMap(({ id, work }) =>
+      work.attempts.map(({ receivedAt }, at) => ({
+        id,
+        receivedAt: receivedAt ?? 0,
+        work: { ...work, attempts: work.attempts.slice(0, at + 1) },
+      })),
+    );
+  const turns = [
+    ...byDueDate.filter(({ work }) => !work.isShared),
+    ...arrivals.sort((one, other) => one.receivedAt - other.receivedAt),
+    // Group work without an attempt still has to know what it could get.
+    ...byDueDate.filter(({ work }) => work.isShared && work.attempts.length === 0),
+  ];
   let left = days;
-  const spending = inOrderOfDueDates(works).map(({ id, work }) => {
+  const spending = new Map<string, Omit<LateDays, "left">>();
+  for (const { id, work } of turns) {
+    left += spending.get(id)?.spent ?? 0;
     const available = Math.min(left, daysEach ?? left);
     const spent = daysTaken(work, available);
     left -= spent;
-    return { id, available, spent };
-  });
-  return new Map(spending.map(({ id, ...each }) => [id, { ...each, left }]));
+    spending.set(id, { available, spent });
+  }
+  return new Map([...spending].map(([id, each]) => [id, { ...each, left }]));
 }
 
 /**

@@ -23,6 +23,8 @@ export interface Attempt {
   readonly daysLate: number;
   /** Its points before the late deduction. Null while it has none. */
   readonly givenHundredths: number | null;
+  /** When it came in, if that is known. */
+  readonly receivedAt?: number | null;
 }
 
 /** One student's work in one activity, with the rules for it. */
@@ -30,6 +32,8 @@ export interface Work {
   /** Oldest first. */
   readonly attempts: readonly Attempt[];
   readonly latePolicy: LatePolicy;
+  /** Whether it's a group's, so that other students can submit it. */
+  readonly isShared?: boolean;
   /**
    * Which attempt counts. A number names one attempt, such as the one that staff have chosen. While that attempt has no points,
    * there is no grade.

@@ -96,8 +96,8 @@ export interface ActivityKind {
   /** Reads how many pieces of work wait for someone to say whose they are, by activity. They count as submitted and to grade. */
   countUnmatched?(database: Database, activityIds: readonly string[]): Promise<ReadonlyMap<string, number>>;
   /**
-   * Students do it on its due date, outside Lyceum, and staff bring in their work. So that work is never late or missing, and
-   * can arrive while the activity is still a draft.
+   * Students do it on its due date, outside Lyceum, and staff bring in their work. So that work is never late, is only
+   * missing once they have set `released_at`, and can arrive while the activity is still a draft.
    */
   readonly isInPerson?: true;
   /** Its grades follow from something else, such as attending. It has no drafts, and is in no module. */

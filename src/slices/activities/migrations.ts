@@ -221,4 +221,48 @@ export const migrations = [
       "skips_default_category",
     ]),
   ]),
+  migration("activities/0014-drop-history-of-dates", [
+    // `src/app/migrations/due-work-of-0.5/` replays this history once more, and stores the result.
+    {
+      moveRows: `insert into conversions (name, item_id, input)
+        select 'due-work-of-0.5', id,
+          '{"changes":[' || coalesce(changes, '') || '],"extensions":[' || coalesce(versions, '') || ']}'
+        from courses
+        left join (
+          select course_id, string_agg(
+            '{"ownerId":"' || student_id || '","at":' || coalesce(changed_at, 0)
+            || ',"sectionIdsBefore":' || coalesce(section_ids_before, 'null') || ',"kept":' || activities || '}',
+            ',' order by id) as changes
+          from kept_activities group by course_id
+        ) as kept on kept.course_id = courses.id
+        left join (
+          select course_id, string_agg(
+            '{"id":"' || id || '","scope_id":"' || scope_id || '","owner_id":"' || owner_id
+            || '","opens_at":' || coalesce(cast(opens_at as text), 'null')
+            || ',"due_at":' || coalesce(cast(due_at as text), 'null')
+            || ',"closes_at":' || coalesce(cast(closes_at as text), 'null')
+            || ',"time_percent":' || coalesce(cast(time_percent as text), 'null')
+            || ',"extra_minutes":' || extra_minutes || ',"extra_attempts":0,"has_history":' || has_history
+            || ',"updated_at":' || updated_at || ',"until":' || coalesce(cast(until as text), 'null') || '}',
+            ',' order by id, updated_at) as versions
+          from (
+            select id, course_id, scope_id, owner_id, opens_at, due_at, closes_at, time_percent, extra_minutes,
+              has_history, updated_at, until
+            from former_extensions
+            union all
+            select id, course_id, scope_id, owner_id, opens_at, due_at, closes_at, time_percent, extra_minutes,
+              has_history, updated_at, null
+            from extensions
+          ) as granted group by course_id
+        ) as history on history.course_id = courses.id`,
+    },
+    {
+      moveRows: `insert into conversions (name, item_id, input)
+        select distinct 'late-work-of-0.5', course_id, '{}' from activities where late_policy <> 'none'`,
+    },
+    { dropIndex: "former_extensions_by_owner" },
+    { dropIndex: "former_extensions_by_course" },
+    { dropTable: "former_extensions" },
+    { dropColumn: "has_history", from: "extensions" },
+  ]),
 ];

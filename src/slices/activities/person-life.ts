@@ -16,14 +16,14 @@ const widest = (pick: (one: number, other: number) => number, one: number | null
 
 /** The better extension of the two accounts applies. */
 async function mergeExtensions(
-  { tx, now }: Step<ActivitiesTables>,
+  { tx }: Step<ActivitiesTables>,
   { from, into }: AccountMerge,
 ): Promise<boolean> {
   const kept = new Map((await extensionsOf(tx, { ownerId: into })).map((row) => [row.scope_id, row]));
   const doubles = (await extensionsOf(tx, { ownerId: from })).filter((row) => kept.has(row.scope_id));
   for (const row of doubles.slice(0, rowsPerStep)) {
     const other = present(kept.get(row.scope_id), "both accounts have it");
-    await dropExtension(tx, row, now);
+    await dropExtension(tx, row);
     await tx
       .updateTable("extensions")
       .set({

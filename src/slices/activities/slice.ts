@@ -23,8 +23,8 @@ import { migrations } from "./migrations.ts";
 import { activitiesPerson } from "./person-life.ts";
 import { dropFactsJob } from "./standing/drop-facts.ts";
 import { recordFactsAgain } from "./standing/facts.ts";
+import { progressOfWork } from "./standing/progress.ts";
 import { activityDueSoon } from "./standing/reminders.ts";
-import { progressOfWork } from "./standing/work.ts";
 import type { ExtensionRow } from "./tables.ts";
 import { activitiesTables } from "./tables.ts";
 

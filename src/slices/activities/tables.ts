@@ -49,23 +49,6 @@ const factColumns = {
 };
 export type Facts = RowOf<typeof factColumns>;
 
-/** Whose extension it is and what it gives. Current and former extensions both have these. */
-const extensionColumns = {
-  id: text,
-  course_id: text,
-  /** The id of the activity, or of the course if it applies to all its timed work. */
-  scope_id: text,
-  /** The student's id, or the group's. */
-  owner_id: text,
-  opens_at: integer.orNull,
-  due_at: integer.orNull,
-  closes_at: integer.orNull,
-  /** 150 is time and a half. Null if this row doesn't set it. */
-  time_percent: integer.orNull,
-  extra_minutes: integer,
-  extra_attempts: integer,
-};
-
 export const activitiesTables = declareTables({
   /** What all work has. The kind's own table has a row with the same id. */
   activities: table({
@@ -231,13 +214,23 @@ export const activitiesTables = declareTables({
   /** More time or attempts for one student or group. A date only ever widens the window. */
   extensions: table({
     columns: {
-      ...extensionColumns,
+      id: text,
+      course_id: text,
+      /** The id of the activity, or of the course if it applies to all its timed work. */
+      scope_id: text,
+      /** The student's id, or the group's. */
+      owner_id: text,
+      opens_at: integer.orNull,
+      due_at: integer.orNull,
+      closes_at: integer.orNull,
+      /** 150 is time and a half. Null if this row doesn't set it. */
+      time_percent: integer.orNull,
+      extra_minutes: integer,
+      extra_attempts: integer,
       /** Late days for the term, on top of the course's. Only in a row for the whole course. */
       extra_late_days: integer.withDefault(0),
       /** Always empty for timed work, where it's often medical. */
       reason: text,
-      /** Whether its earlier versions are in `former_extensions`. */
-      has_history: flag.withDefault(false),
       ...versioned,
     },
     assistantsMay: "do anything",
@@ -258,32 +251,11 @@ export const activitiesTables = declareTables({
       inView: true,
     },
   }),
-
-  /**
-   * A version of an extension that was changed or removed. It applied from `updated_at` to `until`, and the other columns are
-   * copied from `extensions`. It gives no time. It only tells whether a student had the chance to submit (`standing/expected.ts`).
-   */
-  former_extensions: table({
-    columns: {
-      ...extensionColumns,
-      version: integer,
-      has_history: flag,
-      updated_at: integer,
-      until: integer,
-    },
-    assistantsMay: "add rows",
-    key: ["id", "version"],
-    indexes: { former_extensions_by_owner: ["owner_id"], former_extensions_by_course: ["course_id"] },
-    personal: ["owner_id", "time_percent", "extra_minutes"],
-    person: { theirs: ["owner_id"], shown: "Earlier extensions and accommodations", inView: true },
-  }),
 });
 export type ActivitiesTables = RowsOf<typeof activitiesTables>;
 export type ActivityRow = ActivitiesTables["activities"];
 export type FactsRow = ActivitiesTables["activity_facts"];
 export type ExtensionRow = ActivitiesTables["extensions"];
-/** What a current extension and a former one have in common. */
-export type ExtensionVersion = Omit<ActivitiesTables["former_extensions"], "until">;
 
 /** Declares an operation with these tables. */
 export const operation = operationFor<ActivitiesTables>();

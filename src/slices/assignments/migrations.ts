@@ -680,4 +680,11 @@ export const migrations = [
           and rubric.points_max_hundredths <> activities.points_max_hundredths`,
     },
   ]),
+  migration("assignments/0013-compare-attempts", [
+    { addColumn: "waiting_attempt", to: "submissions", as: "integer" },
+    { dropColumn: "created_at", from: "submission_drafts" },
+    { addColumn: "is_chosen", to: "counted_submissions", as: "flag not null default 0" },
+    // A better grade from another group must not start to count by the update.
+    { moveRows: "update counted_submissions set is_chosen = 1" },
+  ]),
 ];

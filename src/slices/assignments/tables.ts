@@ -80,8 +80,6 @@ export const assignmentsTables = declareTables({
       version: integer,
       updated_by: text,
       updated_at: integer,
-      /** Null for drafts from before this was recorded. */
-      created_at: integer.orNull,
     },
     key: ["assignment_id", "owner_key"],
     parent: { table: "assignments", column: "assignment_id" },
@@ -133,6 +131,8 @@ export const assignmentsTables = declareTables({
       latest_at_choice: integer.orNull,
       /** Whether its grade doesn't cover the rubric, which changed afterwards. The grade stays, and the work waits for a grader. */
       needs_regrading: flag.withDefault(false),
+      /** An attempt without points that may beat the later one which was graded. See `deadlines/waiting-attempt.ts`. */
+      waiting_attempt: integer.orNull,
     },
     key: ["id"],
     parent: { table: "assignments", column: "assignment_id" },
@@ -192,12 +192,14 @@ export const assignmentsTables = declareTables({
     person: { theirs: ["student_id"], shown: { by: "submissions" }, inView: true },
   }),
 
-  /** Which group's submission counts for a student. It's decided when they take part in an attempt. */
+  /** The group's submission that a student last took part in. It counts, unless an earlier one has a better grade. */
   counted_submissions: table({
     columns: {
       assignment_id: text,
       student_id: text,
       submission_id: text,
+      /** Whether it counts even then, as after a merge of accounts. */
+      is_chosen: flag.withDefault(false),
     },
     key: ["assignment_id", "student_id"],
     parent: { table: "assignments", column: "assignment_id" },

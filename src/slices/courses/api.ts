@@ -24,7 +24,7 @@ export {
   permittedCourses,
 } from "./access/decide-in-course.ts";
 export { loadAccessByCourse, loadCourseAccess } from "./access/load-course-access.ts";
-export { type AssignedWithReasons, loadAssigned } from "./assign/assigned.ts";
+export { loadAssigned } from "./assign/assigned.ts";
 export { areInOrder, loadIsOwn } from "./assign/checks.ts";
 export { decideDates } from "./assign/dates.ts";
 export {
@@ -78,9 +78,9 @@ export {
   outlineChanged,
   sectionsChanged,
 } from "./events.ts";
-export { currentMemberships, formerMemberships } from "./groups/group-members.ts";
 export { GroupName } from "./groups/group-schema.ts";
 export {
+  currentMemberships,
   groupIn,
   groupNamesOf,
   groupSetById,
@@ -130,6 +130,8 @@ export {
   studentsQuery,
   studiesAtPresent,
 } from "./members/students.ts";
+export { type Chance, chanceSince, isCatchingUp, loadOwed } from "./obligations/owed.ts";
+export { keepingObligations } from "./obligations/update.ts";
 export {
   hiddenModuleIds,
   moduleOf,
@@ -170,7 +172,6 @@ export {
   visibleStudents,
 } from "./sections/sections-of-people.ts";
 export { requireStorage } from "./storage/storage.ts";
-export type { Absence } from "./stored-values.ts";
 export { changedBy, nextVersion, requireVersion, type Versioned } from "./versions.ts";
 export { closedAmong } from "./work/closed-book.ts";
 export { examLockOf } from "./work/exam-room.ts";

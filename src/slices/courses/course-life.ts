@@ -95,6 +95,7 @@ const groupSetRows = coursePartFor<CoursesTables>()({
           id: newIdOf(row.id),
           course_id: courseId,
           sign_up_until: shift(row.sign_up_until),
+          sign_up_periods: null,
           version: 1,
           updated_by: by,
           updated_at: now,

@@ -487,4 +487,16 @@ export const migrations = [
   migration("courses/0013-drop-marks-of-updates", [
     { dropColumn: "is_from_update", from: "former_group_members" },
   ]),
+  // It has this number so that it runs after `activities/0014`, which saves the old rows.
+  migration("courses/0015-store-obligations", [
+    { dropIndex: "kept_activities_by_course" },
+    { dropTable: "kept_activities" },
+    {
+      createTable: "obligations",
+      columns: { course_id: "text not null", owner_id: "text not null", by_activity: "json not null" },
+      key: ["course_id", "owner_id"],
+    },
+    { createIndex: "obligations_by_owner", on: "obligations", columns: ["owner_id"] },
+    { addColumn: "sign_up_periods", to: "group_sets", as: "json" },
+  ]),
 ];

@@ -3,4 +3,3 @@ import { z } from "zod";
 
 /** From leaving a course until coming back, in milliseconds UTC. `taught` if they were on its staff then. */
 export const Absence = z.object({ from: z.number(), until: z.number(), taught: z.boolean().optional() });
-export type Absence = z.output<typeof Absence>;

@@ -13,6 +13,7 @@ import { assignTables } from "./assign/tables.ts";
 import { groupTables } from "./groups/tables.ts";
 import { memberImportTables } from "./imports/tables.ts";
 import type { LinkRole } from "./members/course-link-schema.ts";
+import { obligationTables } from "./obligations/tables.ts";
 import type { CopyState, EnrollmentOrigin } from "./schema.ts";
 import { signUpTables } from "./sign-up/tables.ts";
 import { Absence } from "./stored-values.ts";
@@ -251,6 +252,8 @@ export const coursesTables = declareTables({
   }),
 
   ...assignTables,
+
+  ...obligationTables,
 
   ...memberImportTables,
 });

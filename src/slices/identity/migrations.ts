@@ -383,4 +383,7 @@ export const migrations = [
     { addColumn: "sign_up", to: "school", as: "text" },
     { addColumn: "by_instructor", to: "password_resets", as: "flag not null default 0" },
   ]),
+  migration("identity/0006-add-choices-of-merges", [
+    { addColumn: "chosen", to: "person_merges", as: "json" },
+  ]),
 ];

@@ -130,6 +130,37 @@ eachCourse("paper exams", used, (built) => {
     assert.deepEqual(await found("student"), ["paper_exam"]);
   });
 
+  test("an exam is missing for a student without a paper once the others have theirs back", async () => {
+    const { test: school, people } = built();
+    const teach = <Output>(name: string, input: JsonObject) =>
+      school.must<Output>(people.instructor.token, name, input);
+    for (const dates of [{ dueAt: school.clock.now() + hourMs }, {}]) {
+      const { examId } = await build(dates);
+      const isMissing = async () =>
+        (
+          await school.must<OutputOf<"grades.getStudentGrades">>(
+            people.classmate.token,
+            "grades.getStudentGrades",
+            {
+              courseId: courseId(),
+            },
+          )
+        ).cells.some((cell) => cell.columnId === examId && cell.isMissing);
+      school.clock.advance(2 * hourMs);
+      const { paperId } = await buildPaper(school, examId, idOf("student"));
+      const { questions } = await teach<OutputOf<"paper-exams.getPaper">>("paper-exams.getPaper", {
+        paperId,
+      });
+      for (const { answerId } of questions) {
+        const { version } = await teach<{ version: number }>("paper-exams.getPaperAnswer", { answerId });
+        await teach("paper-exams.gradePaperAnswer", { answerId, version, points: 1 });
+      }
+      assert.equal(await isMissing(), false);
+      await teach("paper-exams.returnPapers", { examId });
+      assert.equal(await isMissing(), true);
+    }
+  });
+
   test("a 0 for having no paper is only offered after the student's date, and counts until a paper is matched", async () => {
     const { test: school, people } = built();
     const dueAt = school.clock.now() + hourMs;

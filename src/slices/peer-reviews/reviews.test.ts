@@ -356,28 +356,12 @@ eachCourse("peer review", slices, (built) => {
     for (const who of [ben, dee]) assert.deepEqual((await mine(who)).receivedIds, [reviews.of(ben)]);
     await assert.rejects(submit(ada), seenOthers, "her teammate has reviewed");
 
-    const next = await setUp([], { groupSetId });
-    await must(ben, "assignments.saveDraft", { assignmentId: next.assignmentId, text: "Ours", version: 0 });
-    const moveDee = (as: Persona, to: number) =>
-      must(as, "courses.setGroupOfPerson", {
-        groupSetId,
-        personId: person(dee).id,
-        groupId: items[to]?.groupId ?? "",
-      });
-    await moveDee("instructor", 0);
-    await next.submit(dee);
-    await moveDee("assistant", 1);
-    await assert.rejects(next.submit(ben), seenOthers, "Dee knows the other group's work");
-
-    await wait();
-    const { assignmentId, dueAt, ...last } = await setUp([ben], { groupSetId });
-    await must(ada, "assignments.saveDraft", { assignmentId, text: "Ours", version: 0 });
-    const groupId = items[1]?.groupId ?? "";
-    await must(cem, "courses.signUpForGroup", { groupId });
-    await assert.rejects(last.submit(ben), seenOthers, "Cem has read the draft of the group that he left");
-    await wait();
-    const extension = { ...course(), activityId: assignmentId, groupId, dueAt: dueAt + dayMs, version: 0 };
-    await must("instructor", "activities.setExtension", extension);
+    const last = await setUp([ada, ben], { groupSetId });
+    await wait(1);
+    await last.start(cem);
+    await wait(1);
+    await must(cem, "courses.signUpForGroup", { groupId: items[1]?.groupId ?? "" });
+    await assert.rejects(last.submit(cem), seenOthers, "he has reviewed");
     await last.submit(ben);
   });
 

@@ -246,7 +246,7 @@ async function build({ test: kernel, people, course }: BuiltCourse): Promise<Sce
       for (const [student_id, { submissionId: submission_id }] of found)
         await tablesOf<AssignmentsTables>(database)
           .insertInto("counted_submissions")
-          .values({ assignment_id: assignmentId, student_id, submission_id })
+          .values({ assignment_id: assignmentId, student_id, submission_id, is_chosen: true })
           .execute();
       await recordAllFacts(database, assignmentId);
     });

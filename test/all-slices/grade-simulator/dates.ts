@@ -3,7 +3,7 @@ import { dayMs, hourMs } from "#base/time-units.ts";
 import { amountOff, dueDateOf } from "./calculation/lateness.ts";
 import type { LatePolicy, Owner, Work } from "./calculation/record.ts";
 import type { Action, Play } from "./play.ts";
-import { describePolicy, noLatePolicy } from "./recording.ts";
+import { describePolicy, noLatePolicy, recordDeadlines } from "./recording.ts";
 
 export function somePolicy({ chance }: Play): LatePolicy {
   if (chance.oneIn(6)) return noLatePolicy;
@@ -94,8 +94,8 @@ export function dateActions(play: Play, work: Work, field: "dueAt" | "closesAt")
         ...whose,
         [field]: dueAt,
       });
-      work.extensions.set(owner, dueAt);
-      work.extensionChanges.push({ owner, at: play.now(), dueAt });
+      const students = team ? play.enrolled().filter((each) => each.team === team) : [student];
+      recordDeadlines(play, [work], students, () => work.extensions.set(owner, dueAt));
       extensionIds.set(owner, extensionId);
     });
   }
@@ -106,7 +106,6 @@ export function dateActions(play: Play, work: Work, field: "dueAt" | "closesAt")
     await play.teach("activities.removeExtension", { extensionId });
     extensionIds.delete(owner);
     work.extensions.delete(owner);
-    work.extensionChanges.push({ owner, at: play.now(), dueAt: null });
   }
   const changeExtension = () => (chance.oneIn(4) ? removeExtension() : extend());
   return field === "dueAt"

@@ -2,6 +2,7 @@
 import { present } from "#base/assert.ts";
 import type { Curve, Scheme, Work } from "./calculation/record.ts";
 import type { Action, Play, Player } from "./play.ts";
+import { recordTeam } from "./recording.ts";
 
 const categoryNames = ["Homework", "Exams", "Practice"];
 
@@ -138,22 +139,22 @@ export async function changeTeam(play: Play): Promise<void> {
   const team = play.chance.pick(play.teams.filter((each) => each !== student.team));
   play.tell(`${student.name} moves to ${team.name}`);
   await play.course.putInTeam(student.name, play.teams.indexOf(team));
-  student.moves.push({ at: play.now(), from: student.team });
-  student.team = team;
+  recordTeam(play, student, team);
 }
 
 export async function leave(play: Play, student: Player): Promise<void> {
   play.tell(`${student.name} leaves`);
   await play.course.remove(student.name);
   student.hasLeft = true;
-  student.moves.push({ at: play.now(), from: student.team });
+  student.teamBeforeLeaving = student.team;
+  recordTeam(play, student, null);
   student.timesAway.push({ from: play.now(), until: Number.POSITIVE_INFINITY });
 }
 
 function recordArrival(play: Play, student: Player): void {
   student.hasLeft = false;
-  student.moves.push({ at: play.now(), from: null });
   present(student.timesAway.at(-1), "they were away").until = play.now();
+  recordTeam(play, student, student.teamBeforeLeaving);
 }
 
 /** "Add back to course" also restores their team. */

@@ -1,6 +1,15 @@
 /** Adds to the record what every kind of work has in common. */
-import { gradeStateOf } from "./calculation/grades.ts";
-import type { Attempt, HandGrade, LatePolicy, Student, Submission, Work } from "./calculation/record.ts";
+import { hasPoints, hasSubmittedWithOthers, submissionOf } from "./calculation/grades.ts";
+import { couldMeet, dueDateOf, ownDueDateOf } from "./calculation/lateness.ts";
+import type {
+  Attempt,
+  HandGrade,
+  LatePolicy,
+  Student,
+  Submission,
+  Team,
+  Work,
+} from "./calculation/record.ts";
 import type { Play } from "./play.ts";
 
 export const noLatePolicy: LatePolicy = {
@@ -22,9 +31,11 @@ export function recordWork(play: Play, given: Pick<Work, "title" | "maximum"> & 
     },
     ...{
       extensions: new Map(),
-      extensionChanges: [],
+      keptExtensions: new Map(),
+      owedSince: new Map(),
       entered: new Map(),
       dueAt: null,
+      returnedAt: null,
       latePolicy: noLatePolicy,
       countedAttempt: "best",
     },
@@ -68,16 +79,64 @@ export function recordAttempt(
     releasedTo: new Set(),
   };
   if (submission.attempts.length === 0) work.submissions.push(submission);
+  const isLate = play.now() > (dueDateOf(work, owner) ?? Number.POSITIVE_INFINITY);
+  const takesPart = (each: Student) =>
+    each.team === team && !(isLate && hasSubmittedWithOthers(work, each, owner));
   const attempt: Attempt = {
     number: work.submissions.flatMap(({ attempts }) => attempts).length,
     arrivedAt: play.now(),
-    students: team ? play.enrolled().filter((each) => each.team === team) : [student],
-    gradesBefore: new Map(team ? play.players.map((each) => [each, gradeStateOf(work, each)]) : []),
+    students: team ? play.enrolled().filter(takesPart) : [student],
+    gradedBefore: play.players.filter((each) => hasPoints(work, submission, each)),
     ...{ answers: [], score: null, byHand: null, isWithdrawn: false, isWaived: false },
     ...given,
   };
   submission.attempts.push(attempt);
   return attempt;
+}
+
+/** The team that a student has submitted the work with. */
+function ownerOfSubmitted(work: Work, student: Student) {
+  const submission = submissionOf(work, student);
+  const stands =
+    submission && (!submission.attempts.at(-1)?.isWithdrawn || hasPoints(work, submission, student));
+  return stands ? submission.owner : undefined;
+}
+
+/** Records a change of deadlines. "Extending a deadline to a time that has passed never makes work missing", and neither does a new team. */
+export function recordDeadlines(
+  play: Play,
+  works: readonly Work[],
+  students: readonly Student[],
+  change: () => void,
+): void {
+  const pairs = works.flatMap((work) => students.map((student) => ({ work, student })));
+  const dueAtOf = ({ work, student }: (typeof pairs)[number]) =>
+    ownDueDateOf(work, student, ownerOfSubmitted(work, student)) ?? Number.POSITIVE_INFINITY;
+  const hadNoChance = pairs.filter(
+    (each) => dueAtOf(each) < play.now() && !couldMeet(each.work, each.student, dueAtOf(each)),
+  );
+  change();
+  for (const each of hadNoChance)
+    if (dueAtOf(each) < play.now() && couldMeet(each.work, each.student, dueAtOf(each)))
+      each.work.owedSince.set(each.student, play.now());
+}
+
+/** A student joins a team, or with null has none. */
+export function recordTeam(play: Play, student: Student, team: Team | null): void {
+  const works = play.record.works.filter(({ isForTeams }) => isForTeams);
+  recordDeadlines(play, works, [student], () => {
+    for (const work of works) {
+      const old = student.team;
+      const keeps = old !== null && work.extensions.has(old) && !ownerOfSubmitted(work, student);
+      const kept = [...(work.keptExtensions.get(student) ?? []), ...(keeps ? [old] : [])];
+      work.keptExtensions.set(
+        student,
+        kept.filter((each) => each !== (ownerOfSubmitted(work, student) ?? team)),
+      );
+    }
+    student.team = team;
+    if (team) student.firstTeamAt = Math.min(student.firstTeamAt, play.now());
+  });
 }
 
 export const attemptsBy = (work: Work, student: Student) =>

@@ -106,7 +106,8 @@ async function beginPlay(school: School, seed: number, chance: Chance): Promise<
       extraLateDays: 0,
       hasLeft: joinsLate,
       team: joinsLate ? null : (teams[at % 2] ?? null),
-      moves: [],
+      teamBeforeLeaving: null,
+      firstTeamAt: joinsLate ? Number.POSITIVE_INFINITY : now,
     };
   });
   const members = teams.map((team) =>

@@ -181,7 +181,7 @@ test("no one has missed a peer review that was in the trash until it was set up 
   assert.equal(cells.find(({ columnId }) => columnId === course.idOf("Review"))?.isMissing, false);
 });
 
-test("when accounts from two teams are merged, a grade that was released counts, and of two the kept account's", async (t) => {
+test("when accounts from two teams are merged, a grade that was released counts, and of two the better or the one that the admin chooses", async (t) => {
   const term = await termFor(t);
   const course = await addCourse(term, {
     code: "BIO",
@@ -192,17 +192,29 @@ test("when accounts from two teams are merged, a grade that was released counts,
     ],
   });
   const work = doing(course);
-  const grades = { Ungraded: { ben: 70 }, Worse: { ada: 60, ben: 80 }, Better: { ada: 90, ben: 50 } };
+  const grades = {
+    Ungraded: { ben: 70 },
+    Worse: { ada: 60, ben: 80 },
+    Chosen: { ada: 90, ben: 50 },
+    Alone: { ada: 90, ben: 50 },
+  };
   for (const [title, given] of Object.entries(grades)) {
-    await adding(course).assignment(title, { dueAt: day(1), groupSetId: course.groupSetId });
+    await adding(course).assignment(title, {
+      dueAt: day(1),
+      groupSetId: title === "Alone" ? null : course.groupSetId,
+    });
     for (const who of ["ben", "ada"] as const) await work.submit(who, title);
     await work.grade(title, given);
     await work.release(title);
   }
   const accounts = { fromId: term.person("ben").id, intoId: term.person("ada").id };
   const preview = await term.act("noor", "identity.previewMerge", accounts);
-  assert.equal(JSON.stringify(preview).match(/both_graded/g)?.length, 2);
-  await term.act("noor", "identity.mergePeople", { ...accounts, confirmName: "Ben" });
+  assert.equal(JSON.stringify(preview).match(/both_graded/g)?.length, 3);
+  const choices = ["Chosen", "Alone"].map((title) => ({
+    activityId: course.idOf(title),
+    accountId: accounts.fromId,
+  }));
+  await term.act("noor", "identity.mergePeople", { ...accounts, confirmName: "Ben", choices });
   await term.school().finishWork();
   const pointsOf = async (who: Student) => {
     const { cells } = await ask(course, who, "grades.getStudentGrades");
@@ -210,8 +222,8 @@ test("when accounts from two teams are merged, a grade that was released counts,
       (title) => cells.find(({ columnId }) => columnId === course.idOf(title))?.points,
     );
   };
-  assert.deepEqual(await pointsOf("ada"), [70, 60, 90]);
-  assert.deepEqual(await pointsOf("fay"), [null, 60, 90]);
-  assert.deepEqual(await pointsOf("cleo"), [70, 80, 50]);
+  assert.deepEqual(await pointsOf("ada"), [70, 80, 50, 50]);
+  assert.deepEqual(await pointsOf("fay"), [null, 60, 90, null]);
+  assert.deepEqual(await pointsOf("cleo"), [70, 80, 50, null]);
   await requireFactsRecorded(course);
 });

@@ -181,9 +181,7 @@ test("a team forgets an erased or merged account that once had dates by name", a
   async function rememberedIds() {
     const rows = await term
       .school()
-      .kernel.store.read((db) =>
-        tablesOf<CoursesTables>(db).selectFrom("kept_activities").selectAll().execute(),
-      );
+      .kernel.store.read((db) => tablesOf<CoursesTables>(db).selectFrom("obligations").selectAll().execute());
     return goneIds.filter((id) => JSON.stringify(rows).includes(id));
   }
   assert.deepEqual(await rememberedIds(), goneIds);
@@ -259,7 +257,7 @@ test("a merge keeps a zero for work that had an extension, or a make-up at the t
   assert.deepEqual(await missedBy(course, "ada"), ["Exam", "Lab"]);
 });
 
-test("a merge leaves the later dates to a team with both accounts, and to someone who is away with both", async (t) => {
+test("a merge leaves the later dates to a team with both accounts, but not to someone who is away with both", async (t) => {
   const term = await termFor(t);
   const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada", "ben", "eli"]] });
   const { sectionId } = await ask(course, "grace", "courses.createSection", { name: "Morning" });
@@ -274,7 +272,43 @@ test("a merge leaves the later dates to a team with both accounts, and to someon
   for (const who of ["cleo", "dev"] as const) await course.remove(who);
   await merge(course, "cleo", "dev");
   await course.restore("dev");
-  assert.deepEqual(await missedBy(course, "dev"), []);
+  assert.deepEqual(await missedBy(course, "dev"), ["Essay"], "Cleo had missed it before she left");
+});
+
+test("a team's missing work stays when the only member that it was assigned to is erased or merged", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, {
+    code: "BIO",
+    title: "Biology",
+    teams: [["ada", "ben"], ["cleo", "dev"], ["eli"]],
+  });
+  const assignees = (["ada", "cleo"] as const).map((who) => ({ kind: "student", id: term.person(who).id }));
+  await adding(course).assignment("Project", {
+    dueAt: day(2),
+    groupSetId: course.groupSetId,
+    assignTo: { everyoneElse: false, assignees },
+  });
+  await term.skipTo(day(3));
+  await erase(course, "ada");
+  await merge(course, "cleo", "eli");
+  for (const who of ["ben", "dev", "eli"] as const)
+    assert.deepEqual(await missedBy(course, who), ["Project"], who);
+});
+
+test("a merge gives a team no later dates, and forgives no lateness in anonymous work", async (t) => {
+  const term = await termFor(t);
+  const course = await addCourse(term, { code: "BIO", title: "Biology", teams: [["ada", "ben"], ["eli"]] });
+  const { sectionId } = await ask(course, "grace", "courses.createSection", { name: "Evening" });
+  const assignTo = { everyoneElse: true, assignees: [{ kind: "section", id: sectionId, dueAt: day(9) }] };
+  await adding(course).assignment("Project", { dueAt: day(4), groupSetId: course.groupSetId, assignTo });
+  await adding(course).assignment("Essay", { dueAt: day(2), isAnonymous: true, assignTo });
+  await putInSection(course, "eli", sectionId);
+  await term.skipTo(day(3));
+  await doing(course).submit("ada", "Essay");
+  await merge(course, "eli", "ada");
+  await term.skipTo(day(5));
+  for (const who of ["ada", "ben"] as const) assert((await missedBy(course, who)).includes("Project"), who);
+  assert.deepEqual(await titlesWith("isLate", course, "ada"), ["Essay"]);
 });
 
 test("a second merge doesn't make work late that has an earlier date by name", async (t) => {

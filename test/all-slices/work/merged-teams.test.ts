@@ -86,14 +86,14 @@ test("dates that a duplicate had long before don't follow the person into anothe
   assert.deepEqual(await agreedStates(course, "cleo"), { Project: "late" });
 });
 
-test("work that a team only has open through the duplicate stays open, even if that account joined late", async (t) => {
+test("a duplicate that joins a team after its deadline gives the others no more time", async (t) => {
   const { term, course, morning } = await courseWithProject(t, [["ada", "ben"]], 9);
   for (const who of ["ada", "ben"] as const) await putInSection(course, who, morning);
   await term.skipTo(day(3));
   await course.enroll("eli");
   await course.putInTeam("eli", 0);
   await merge(course, "ada", "eli");
-  assert.deepEqual(await agreedStates(course, "ben"), { Project: "to_do" });
+  assert.deepEqual(await agreedStates(course, "ben"), { Project: "missing" });
 });
 
 test("an earlier date that one account has by name doesn't replace the other's for their team", async (t) => {

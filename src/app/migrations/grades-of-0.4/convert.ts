@@ -7,7 +7,6 @@ import { isSameJson } from "#base/json.ts";
 import { type GradeLock, gradebookFacts } from "#contributions/gradebook.ts";
 import { gradeKey } from "#contributions/grades.ts";
 import type { Looking } from "#contributions/subject.ts";
-import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Convert } from "#kernel/schema/conversions.ts";
 import { allActivitiesIn } from "#slices/activities/activity/rows.ts";
 import { recordNextFacts } from "#slices/activities/standing/facts.ts";
@@ -15,8 +14,8 @@ import { loadStandings } from "#slices/activities/standing/load-standings.ts";
 import type { Situation } from "#slices/activities/standing/standing.ts";
 import type { ActivityRow } from "#slices/activities/tables.ts";
 import { everEnrolledIds } from "#slices/courses/api.ts";
-import type { GradesTables } from "#slices/grades/tables.ts";
-import { loadOldGroupDates, lockForOldMove } from "./group-moves.ts";
+import { asIn05 } from "../late-work-of-0.5/convert.ts";
+import { saveLock } from "../locks.ts";
 import { oldLateDays, oldMissing, type StandingIn } from "./old-calculation.ts";
 
 const studentsPerStep = 20;
@@ -27,8 +26,6 @@ const Input = z.object({
   comparedUpTo: z.string(),
   /** Those of them in which the rules of 0.3 decided who had missed a peer review or group work. */
   oldRuleIds: z.array(z.string()),
-  /** The last time that a student left a group in 0.4. */
-  leftUntil: z.number(),
 });
 
 interface Step extends z.output<typeof Input> {
@@ -52,18 +49,15 @@ export const convert: Convert = async (school, { item_id: courseId, input, curso
   return left.length > studentsPerStep ? (studentIds.at(-1) ?? null) : null;
 };
 
-async function lockResults(school: Looking & { readonly now: number }, step: Step): Promise<void> {
-  const { database, slices, now } = school;
+async function lockResults(school: Looking, step: Step): Promise<void> {
+  const { database, slices } = school;
   const { courseId, activities, studentIds } = step;
-  const oldGroupDates = await loadOldGroupDates(database, courseId, studentIds);
   const stored = new Map<string, GradeLock | null>();
-  /** Without the stored lock, but with the one that the student's moves need, because a peer review follows from that. */
-  function suppose(situation: Situation, student_id: string): Situation {
-    const column_id = situation.activity.id;
-    stored.set(gradeKey(column_id, student_id), situation.cell?.lock ?? null);
-    const lock = lockForOldMove(situation, { ...step, studentId: student_id, oldGroupDates, now });
-    if (lock === null && situation.cell === undefined) return situation;
-    return { ...situation, cell: { ...emptyCell, column_id, student_id, ...situation.cell, lock } };
+  /** Without the stored lock, and by the rules of 0.5. The next conversion locks what differs from those. */
+  function suppose(situation: Situation, studentId: string): Situation {
+    const { activity, cell } = situation;
+    stored.set(gradeKey(activity.id, studentId), cell?.lock ?? null);
+    return asIn05({ ...situation, cell: cell && { ...cell, lock: null } });
   }
   const standings = await loadStandings(school, activities, { studentIds, reader: "system", suppose });
   const rule = (await gradebookFacts.of(slices)[0]?.lateDayRules(database, [courseId]))?.get(courseId);
@@ -72,7 +66,7 @@ async function lockResults(school: Looking & { readonly now: number }, step: Ste
     const standingIn: StandingIn = (activity) => standings(activity, studentId);
     const byLateDays = rule && oldLateDays(rule, activities, standingIn);
     for (const activity of activities) {
-      const { steps, isMissing, isOverride, gradedAt, givenHundredths, lock: forMove } = standingIn(activity);
+      const { steps, isMissing, isOverride, gradedAt, givenHundredths } = standingIn(activity);
       const before = stored.get(gradeKey(activity.id, studentId)) ?? null;
       function compared(): GradeLock | null {
         const old =
@@ -88,7 +82,7 @@ async function lockResults(school: Looking & { readonly now: number }, step: Ste
         return { gradedAt, givenHundredths, ...old };
       }
       const needsComparing = step.activityIds.includes(activity.id) && studentId > step.comparedUpTo;
-      const lock = (needsComparing ? compared() : before) ?? forMove;
+      const lock = needsComparing ? compared() : before;
       if (!isSameJson(lock, before))
         await saveLock(
           database,
@@ -97,37 +91,4 @@ async function lockResults(school: Looking & { readonly now: number }, step: Ste
         );
     }
   }
-}
-
-/** A cell in which nothing was ever entered. */
-const emptyCell = {
-  hundredths: null,
-  hundredths_max: null,
-  is_for_missing: false,
-  excused: false,
-  version: 1,
-};
-
-async function saveLock(
-  database: Database,
-  place: Pick<GradesTables["grade_cells"], "column_id" | "student_id" | "course_id">,
-  lock: GradeLock | null,
-): Promise<void> {
-  const db = tablesOf<GradesTables>(database);
-  if (lock === null) {
-    const { numDeletedRows } = await db
-      .deleteFrom("grade_cells")
-      .where("column_id", "=", place.column_id)
-      .where("student_id", "=", place.student_id)
-      .where("version", "=", emptyCell.version)
-      .where("hundredths", "is", null)
-      .where("excused", "=", false)
-      .executeTakeFirstOrThrow();
-    if (numDeletedRows > 0) return;
-  }
-  await db
-    .insertInto("grade_cells")
-    .values({ ...place, ...emptyCell, lock })
-    .onConflict((conflict) => conflict.columns(["column_id", "student_id"]).doUpdateSet({ lock }))
-    .execute();
 }

@@ -8,7 +8,7 @@ import type { ActivityRow, Standing } from "#slices/activities/api.ts";
 type OldGrade = Omit<GradeLock, "gradedAt" | "givenHundredths">;
 export type StandingIn = (activity: Pick<ActivityRow, "id">) => Standing;
 
-export const noGrade = { hundredths: null, latePercent: 0, lateDays: 0 };
+const noGrade = { hundredths: null, latePercent: 0, lateDays: 0 };
 
 /** 0.4 graded the latest attempt. An earlier one only has points if it was on time, and the grade never went below them. */
 function oldGradeWith({ attempts, latePolicy }: Work, lateDays: number) {

@@ -253,8 +253,7 @@ export async function removeActivity(
   await db.updateTable("activities").set({ deleted_at: now }).where("parent_id", "=", id).execute();
   for (const name of table === undefined ? ["activities"] : ["activities", table])
     await db.deleteFrom(name).where("id", "=", id).execute();
-  for (const name of ["extensions", "former_extensions"])
-    await db.deleteFrom(name).where("course_id", "=", courseId).where("scope_id", "=", id).execute();
+  await db.deleteFrom("extensions").where("course_id", "=", courseId).where("scope_id", "=", id).execute();
   await dropAssignTo(tx, id);
   if (
     (

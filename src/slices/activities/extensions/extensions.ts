@@ -11,6 +11,7 @@ import {
   changedBy,
   courseRow,
   groupsByIds,
+  keepingObligations,
   loadAssigned,
   membersOfGroup,
   nextVersion,
@@ -23,7 +24,6 @@ import type { ExtensionPart } from "../schema.ts";
 import type { DatedActivity, Timing } from "../standing/dates.ts";
 import { termsOf } from "../standing/dates.ts";
 import type { ActivitiesTables, ActivityRow, ExtensionRow } from "../tables.ts";
-import { keepAsFormer } from "./history.ts";
 
 export const timeFactorMax = 10;
 export const extraAttemptsMax = 100;
@@ -86,7 +86,7 @@ export const extensionsOf = prepared<ActivitiesTables>()((db, p: Parameter<{ own
 
 /** Replaces the owner's extension for an activity or course, and returns the new row. It checks nothing. */
 export async function saveExtension(
-  { tx, actor, now, newId }: Pick<ActivityCommand, "tx" | "actor" | "now" | "newId">,
+  { tx, actor, now, newId, slices }: Pick<ActivityCommand, "tx" | "actor" | "now" | "newId" | "slices">,
   place: Pick<ExtensionRow, "course_id" | "scope_id" | "owner_id">,
   extras: Partial<Extras>,
 ): Promise<ExtensionRow> {
@@ -94,20 +94,24 @@ export async function saveExtension(
     (row) => row.scope_id === place.scope_id,
   );
   const version = nextVersion(before ?? { version: 0 }, changedBy(actor), now);
-  const changes = { ...noExtras, ...extras, ...version, has_history: true };
+  const changes = { ...noExtras, ...extras, ...version };
   const row = { ...changes, ...place, id: before?.id ?? newId() };
   const db = tablesOf<ActivitiesTables>(tx);
-  if (before === undefined) await db.insertInto("extensions").values(row).execute();
-  else {
-    await keepAsFormer(tx, before, now);
-    await db.updateTable("extensions").set(changes).where("id", "=", row.id).execute();
-  }
+  const save = () =>
+    before === undefined
+      ? db.insertInto("extensions").values(row).execute()
+      : db.updateTable("extensions").set(changes).where("id", "=", row.id).execute();
+  // A deadline that has already passed only forgives lateness. No one owes work because of it.
+  if ((row.due_at ?? row.closes_at ?? Infinity) < now) {
+    const studentIds = await studentsOfOwner(tx, row.owner_id);
+    const change = { courseId: row.course_id, only: { activityId: row.scope_id }, studentIds };
+    await keepingObligations({ tx, slices, now }, change, save);
+  } else await save();
   return row;
 }
 
 /** Removes an extension. It checks nothing. */
-export async function dropExtension(tx: Database, row: ExtensionRow, now: number): Promise<void> {
-  await keepAsFormer(tx, row, now);
+export async function dropExtension(tx: Database, row: ExtensionRow): Promise<void> {
   await tablesOf<ActivitiesTables>(tx).deleteFrom("extensions").where("id", "=", row.id).execute();
 }
 

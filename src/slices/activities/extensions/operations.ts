@@ -186,7 +186,7 @@ const laterDeadline: ExtensionRules = {
       warnings: activity.ended_at === null ? [] : ["It has been ended, so this has no effect."],
     };
   },
-  remove: ({ tx, now }, row) => dropExtension(tx, row, now),
+  remove: ({ tx }, row) => dropExtension(tx, row),
 };
 
 /** Replaces what the student or group had for this activity, or for the course. It also applies to an open attempt. */

@@ -5,7 +5,7 @@ import type { Assigned, Dates } from "#contributions/assigned.ts";
 import type { AfterClosing } from "#kernel/access/result-hold.ts";
 import { decideDates } from "#slices/courses/api.ts";
 import type { ActivityKind } from "../kind.ts";
-import type { ActivityRow, ExtensionRow, ExtensionVersion, GradeRelease } from "../tables.ts";
+import type { ActivityRow, ExtensionRow, GradeRelease } from "../tables.ts";
 
 /** Without a time limit, the time from opening to closing counts as the limit if it's at most this long. */
 export const minutesMax = 24 * 60;
@@ -28,8 +28,13 @@ export const commonDates = (activity: DatedActivity): Dates => ({
 /** The time after which work is missing. Null if it never is. */
 export const deadlineOf = ({ dueAt, closesAt }: Dates) => dueAt ?? closesAt;
 
-/** The dates that an extension grants. */
-export const datesOfExtension = (row: ExtensionVersion): Dates => ({
+/** What the dates depend on in an extension. */
+type Granted = Pick<
+  ExtensionRow,
+  "scope_id" | "opens_at" | "due_at" | "closes_at" | "time_percent" | "extra_minutes" | "extra_attempts"
+>;
+
+const datesOfExtension = (row: Granted): Dates => ({
   opensAt: row.opens_at,
   dueAt: row.due_at,
   closesAt: row.closes_at,
@@ -65,17 +70,17 @@ export function scaledMinutes({ time_limit_minutes, opens_at, closes_at }: Dated
 }
 
 /**
- * The dates and extras of a student or group. `extensions` are theirs, and may include some for other activities. The
- * activity's time factor replaces the course's. Extra minutes and attempts add up.
+ * The dates and extras of a student or group. `extensions` are theirs, and may include some for other activities and
+ * those of former groups. The activity's time factor replaces the course's. Extra minutes and attempts add up.
  */
 export function termsOf(
   kind: Timing,
   activity: DatedActivity,
   assigned: readonly Dates[],
-  extensions: readonly ExtensionVersion[],
+  extensions: readonly Granted[],
 ) {
   const base = assignedDates(kind, activity, assigned);
-  const own = extensions.find(({ scope_id }) => scope_id === activity.id);
+  const [own, ...former] = extensions.filter(({ scope_id }) => scope_id === activity.id);
   const general = kind.isTimed
     ? extensions.find(({ scope_id }) => scope_id === activity.course_id)
     : undefined;
@@ -90,7 +95,10 @@ export function termsOf(
   const dates =
     (own ?? general) === undefined
       ? base
-      : decideDates(base, [], { ...granted, addedMs: addedMinutes * minuteMs });
+      : former.reduce(
+          (dates, each) => decideDates(dates, [], datesOfExtension(each)),
+          decideDates(base, [], { ...granted, addedMs: addedMinutes * minuteMs }),
+        );
   return {
     dates,
     /** Their dates without extensions. */

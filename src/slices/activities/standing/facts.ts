@@ -128,6 +128,18 @@ export function loadFacts(school: School, activities: readonly ActivityRow[], ow
   return factsWhere(school, ownerIds.length === 0 ? [] : activities, { filter, ownerIds });
 }
 
+/** The facts of the students who have submitted these activities with one of these groups, and possibly of others. */
+export function factsOfGroups(
+  school: School,
+  activities: readonly ActivityRow[],
+  groupIds: readonly string[],
+) {
+  const shared = activities.filter((row) => row.group_set_id !== null && groupIds.length > 0);
+  return factsWhere(school, shared, {
+    filter: (query) => query.where("activity_id", "in", idsOf(shared)).where("group_id", "in", groupIds),
+  });
+}
+
 /** The facts of everyone in these activities. */
 export function factsOfAll(school: School, activities: readonly ActivityRow[]) {
   return factsWhere(school, activities, {

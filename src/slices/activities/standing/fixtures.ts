@@ -7,11 +7,9 @@ import type { GradebookCell } from "#contributions/gradebook.ts";
 import { newActivity } from "../activity/rows.ts";
 import { activitySubject } from "../activity/visibility.ts";
 import { noExtras } from "../extensions/extensions.ts";
-import type { AnyExtension } from "../extensions/history.ts";
 import type { ActivityKind } from "../kind.ts";
 import type { ActivityRow, ExtensionRow, Facts } from "../tables.ts";
 import { termsOf } from "./dates.ts";
-import { pastDatesIn } from "./past-dates.ts";
 import { noFacts, type Situation } from "./standing.ts";
 
 /** The start of a day of the term. */
@@ -39,7 +37,6 @@ export function extensionWith(given: Partial<ExtensionRow>, givenAt = day(0)): E
   return {
     ...place,
     ...noExtras,
-    has_history: true,
     version: 1,
     updated_at: givenAt,
     updated_by: "grace",
@@ -62,31 +59,23 @@ export function cellWith(given: Partial<GradebookCell>): GradebookCell {
   };
 }
 
-export interface Given extends Partial<Omit<Situation, "activity" | "facts" | "termsOf" | "pastDatesOf">> {
+export interface Given extends Partial<Omit<Situation, "activity" | "facts" | "termsOf" | "chance">> {
   readonly activity?: Partial<ActivityRow>;
   readonly facts?: Partial<Facts>;
-  /** An extension with `until` is a former one. */
-  readonly extensions?: readonly AnyExtension[];
+  readonly chance?: Partial<Situation["chance"]>;
+  readonly extensions?: readonly ExtensionRow[];
 }
 
-/** "Assign to" is empty. */
-const forEveryone = {
-  ids: new Set<string>(),
-  ofAt: () => [],
-  changeTimes: () => [],
-  allDates: () => [],
-};
-
 /** Ada has been in the course from its first day, and has done nothing, unless `given` says otherwise. */
-export function situationWith({ kind = essay, activity, facts, extensions = [], ...rest }: Given): Situation {
+export function situationWith({
+  kind = essay,
+  activity,
+  facts,
+  chance,
+  extensions = [],
+  ...rest
+}: Given): Situation {
   const row = activityWith(activity);
-  const extensionsOf = (ownerId: string | null) => extensions.filter(({ owner_id }) => owner_id === ownerId);
-  const pastDatesOf = pastDatesIn(
-    kind,
-    row,
-    forEveryone,
-    Map.groupBy(extensions, ({ owner_id }) => owner_id),
-  );
   return {
     kind,
     activity: row,
@@ -95,15 +84,11 @@ export function situationWith({ kind = essay, activity, facts, extensions = [], 
         kind,
         row,
         [],
-        extensionsOf(ownerId).filter(({ until }) => until === undefined),
+        extensions.filter(({ owner_id }) => owner_id === ownerId),
       ),
-    pastDatesOf: (ownerId) => pastDatesOf(ownerId ?? "ada"),
     isAssigned: true,
     ownerId: "ada",
-    inGroupSince: 0,
-    formerGroups: [],
-    since: day(0),
-    absences: [],
+    chance: { since: 0, enrolledSince: day(0), createdAt: day(0), absences: [], ...chance },
     stoppedAt: null,
     facts: { ...noFacts, ...facts },
     cell: undefined,

@@ -1,11 +1,11 @@
 /** What submitting now costs a student. They see it first, and nothing is submitted that costs more than they have seen. */
 
 import { z } from "zod";
-import { dayMs } from "#base/time-units.ts";
+import { zonedAt } from "#base/time-zone.ts";
 import type { Asking } from "#contributions/subject.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { deductionForDays, type Work } from "#shared/grade-totals/work-grade.ts";
-import { changedBy, courseTimeZone } from "#slices/courses/api.ts";
+import { changedBy, courseTimeZone, isCatchingUp, loadOwed } from "#slices/courses/api.ts";
 import { latePointsField, shownDeduction } from "../activity/late-settings.ts";
 import type { ActivityRow, Facts } from "../tables.ts";
 import { coursesWithLateDays } from "./late-days.ts";
@@ -29,9 +29,7 @@ export const LateCost = z
     latePercent: z.int().meta({ description: "The deduction for this attempt, after late days." }),
     latePoints: latePointsField,
     lateDays: z.int().meta({ description: "The late days that this work then has in all." }),
-    otherWork: z
-      .array(OtherLateWork)
-      .meta({ description: "Your work that is due later, and loses late days to this." }),
+    otherWork: z.array(OtherLateWork).meta({ description: "Your other work that loses late days to this." }),
   })
   .meta({ id: "LateCost" });
 export type LateCost = z.output<typeof LateCost>;
@@ -79,6 +77,9 @@ export async function lateCostOf(
   const timeZone = await courseTimeZone(asking.database, activity.course_id);
   const daysLate = startedDaysLate({ dueAt, receivedAt: asking.now, timeZone });
   if (dueAt === null || daysLate === 0) return null;
+  const studentId = changedBy(asking.actor);
+  if (isCatchingUp((await loadOwed(asking.database, [activity], [studentId]))(activity, studentId), dueAt))
+    return null;
   if (passedInTrash(activity, dueAt)) return { ...shownDeduction(undefined), lateDays: 0, otherWork: [] };
   const costWith = (lateDays: number) => ({
     ...shownDeduction(deductionForDays(latePolicyOf(activity), daysLate - lateDays)),
@@ -87,10 +88,10 @@ export async function lateCostOf(
   const course = (await coursesWithLateDays(asking, [activity])).get(activity.course_id);
   if (course === undefined) return { ...costWith(0), otherWork: [] };
 
-  // Any time on the same day of lateness costs the same. The exact one would keep the read from being cached.
-  const submittedAt = dueAt + (daysLate - 0.5) * dayMs;
+  // Any time on the same day of lateness costs the same, and its end is after all other attempts. The exact one would keep the
+  // read from being cached.
+  const submittedAt = zonedAt(dueAt, timeZone).add({ days: daysLate }).epochMilliseconds;
   const facts = (await factsAfter?.(submittedAt)) ?? { is_submitted: true, submitted_at: submittedAt };
-  const studentId = changedBy(asking.actor);
   const activities = [activity, ...course.activities];
   const question = { studentIds: [studentId], reader: ownReader(asking.actor) };
   const before = await loadStandings(asking, activities, question);

@@ -55,6 +55,7 @@ export function workOf(
   return {
     attempts: attempts.map(({ attempt, submittedAt: receivedAt, hundredths, isWaived }) => ({
       attempt,
+      receivedAt,
       daysLate:
         receivedAt === null || activity.late_policy === "none" || (seesGrade && isWaived)
           ? 0
@@ -62,6 +63,7 @@ export function workOf(
       givenHundredths: seesGrade ? hundredths : null,
     })),
     latePolicy: latePolicyOf(activity),
+    isShared: activity.group_set_id !== null,
     counts: chosen?.attempt ?? activity.counted_attempt,
   };
 }

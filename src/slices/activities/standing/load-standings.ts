@@ -9,32 +9,21 @@ import { isLookedAs } from "#kernel/access/view.ts";
 import { forecastFor, type JobForecast } from "#kernel/contributions/grade-changes.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
-import {
-  changedBy,
-  courseTimeZone,
-  currentMemberships,
-  formerMemberships,
-  loadAssigned,
-  loadEnrollmentPeriods,
-} from "#slices/courses/api.ts";
+import { changedBy, courseTimeZone, loadAssigned, loadOwed } from "#slices/courses/api.ts";
 import { topIdOf, withParents } from "../activity/visibility.ts";
 import { extensionsIn } from "../extensions/extensions.ts";
-import { type AnyExtension, formerExtensionsIn } from "../extensions/history.ts";
 import { kindsOf } from "../kind.ts";
 import type { ActivityRow, Facts, FactsRow } from "../tables.ts";
 import { closedForAllAt, datesOfAll, shownFrom, termsOf } from "./dates.ts";
 import { loadFacts, namedOwnersMax } from "./facts.ts";
 import { afterLateDays, coursesWithLateDays } from "./late-days.ts";
 import { loadMakeUps } from "./make-ups.ts";
-import { pastDatesIn } from "./past-dates.ts";
 import type { Reader, Situation, Standing } from "./standing.ts";
 import { noFacts, standingOf } from "./standing.ts";
 
 export interface StandingsQuestion {
   readonly studentIds: readonly string[];
   readonly reader: Reader;
-  /** Shows the standings as they would be if there were no make-ups. */
-  readonly isWithoutMakeUps?: boolean;
   /** Shows the standings as they will be once a job has done this. */
   readonly forecast?: JobForecast | undefined;
   /** Shows the standings as they would be in another situation, such as after a late attempt. */
@@ -45,7 +34,7 @@ export interface StandingsQuestion {
 export async function loadStandings(
   looking: Looking,
   activities: readonly ActivityRow[],
-  { studentIds, reader, isWithoutMakeUps, suppose, forecast }: StandingsQuestion,
+  { studentIds, reader, suppose, forecast }: StandingsQuestion,
 ): Promise<(activity: Pick<ActivityRow, "id">, studentId: string) => Standing> {
   const { database, slices, now } = looking;
   const kinds = kindsOf(slices);
@@ -53,12 +42,11 @@ export async function loadStandings(
   // Counts don't depend on points.
   const lateDays = await coursesWithLateDays(looking, reader === "counter" ? [] : asked);
   const related = [...lateDays.values()].flatMap((course) => course.activities);
-  const makeUps = await loadMakeUps(looking, isWithoutMakeUps ? [] : asked, { reader, studentIds });
+  const makeUps = await loadMakeUps(looking, asked, { reader, studentIds });
   const byId = await withParents(database, [...makeUps.related, ...related, ...asked]);
   const all = [...byId.values()];
   const courseIds = [...new Set(all.map((row) => row.course_id))].sort();
-  const extensionRows = await extensionsIn(database, courseIds);
-  const extensions = Map.groupBy(extensionRows, (row) => row.owner_id);
+  const extensions = Map.groupBy(await extensionsIn(database, courseIds), (row) => row.owner_id);
   // Grades that wait for the last student depend on the sections of everyone with an extension.
   const isWaitingForAll = all.some((row) => row.grade_release === "after_close");
   const assigned = await loadAssigned(database, courseIds, [
@@ -66,23 +54,10 @@ export async function loadStandings(
     ...(isWaitingForAll ? extensions.keys() : []),
   ]);
   const afterClosing = isWaitingForAll ? await loadAfterClosing(database) : undefined;
-  const periodsOf = await loadEnrollmentPeriods(database, { courseIds, personIds: studentIds });
-  const setIds = [...new Set(all.flatMap((row) => row.group_set_id ?? []))];
-  const memberships = await currentMemberships(database, setIds, studentIds);
-  const groups = new Map(memberships.map((row) => [gradeKey(row.group_set_id, row.person_id), row]));
-  const formerGroups = Map.groupBy(await formerMemberships(database, setIds, studentIds), (row) =>
-    gradeKey(row.group_set_id, row.person_id),
-  );
-  // Removing an extension restores the usual deadline. After that, it only matters to students whose group or section changes.
-  const needsHistory = extensions.size > 0 || formerGroups.size > 0 || assigned.ids.size > 0;
-  const history = Map.groupBy<string, AnyExtension>(
-    [...extensionRows, ...(needsHistory ? await formerExtensionsIn(database, courseIds) : [])],
-    (row) => row.owner_id,
-  );
-  const factRows = await loadFacts(looking, all, [
-    ...studentIds,
-    ...new Set(groups.values().map((row) => row.group_id)),
-  ]);
+  const owedBy = await loadOwed(database, all, studentIds);
+  const shared = all.filter((row) => row.group_set_id !== null);
+  const groupIds = shared.flatMap((row) => studentIds.flatMap((id) => owedBy(row, id).groupId ?? []));
+  const factRows = await loadFacts(looking, all, [...studentIds, ...new Set(groupIds)]);
   const facts = new Map<string, Facts>(
     factRows.map((row) => [gradeKey(row.activity_id, row.owner_id), withForecast(row, forecast)]),
   );
@@ -116,42 +91,34 @@ export async function loadStandings(
         );
       const common = termsOf(kind, activity, [], []);
       const shown = shownFrom(activity.grade_release, activity, closedAt);
-      const pastDatesOf = pastDatesIn(kind, activity, assigned, history);
-      return [activity.id, { kind, activity, common, shown, pastDatesOf }];
+      return [activity.id, { kind, activity, common, shown }];
     }),
   );
 
   function standingIn(id: string, studentId: string, asReader: Reader): Standing {
-    const { kind, activity, common, shown, pastDatesOf } = present(
-      prepared.get(id),
-      "its standings were loaded",
-    );
+    const { kind, activity, common, shown } = present(prepared.get(id), "its standings were loaded");
     const { group_set_id: setId, parent_id: parentId } = activity;
-    const group = setId === null ? undefined : groups.get(gradeKey(setId, studentId));
-    const ownerId = setId === null ? studentId : (group?.group_id ?? null);
+    const owed = owedBy(activity, studentId);
     const own = facts.get(gradeKey(id, studentId)) ?? noFacts;
     const hasGroupDraft =
-      setId !== null && ownerId !== null && facts.get(gradeKey(id, ownerId))?.is_in_progress === true;
-    const { since, absences, stoppedAt } = periodsOf(activity.course_id, studentId);
-    const topId = topIdOf(activity);
+      owed.groupId !== null && facts.get(gradeKey(id, owed.groupId))?.is_in_progress === true;
     const situation: Situation = {
       kind,
       activity,
-      // Reports ask for every student and activity, and most have the same dates.
-      termsOf(given) {
-        const owner = given ?? studentId;
-        return assigned.ids.has(id) || extensions.has(owner)
-          ? termsOf(kind, activity, assigned.of(id, owner), extensions.get(owner) ?? [])
+      termsOf(ownerId) {
+        const granted = [ownerId ?? studentId, ...owed.formerGroupIds].flatMap(
+          (each) => extensions.get(each) ?? [],
+        );
+        // Reports ask for every student and activity, and most have the same dates.
+        return assigned.ids.has(id) || granted.length > 0
+          ? termsOf(kind, activity, assigned.of(id, studentId, ownerId), granted)
           : common;
       },
-      pastDatesOf: (given) => pastDatesOf(given ?? studentId),
-      isAssigned: assigned.isFor(topId, studentId),
-      ownerId,
-      inGroupSince: group?.since ?? 0,
-      formerGroups: setId === null ? [] : (formerGroups.get(gradeKey(setId, studentId)) ?? []),
-      since: Math.max(since, assigned.since(topId, studentId)),
-      absences,
-      stoppedAt,
+      isAssigned: assigned.isFor(topIdOf(activity), studentId),
+      ownerId: setId === null ? studentId : owed.groupId,
+      // Work that follows other work is theirs once they are given something to do.
+      chance: activity.due_after_ms === null ? owed : { ...owed, since: 0, enrolledSince: 0 },
+      stoppedAt: owed.stoppedAt,
       facts: hasGroupDraft ? { ...own, is_in_progress: true } : own,
       cell: cells.get(gradeKey(id, studentId)),
       timeZone: timeZones.get(activity.course_id) ?? "UTC",

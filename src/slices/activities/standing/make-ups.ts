@@ -88,7 +88,7 @@ export async function loadMakeUps(
     // Counts treat an anonymous make-up as not taken. Otherwise the original's counts would tell who has submitted it.
     const hasTaken = (isSubmitted || hasGrade) && !(reader === "counter" && row.hides_names);
     const id = topIdOf(row);
-    return (assigned.isFor(id, everyoneElse) || assigned.since(id, studentId) === Infinity) && !hasTaken;
+    return (assigned.isFor(id, everyoneElse) || assigned.isOptional(id, studentId)) && !hasTaken;
   }
 
   const apply =

@@ -22,7 +22,6 @@ const standing = (given: Given, now = day(30), reader: Reader = "own") =>
 const submitted = (submitted_at: number) => ({ is_started: true, is_submitted: true, submitted_at });
 const graded = { ...submitted(day(2)), hundredths: 800, graded_at: day(3), graded_by: "grace" };
 const released = { ...graded, released_at: day(4) };
-const membership = (group_id: string, since: number, until: number) => ({ group_id, since, until });
 const draft = { is_in_progress: true };
 const exam = { kind: quiz, activity: { due_at: null, closes_at: due } };
 
@@ -61,20 +60,20 @@ test("work that is done isn't missing, and is only late after the student's own 
 });
 
 test("work is never missing if the student couldn't have done it", () => {
-  const away = (from: number, until: number) => ({ absences: [{ from, until }] });
-  const inGroupUntil = (until: number) => ({
-    ownerId: null,
-    formerGroups: [membership("team", day(0), until)],
-  });
+  const away = (from: number, until: number) => ({ chance: { absences: [{ from, until }] } });
   const endedAt = (ended_at: number) => ({ ...exam, activity: { ...exam.activity, ended_at } });
   /** Each reason, and the nearest case in which they could have done it. */
   const table: [string, couldNot: Given, could: Given][] = [
-    ["it was due before they joined", { since: due + 1 }, { since: due }],
+    [
+      "it was due before they joined",
+      { chance: { enrolledSince: due + 1 } },
+      { chance: { enrolledSince: due } },
+    ],
     ["they left before it was due", away(due, day(20)), away(due + 1, day(20))],
     ["they came back after it was due", away(day(2), due + 1), away(day(2), due)],
     ["the course was archived", { stoppedAt: due }, { stoppedAt: due + 1 }],
     ["it's for others", { isAssigned: false }, { isAssigned: true }],
-    ["they had no group", inGroupUntil(due), inGroupUntil(due + 1)],
+    ["they got it, or a group, afterward", { chance: { since: due + 1 } }, { chance: { since: due } }],
     ["it was ended before it opened", endedAt(opens), endedAt(opens + 1)],
   ];
   for (const [about, couldNot, could] of table) {
@@ -87,131 +86,19 @@ test("work is never missing if the student couldn't have done it", () => {
   }
 });
 
-test("an extension only changes whether work is missing for students who could use it", () => {
-  const until = (owner_id: string, givenAt: number) => ({
-    extensions: [extensionWith({ owner_id, due_at: day(9) }, givenAt)],
-  });
-  /** Each change has its day, and the day on which the work is then due. Null removes the extension. */
-  const changed = (owner_id: string, ...changes: [number, number | null][]) => ({
-    extensions: changes.flatMap(([on, dueOn], index) => {
-      const next = changes[index + 1];
-      if (dueOn === null) return [];
-      return {
-        ...extensionWith({ owner_id, due_at: day(dueOn) }, day(on)),
-        ...(next && { until: day(next[0]) }),
-      };
-    }),
-  });
-  const old = { owner_id: "old team", due_at: day(9), has_history: false };
-  const joined = { ownerId: "new team", inGroupSince: day(8) };
-  const moved = { ...joined, formerGroups: [membership("old team", day(0), day(8))] };
-  const movedOn = { ownerId: "new team", inGroupSince: day(11) };
-  const backFrom = (from: number) => ({
-    ...movedOn,
-    formerGroups: [...moved.formerGroups, membership("old team", day(from), day(11))],
-  });
-  const missedExtension = {
-    ...movedOn,
-    formerGroups: [membership("old team", day(8), day(11))],
-    ...until("old team", day(1)),
-  };
-  const inTrash = (from: number, to: number) => ({
-    activity: { trash_periods: [{ from: day(from), until: day(to) }] },
-  });
-  const away = { absences: [{ from: day(6), until: day(8) }] };
-  const table: [string, Given, isMissing: boolean][] = [
-    ["her team got it before she left", { ...moved, ...until("old team", day(8)) }, false],
-    ["her team got it after she left", { ...moved, ...until("old team", day(8) + 1) }, true],
-    [
-      "she came back to use it, and was moved again",
-      {
-        ownerId: "new team",
-        inGroupSince: day(8.6),
-        formerGroups: [...moved.formerGroups, membership("old team", day(8.4), day(8.6))],
-        ...until("old team", day(8.2)),
-      },
-      false,
-    ],
-    ["she has no other team since", { ...moved, ownerId: null, ...until("old team", day(8) + 1) }, true],
-    [
-      "her team's, without its history, was removed before she left",
-      { ...moved, ownerId: null, extensions: [{ ...extensionWith(old), until: day(1) }] },
-      true,
-    ],
-    ["she was back for a while after it", { ...backFrom(9.5), ...until("old team", day(8.5)) }, true],
-    [
-      "she left in time, and was back after it was removed",
-      { ...backFrom(9), ...changed("old team", [1, 20], [8.5, null]) },
-      false,
-    ],
-    ["she was moved after it ended in the trash", { ...missedExtension, ...inTrash(8, 10) }, false],
-    [
-      "she was moved after it, to a deadline that ended in the trash",
-      { ...missedExtension, ...inTrash(6, 8) },
-      true,
-    ],
-    ["she was moved after it, to a deadline when she was away", { ...missedExtension, ...away }, true],
-    ["she was moved after it, to a deadline before she joined", { ...missedExtension, since: day(8) }, true],
-    [
-      "she got it too late, after a deadline in the trash",
-      { ...inTrash(6, 8), ...until("ada", day(10)) },
-      false,
-    ],
-    [
-      "one that she missed was mistyped and corrected",
-      { ...joined, ...changed("new team", [1, 9], [10, 7.5], [11, 9]) },
-      true,
-    ],
-    ["one that she missed was made longer", { ...moved, ...changed("old team", [1, 7.5], [8.5, 9]) }, true],
-    ["it was removed after she left", { ...moved, ...changed("old team", [1, 9], [8.5, null]) }, false],
-    ["and given again", { ...moved, ...changed("old team", [1, 9], [8.5, null], [8.6, 9]) }, false],
-    ["it was shortened after she left", { ...moved, ...changed("old team", [1, 9], [8.5, 7.5]) }, false],
-    ["it was removed before she left", { ...moved, ...changed("old team", [1, 9], [7.5, null]) }, true],
-    [
-      "she joined after one that was made longer too late",
-      { ...joined, ...changed("new team", [1, 7.5], [10, 9]) },
-      false,
-    ],
-    [
-      "she joined during one that was made longer too late",
-      { ...joined, ...changed("new team", [1, 8.5], [10, 9]) },
-      true,
-    ],
-    [
-      "one that was over was made longer in time",
-      { ...joined, ...changed("new team", [8.2, 7.5], [8.4, 9]) },
-      true,
-    ],
-    [
-      "it was shortened to before she joined",
-      { ...joined, ...changed("new team", [1, 9], [8.5, 7.5]) },
-      false,
-    ],
-    ["she joined a team that got it in time", { ...joined, ...until("new team", day(9)) }, true],
-    ["she joined a team that got it afterward", { ...joined, ...until("new team", day(9) + 1) }, false],
-    [
-      "she has left that team again",
-      {
-        ownerId: null,
-        formerGroups: [membership("new team", day(8), day(11))],
-        ...until("new team", day(10)),
-      },
-      false,
-    ],
-    ["she joined the course late, and got it in time", { since: day(8), ...until("ada", day(9)) }, true],
-    ["she joined late, and got it afterward", { since: day(8), ...until("ada", day(9) + 1) }, false],
-    ["she was away, and got it afterward", { ...away, ...until("ada", day(9) + 1) }, false],
-    ["she missed it, and got it afterward", until("ada", day(9) + 1), true],
-    [
-      "she missed it with one team, and joined another after its extension",
-      { ...moved, inGroupSince: day(10), ...until("new team", day(1)) },
-      true,
-    ],
+test("catching up on work that was due before a student could do it isn't late", () => {
+  const late = {
+    activity: { late_policy: "fixed", late_percent: 50 },
+    facts: { ...released, submitted_at: day(8.5) },
+  } as const;
+  const table: [string, NonNullable<Given["chance"]>, isLate: boolean, hundredths: number][] = [
+    ["she was there", {}, true, 400],
+    ["she joined afterward", { enrolledSince: day(8) }, false, 800],
+    ["she was away", { absences: [{ from: day(6), until: day(8) }] }, false, 800],
+    ["it was added with a past due date", { enrolledSince: day(8), createdAt: day(8.2) }, true, 400],
   ];
-  assert.deepEqual(
-    table.flatMap(([about, given, isMissing]) => (standing(given).isMissing === isMissing ? [] : about)),
-    [],
-  );
+  for (const [about, chance, isLate, hundredths] of table)
+    assert.partialDeepStrictEqual(standing({ ...late, chance }), { isLate, hundredths }, about);
 });
 
 test("a student with nothing to review has only missed the reviews if they missed the assignment", () => {
@@ -220,7 +107,7 @@ test("a student with nothing to review has only missed the reviews if they misse
     ["missed the assignment", {}, null, "upcoming missing missing"],
     ["submitted it", { facts: submitted(due) }, null, "upcoming closed closed"],
     ["was excused from it", { cell: cellWith({ excused: true }) }, null, "upcoming closed closed"],
-    ["joined after it", { since: due + 1 }, null, "upcoming closed closed"],
+    ["joined after it", { chance: { enrolledSince: due + 1 } }, null, "upcoming closed closed"],
     ["got reviews two days later", { facts: submitted(closes) }, day(12), "to_do to_do missing"],
   ];
   for (const [about, assignment, own_due_at, states] of table) {

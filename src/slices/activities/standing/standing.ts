@@ -14,15 +14,14 @@ import {
   type Work,
   type WorkGrade,
 } from "#shared/grade-totals/work-grade.ts";
-import type { Absence } from "#slices/courses/api.ts";
+import { type Chance, isCatchingUp } from "#slices/courses/api.ts";
 import type { ActivityKind } from "../kind.ts";
 import { acceptsLateWork } from "../kind.ts";
 import type { WorkState } from "../schema.ts";
 import type { ActivityRow, Facts } from "../tables.ts";
 import { deadlineOf, dueAfterParent, shownDates } from "./dates.ts";
-import { isAfterIn, isExpectedOf, missedInFormerGroups } from "./expected.ts";
+import { isAfterIn, isExpectedOf } from "./expected.ts";
 import { passedInTrash, workOf } from "./lateness.ts";
-import type { PastDates } from "./past-dates.ts";
 
 /**
  * Who is looking. `own` is the student or their observer, who see released grades only. `staff` see all grades, but
@@ -35,28 +34,16 @@ export type Reader = "own" | "staff" | "staff_as_student" | "counter" | "system"
 export interface Situation {
   readonly kind: ActivityKind;
   readonly activity: ActivityRow;
-  /** What an owner was assigned, and their extensions. An owner is a student or a group. Null stands for the student. */
+  /** What the student was assigned, and their extensions. For group work, that includes those of this group. */
   termsOf(ownerId: string | null): {
     readonly dates: Dates;
     readonly base: Dates;
     readonly isExtended: boolean;
   };
-  pastDatesOf(ownerId: string | null): PastDates;
   readonly isAssigned: boolean;
   /** The student's id or, for group work, their group's. Null if they have no group. */
   readonly ownerId: string | null;
-  /** When they joined their current group. 0 without one. */
-  readonly inGroupSince: number;
-  /** When they were in other groups. */
-  readonly formerGroups: readonly {
-    readonly group_id: string;
-    readonly since: number;
-    readonly until: number;
-  }[];
-  /** When they joined the course, or a change of sections gave them the activity. */
-  readonly since: number;
-  /** When they weren't in the course, between leaving and coming back. */
-  readonly absences: readonly Absence[];
+  readonly chance: Chance;
   /** When the course was archived, or null. */
   readonly stoppedAt: number | null;
   readonly facts: Facts;
@@ -82,7 +69,7 @@ export interface Standing extends Dates {
   readonly isSubmitted: boolean;
   readonly submittedAt: number | null;
   readonly isLate: boolean;
-  /** The due date that their submission is held to. For group work, it's that of the group that submitted. Null if it passed in the trash. */
+  /** The due date that their submission is held to. For group work, it's that of the group that submitted. Null if it passed in the trash, or before they could have submitted. */
   readonly lateAfter: number | null;
   /** That due date without extensions. */
   readonly usualDueAt: number | null;
@@ -152,13 +139,10 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
 
   const own = ownDates(situation, recorded, situation.ownerId);
   const { dates, isExtended } = own;
-  const deadline = deadlineOf(dates);
+  const deadline = deadlineOf(dates) ?? (kind.isInPerson ? activity.released_at : null);
   const acceptsLate = acceptsLateWork(kind, activity);
   const isAfter = isAfterIn(situation);
-  const isWaived =
-    !kind.isInPerson &&
-    passedInTrash(activity, deadline) &&
-    missedInFormerGroups(situation, isAfter).length === 0;
+  const isWaived = !kind.isInPerson && passedInTrash(activity, deadline);
   const reachesDeadline = stoppedAt === null || isAfter(stoppedAt, deadline);
   const isOverdue = !isWaived && reachesDeadline && isAfter(now, deadline);
   const facts = isOverdue ? countedAsItIs(activity, recorded, deadline) : recorded;
@@ -171,7 +155,7 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   const isExpected =
     lock?.hundredths === null
       ? lock.isMissing
-      : !isConcealed && !isWaived && isExpectedOf(situation, facts, dates, isAfter);
+      : !isConcealed && !isWaived && isExpectedOf(situation, facts, dates, deadline);
   // Work that is done in person can be graded on its day, and a day without a time is stored as its end.
   const wasOwed = kind.isInPerson
     ? situation.isAssigned && !isConcealed && (deadline === null || hasCome(deadline - dayMs, now))
@@ -189,7 +173,7 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   // The group that submitted it. The student may be in another one now.
   const ownerId = facts.group_id ?? situation.ownerId;
   const held = facts.group_id === null ? own : ownDates(situation, facts, ownerId);
-  const { dueAt } = held.dates;
+  const dueAt = isCatchingUp(situation.chance, held.dates.dueAt) ? null : held.dates.dueAt;
   const isLate = acceptsLate && facts.submitted_at !== null && isAfter(facts.submitted_at, dueAt);
   // Most cells of a gradebook need none of this.
   const isPlain = activity.late_policy === "none" && facts.attempts === null && lock === null;

@@ -1,18 +1,11 @@
 /** The work of one student or of a class, for lists of what is due and for progress. */
 
 import type { ContentsPosition } from "#contributions/contents.ts";
-import { gradeKey } from "#contributions/grades.ts";
 import type { Looking, School } from "#contributions/subject.ts";
-import { workProgress } from "#contributions/work-limits.ts";
-import { gather } from "#kernel/contributions/point.ts";
 import { positionOf } from "../activity/places.ts";
-import { activitiesByIds, activitiesIn, allActivitiesIn, anyActivitiesById } from "../activity/rows.ts";
+import { activitiesIn } from "../activity/rows.ts";
 import { visibleToStudents } from "../activity/visibility.ts";
-import { extensionsOf } from "../extensions/extensions.ts";
-import { isDue, isProgress, kindOf, kindsOf, pathsOf } from "../kind.ts";
-import type { ActivityRow } from "../tables.ts";
-import { datesOfExtension, deadlineOf, settableDates, usualDates } from "./dates.ts";
-import { isStarted as isStartedByAnyone } from "./facts.ts";
+import { isDue, isProgress, kindsOf, pathsOf } from "../kind.ts";
 import { loadStandings } from "./load-standings.ts";
 import type { Reader, Standing } from "./standing.ts";
 
@@ -92,61 +85,6 @@ export async function workOfClass(looking: Looking, courseId: string, studentIds
     },
   };
 }
-
-const hidesWhoStarted = async (school: School, row: ActivityRow) =>
-  row.hides_names && isStartedByAnyone(school, row, { withDrafts: true });
-
-/** Tells the courses slice what students have begun, so that a change of sections takes nothing from them. */
-export const progressOfWork = workProgress({
-  async ofStudents(looking, courseId, { ids, studentIds }) {
-    const activities = (await allActivitiesIn(looking.database, [courseId])).filter(({ id }) => ids.has(id));
-    // A make-up can be deleted later, and the original is then owed again.
-    const question = { studentIds, reader: "counter", isWithoutMakeUps: true } as const;
-    const standings = await loadStandings(looking, activities, question);
-    // Staff match papers with students, so they know who has one.
-    const secret = await gather(activities, async (row) =>
-      !kindOf(looking.slices, row).isInPerson && (await hidesWhoStarted(looking, row)) ? [row] : [],
-    );
-    return activities.flatMap((activity) =>
-      studentIds.map((studentId) => {
-        const standing = standings(activity, studentId);
-        const isSubmitted = standing.isSubmitted || (standing.hundredths !== null && !standing.isOverride);
-        const progress = {
-          isStarted: isSubmitted || standing.isInProgress,
-          isSubmitted,
-          submittedAt: standing.submittedAt,
-          ownerId: standing.ownerId,
-          isStartSecret: secret.includes(activity),
-          deadline: deadlineOf(standing),
-          isExpected: standing.missingAfter !== null,
-        };
-        return [gradeKey(activity.id, studentId), progress] as const;
-      }),
-    );
-  },
-  async hidesWhoStarted(school, id) {
-    const [row] = await activitiesByIds(school.database, [id]);
-    return row !== undefined && hidesWhoStarted(school, row);
-  },
-  async startedAnonymousIds(school, courseId) {
-    const all = await allActivitiesIn(school.database, [courseId]);
-    return gather(all, async (row) => ((await hidesWhoStarted(school, row)) ? [row.id] : []));
-  },
-  async grantedDates({ database }, id, ownerId) {
-    const own = (await extensionsOf(database, { ownerId })).find(({ scope_id }) => scope_id === id);
-    return own === undefined ? {} : datesOfExtension(own);
-  },
-  async mainDates({ database, slices }, courseId, id, options) {
-    const [row] = options?.inTrash
-      ? (await anyActivitiesById(database, [id])).values()
-      : await activitiesByIds(database, [id]);
-    return row?.course_id === courseId ? usualDates(kindOf(slices, row), row, undefined) : undefined;
-  },
-  async settableDates({ database, slices }, id) {
-    const [row] = await activitiesByIds(database, [id]);
-    return row && settableDates(kindOf(slices, row), row);
-  },
-});
 
 /** For observers, because drafts are private. */
 export const withoutDraft = <Work extends Pick<Standing, "state">>(work: Work): Work =>

@@ -2,10 +2,9 @@
 
 import { type Kysely, sql } from "kysely";
 import type { Dates } from "#contributions/assigned.ts";
-import { gradeKey } from "#contributions/grades.ts";
 import type { DatedActivity, ExtensionRow, Timing } from "#slices/activities/api.ts";
 import { selectExtensions, termsOf } from "#slices/activities/api.ts";
-import { loadAssigned } from "#slices/courses/api.ts";
+import { everEnrolledIds, isCatchingUp, loadAssigned, loadOwed } from "#slices/courses/api.ts";
 import type { AssignmentsTable, AssignmentsTables, SubmissionsTable } from "../tables.ts";
 import type { AssignmentDates } from "./dates.ts";
 
@@ -13,36 +12,34 @@ type Db = Kysely<AssignmentsTables>;
 
 export const assignmentTiming: Timing = { dates: ["opensAt", "dueAt", "closesAt"] };
 
-export type DatedRow = DatedActivity & Pick<AssignmentsTable, "attempts_max">;
+export type DatedRow = DatedActivity & Pick<AssignmentsTable, "attempts_max" | "parent_id" | "group_set_id">;
 
 /** One assignment, for one student or group. */
 export interface Deadline {
   readonly isAssigned: boolean;
 
   readonly dates: AssignmentDates;
+  /** When their work becomes late. That is the due date, unless they only got the work after it. */
+  readonly lateAfter: number | null;
   /** Their dates without the extension. */
   readonly assignedDates: AssignmentDates;
   readonly extension: ExtensionRow | undefined;
 }
 
 export interface Deadlines {
-  (row: DatedRow, ownerKey: string): Deadline;
+  /** With `studentId`, it includes what that member of the group has of their own. */
+  (ownerKey: string, studentId?: string): Deadline;
   /** The students and groups whose dates may differ from the assignment's. */
   readonly ownerKeys: () => string[];
 }
 
-/** The dates for a student with these assigned dates and this extension. By default, the assignment's own. */
+/** The dates for a student with these assigned dates and extensions. By default, the assignment's own. */
 export function datesOf(
   row: DatedRow,
   assigned: readonly Dates[] = [],
-  extension?: ExtensionRow,
+  extensions: readonly ExtensionRow[] = [],
 ): AssignmentDates {
-  const { dates, extraAttempts } = termsOf(
-    assignmentTiming,
-    row,
-    assigned,
-    extension === undefined ? [] : [extension],
-  );
+  const { dates, extraAttempts } = termsOf(assignmentTiming, row, assigned, extensions);
   const attemptsMax = row.attempts_max === null ? null : row.attempts_max + extraAttempts;
   return { availableFrom: dates.opensAt, dueAt: dates.dueAt, untilAt: dates.closesAt, attemptsMax };
 }
@@ -50,56 +47,65 @@ export function datesOf(
 /** Loads the deadlines of these students and groups, or of everyone, in a fixed number of queries. */
 export async function loadDeadlines(
   db: Db,
-  rows: readonly DatedRow[],
+  row: DatedRow,
   ownerKeys?: readonly string[],
 ): Promise<Deadlines> {
-  const assigned = await loadAssigned(
-    db,
-    rows.map((row) => row.course_id),
-    ownerKeys,
-  );
-  let select = selectExtensions(db).where(
-    "scope_id",
-    "in",
-    rows.map(({ id }) => id),
-  );
-  if (ownerKeys !== undefined) select = select.where("owner_id", "in", ownerKeys);
-  const granted = rows.length === 0 || ownerKeys?.length === 0 ? [] : await select.execute();
-  const extensions = new Map(granted.map((row) => [gradeKey(row.scope_id, row.owner_id), row]));
-  // Reports ask for every student and assignment, and most have the same dates.
-  const common = new Map(rows.filter(({ id }) => !assigned.ids.has(id)).map((row) => [row, datesOf(row)]));
-  function deadlineOf(row: DatedRow, ownerKey: string): Deadline {
-    const own = assigned.of(row.id, ownerKey);
-    const assignedDates = common.get(row) ?? datesOf(row, own);
-    const extension = extensions.get(gradeKey(row.id, ownerKey));
+  const assigned = await loadAssigned(db, [row.course_id], ownerKeys);
+  const keys = ownerKeys ?? (await everEnrolledIds(db, row.course_id));
+  const owedBy = await loadOwed(db, [row], keys);
+  let select = selectExtensions(db).where("scope_id", "=", row.id);
+  if (ownerKeys !== undefined)
+    select = select.where("owner_id", "in", [
+      "",
+      ...keys.flatMap((key) => [key, ...owedBy(row, key).formerGroupIds]),
+    ]);
+  const extensions = new Map((await select.execute()).map((each) => [each.owner_id, each]));
+  // Lists ask for every student, and most have the same dates.
+  const common = assigned.ids.has(row.id) ? undefined : datesOf(row);
+  function deadlineOf(
+    ownerKey: string,
+    studentId = row.group_set_id === null ? ownerKey : undefined,
+  ): Deadline {
+    const owed = studentId === undefined ? undefined : owedBy(row, studentId);
+    const own = assigned.of(
+      row.id,
+      studentId ?? ownerKey,
+      ownerKey === (studentId ?? ownerKey) ? null : ownerKey,
+    );
+    const assignedDates = common ?? datesOf(row, own);
+    const granted = [ownerKey, ...(owed?.formerGroupIds ?? [])].flatMap((key) => extensions.get(key) ?? []);
+    const dates = granted.length === 0 ? assignedDates : datesOf(row, own, granted);
+    const lateAfter = owed && isCatchingUp(owed, dates.dueAt) ? null : dates.dueAt;
     return {
       isAssigned: own.length > 0,
-
-      dates: extension === undefined ? assignedDates : datesOf(row, own, extension),
+      dates,
+      lateAfter,
       assignedDates,
-      extension,
+      extension: extensions.get(ownerKey),
     };
   }
   return Object.assign(deadlineOf, {
-    ownerKeys: () => [...new Set([...assigned.ownerIds(), ...granted.map((row) => row.owner_id)])],
+    ownerKeys: () => [...new Set([...keys, ...assigned.ownerIds(), ...extensions.keys()])],
   });
 }
 
-/** The same for one assignment and one student or group. */
-export async function loadDeadline(db: Db, row: DatedRow, ownerKey: string): Promise<Deadline> {
-  return (await loadDeadlines(db, [row], [ownerKey]))(row, ownerKey);
+/** The same for one student or group. */
+export async function loadDeadline(
+  db: Db,
+  row: DatedRow,
+  ownerKey: string,
+  studentId?: string,
+): Promise<Deadline> {
+  return (await loadDeadlines(db, row, [...new Set([ownerKey, studentId ?? ownerKey])]))(ownerKey, studentId);
 }
 
-/**
- * The dates that apply to a submission: those of the student or group that submitted it, even if the group has changed.
- */
-export async function datesOfWork(
+/** The deadline of a submission: that of the student or group that submitted it, even if the group has changed. */
+export const deadlineOfWork = (
   db: Db,
   assignment: AssignmentsTable,
   work: Pick<SubmissionsTable, "group_id" | "student_id">,
-): Promise<AssignmentDates> {
-  return (await loadDeadline(db, assignment, work.group_id ?? work.student_id)).dates;
-}
+  studentId?: string,
+) => loadDeadline(db, assignment, work.group_id ?? work.student_id, studentId);
 
 /** Whether an extension gives them more time. */
 export function isExtended({ dates, assignedDates }: Deadline): boolean {
@@ -109,7 +115,7 @@ export function isExtended({ dates, assignedDates }: Deadline): boolean {
 /** The due date of the submission that a query calls `work`, to filter and sort late work. */
 export function dueAtInQuery(row: DatedRow, deadlineOf: Deadlines) {
   const instant = (at: number | null) => sql<number | null>`cast(${at} as bigint)`;
-  const cases = [...Map.groupBy(deadlineOf.ownerKeys(), (key) => deadlineOf(row, key).dates.dueAt)]
+  const cases = [...Map.groupBy(deadlineOf.ownerKeys(), (key) => deadlineOf(key).lateAfter)]
     .filter(([dueAt]) => dueAt !== row.due_at)
     .map(
       ([dueAt, keys]) =>

@@ -32,8 +32,8 @@ export async function grant(
 }
 
 /** Deletes an extension, with its event. */
-export async function revoke({ tx, now, emit }: ActivityCommand, row: ExtensionRow): Promise<void> {
-  await dropExtension(tx, row, now);
+export async function revoke({ tx, emit }: ActivityCommand, row: ExtensionRow): Promise<void> {
+  await dropExtension(tx, row);
   emit(extensionRevoked, { assignmentId: row.scope_id, courseId: row.course_id, extensionId: row.id });
 }
 

@@ -124,12 +124,14 @@ eachCourse("late deductions", [materialsSlice, assignmentsSlice], (built) => {
     assert.equal(await toGrade(), 0);
   });
 
-  test("while names are hidden, graders get one attempt and no sign of lateness", async () => {
+  test("while names are hidden, graders get one attempt at a time, and no deduction", async () => {
     const { assignment, submissionId, change } = await submittedTwice({ isAnonymous: true });
     assert.deepEqual(await opened(submissionId, 1), await opened(submissionId));
     const { grade, attempts } = await change("gradeSubmission", { attempt: 1, points: 10 });
     assert.deepEqual([grade?.points, grade?.latePercent, grade?.attempts, attempts], [10, 0, [], []]);
     await assert.rejects(change("chooseAttempt", { attempt: 1 }), /once names are shown/);
+    // The attempt that was on time comes next.
+    await change("gradeSubmission", { points: 4 });
     assert.equal(await pointsIn(assignment), 5);
   });
 });

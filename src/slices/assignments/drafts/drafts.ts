@@ -97,7 +97,6 @@ export async function writeDraft(
       assignment_id: assignment.id,
       owner_key: owner.key,
       course_id: assignment.course_id,
-      created_at: now,
       ...changes,
     })
     .onConflict((conflict) => conflict.columns(["assignment_id", "owner_key"]).doUpdateSet(changes))

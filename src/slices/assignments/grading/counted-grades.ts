@@ -176,5 +176,6 @@ export async function attemptForGraders(
   if (work.attempt === 1) return 1;
   const { attempt, grade } = (await loadWorkToCount(looking, assignment, [work]))(work);
   const isNew = !grade.scored.some((each) => each.attempt === attempt);
-  return isNew ? attempt : ((await attemptsToRegrade(tablesOf(looking.database), work))[0] ?? attempt);
+  if (isNew) return attempt;
+  return (await attemptsToRegrade(tablesOf(looking.database), work))[0] ?? work.waiting_attempt ?? attempt;
 }

@@ -6,7 +6,6 @@ import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import {
   addsToTests,
   currentRubric,
-  dropScores,
   type NameView,
   type Score,
   saveScore,
@@ -14,11 +13,12 @@ import {
   scoresOfWork,
   withScores,
 } from "#slices/grading/api.ts";
+import { noteWaitingAttempt } from "../deadlines/waiting-attempt.ts";
 import { submissionGraded } from "../events.ts";
 import { watchReleasedGrades } from "../release/changed-grades.ts";
 import { noteRegrading } from "../rubrics/regrading.ts";
 import { recordWork } from "../submissions/facts.ts";
-import { countedFor, countedMembers } from "../submissions/take-part.ts";
+import { countedMembers, everyMemberOf } from "../submissions/take-part.ts";
 import type { AssignmentsTable, AssignmentsTables, GradesTable, SubmissionsTable } from "../tables.ts";
 import { addChange, type Change, type GradeContext } from "./change-scores.ts";
 import { type GraderDecision, graderPart } from "./grader-part.ts";
@@ -70,16 +70,11 @@ export async function putGrades(
   const authors = new Set(await countedMembers(tx, work, attempt));
   if (attempt === work.attempt) authors.add(work.student_id);
   // Other members of a group only get the scores of their own attempts.
-  const members = authors.union(new Set(await countedFor(tx, work)));
-  if (decision !== null && authors.size === 0)
-    throw invalidField("attempt", "This attempt no longer counts for anyone.");
+  const members = authors.union(await everyMemberOf(tx, work));
   const grades = await gradesOf(tx, submissionId);
   const announce = await watchReleasedGrades(context, [...grades.values()]);
   const gradedIds = new Set<string>();
   const scores = Map.groupBy(await scoresOfWork(tx, [submissionId]), (each) => each.student_id);
-  // Scores that were kept for someone with another group's work would now be out of date. If they come back, they wait for a grader.
-  for (const id of scores.keys())
-    if (!members.has(id) && !grades.has(id)) await dropScores(tx, submissionId, id);
   const newTestParts = await loadNewTestParts({ database: tx, slices }, assignment, [submissionId]);
   const rubric = await currentRubric(tx, assignmentId);
   const graded = { graded_by: by, graded_at: now };
@@ -140,6 +135,7 @@ export async function putGrades(
     gradedIds.add(studentId);
   }
   await noteRegrading(tx, work, rubric);
+  await noteWaitingAttempt(tx, assignment, work);
   await recordWork(tx, assignmentId, members);
   await announce(gradedIds);
 }

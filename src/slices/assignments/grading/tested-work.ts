@@ -10,7 +10,7 @@ import { tablesOf } from "#engines/store/port.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { addsToTests, currentRubric, scoresOfWork, startOf, testsByHandOf } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
-import { datesOfWork } from "../deadlines/extensions.ts";
+import { deadlineOfWork } from "../deadlines/extensions.ts";
 import { assignmentRows } from "../policy.ts";
 import { loadParticipation } from "../submissions/own-attempts.ts";
 import { hadPartIn } from "../submissions/owners.ts";
@@ -43,7 +43,7 @@ export async function loadHistory(database: Database, submissionId: string, stud
   const grade = lookUp(await gradesOf(db, submissionId), studentId);
   return {
     assignment,
-    dates: await datesOfWork(db, assignment, work),
+    dates: (await deadlineOfWork(db, assignment, work)).dates,
     attempts: attempts.filter((each) => studentId === null || ownsAttempt(studentId, each)),
     /** The attempt whose grade the student can see. */
     releasedAttempt: grade === undefined || grade.released_at === null ? null : grade.attempt,

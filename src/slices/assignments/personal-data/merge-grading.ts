@@ -1,7 +1,7 @@
-/** Merges the grades of two submissions that become one. All of them stay in the history, and the better one counts. */
+/** Merges the grades of two submissions that become one. All of them stay in the history, and one counts. */
 
 import type { Kysely } from "kysely";
-import type { AccountMerge } from "#kernel/declare/person-life.ts";
+import { type AccountMerge, chosenIn } from "#kernel/declare/person-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { dropScores, moveChanges, saveScore, scoredAttempts, scoresOfWork } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
@@ -17,7 +17,7 @@ interface TwoWorks {
   readonly merge: AccountMerge;
 }
 
-/** A grade that the student has seen wins, then the better one, then the newer submission's. */
+/** Unless the admin chooses, a grade that the student has seen wins, then the better one, then the newer submission's. */
 export function gradeThatCounts<
   Grade extends { readonly hundredths: number; readonly released_at: number | null },
 >(older: Grade | undefined, newer: Grade | undefined): Grade | undefined {
@@ -52,7 +52,8 @@ export async function mergeGrading(step: WorkStep, works: TwoWorks): Promise<voi
   const attempts = await attemptsMoved(step, works);
   await mergeProvisionalGrades(step, works, attempts);
   const [ofOlder, ofNewer] = [await givenFor(tx, older), await givenFor(tx, newer)];
-  const counting = gradeThatCounts(ofOlder, ofNewer);
+  const [from, into] = older.student_id === merge.from ? [ofOlder, ofNewer] : [ofNewer, ofOlder];
+  const counting = chosenIn(merge, older.assignment_id, { from, into }) ?? gradeThatCounts(ofOlder, ofNewer);
   for (const [was, now] of attempts)
     await moveChanges(tx, { work_id: newer.id, attempt: was }, { work_id: older.id, attempt: now });
   if (counting === undefined) return;

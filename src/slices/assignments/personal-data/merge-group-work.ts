@@ -3,16 +3,18 @@
 import type { Kysely } from "kysely";
 import { gradeKey } from "#contributions/grades.ts";
 import { gather } from "#kernel/contributions/point.ts";
-import type { AccountMerge } from "#kernel/declare/person-life.ts";
+import { type AccountMerge, chosenIn } from "#kernel/declare/person-life.ts";
 import { dropScores } from "#slices/grading/api.ts";
-import { type CountedWork, workThatCounts } from "../submissions/belonging.ts";
+import { partsOf } from "../submissions/belonging.ts";
 import { countFor } from "../submissions/take-part.ts";
 import type { AssignmentsTables } from "../tables.ts";
+import { givenFor, gradeThatCounts } from "./merge-grading.ts";
 
 type Db = Kysely<AssignmentsTables>;
 
-/** The assignments in which the accounts have different groups' work. The work that has got further counts, or else the kept account's. */
-export async function inDifferentGroups(db: Db, { from, into }: AccountMerge, limit: number) {
+/** The assignments in which the accounts have different groups' work, each with its grade and the one that counts. */
+export async function inDifferentGroups(db: Db, merge: AccountMerge, limit: number) {
+  const { from, into } = merge;
   const rows = await db
     .selectFrom("counted_submissions as theirs")
     .innerJoin("counted_submissions as kept", "kept.assignment_id", "theirs.assignment_id")
@@ -28,13 +30,20 @@ export async function inDifferentGroups(db: Db, { from, into }: AccountMerge, li
     .limit(limit)
     .execute();
   return gather(rows, async ({ assignmentId, fromId, intoId }) => {
-    const works = await workThatCounts(db, { assignments: [assignmentId], studentIds: [from, into] });
-    function sideOf(studentId: string, submissionId: string) {
-      const work = works.get(gradeKey(assignmentId, studentId));
-      return { studentId, submissionId, stage: stageOf(work), isGraded: Boolean(work?.grade) };
+    const parts = await partsOf(db, { assignments: [assignmentId], studentIds: [from, into] });
+    async function sideOf(studentId: string, submissionId: string) {
+      const part = parts
+        .get(gradeKey(assignmentId, studentId))
+        ?.find((each) => each.submissionId === submissionId);
+      const grade = await givenFor(db, { id: submissionId, assignment_id: assignmentId }, studentId);
+      return { studentId, submissionId, grade, isSubmitted: part?.isWithdrawn === false };
     }
-    const [theirs, kept] = [sideOf(from, fromId), sideOf(into, intoId)];
-    return [{ assignmentId, theirs, kept, counting: theirs.stage > kept.stage ? theirs : kept }];
+    const [theirs, kept] = [await sideOf(from, fromId), await sideOf(into, intoId)];
+    const grade = gradeThatCounts(theirs.grade, kept.grade);
+    const isTheirs = grade === undefined ? theirs.isSubmitted && !kept.isSubmitted : grade === theirs.grade;
+    const counting =
+      chosenIn(merge, assignmentId, { from: theirs, into: kept }) ?? (isTheirs ? theirs : kept);
+    return [{ assignmentId, theirs, kept, counting }];
   });
 }
 
@@ -43,10 +52,16 @@ export async function mergeGroupWork(tx: Db, merge: AccountMerge): Promise<boole
   const [both] = await inDifferentGroups(tx, merge, 1);
   if (both === undefined) return false;
   const { assignmentId, theirs, kept, counting } = both;
-  const { studentId, submissionId: leftId } = counting === kept ? theirs : kept;
-  await countFor(tx, { assignmentId, studentId, submissionId: counting.submissionId }, leftId);
+  const { studentId } = counting === kept ? theirs : kept;
+  const isChosen = theirs.grade !== undefined && kept.grade !== undefined;
+  for (const each of [theirs, kept])
+    await countFor(
+      tx,
+      { assignmentId, studentId: each.studentId, submissionId: counting.submissionId },
+      { isChosen },
+    );
   // If this account was once in that group too, its old grade must not take the place of the one that counts.
-  if (counting.isGraded) {
+  if (counting.grade) {
     await tx
       .deleteFrom("grades")
       .where("submission_id", "=", counting.submissionId)
@@ -55,10 +70,4 @@ export async function mergeGroupWork(tx: Db, merge: AccountMerge): Promise<boole
     await dropScores(tx, counting.submissionId, studentId);
   }
   return true;
-}
-
-/** Submitted is further than withdrawn, graded is further than that, and released is furthest. */
-function stageOf(work: CountedWork | undefined): number {
-  if (work?.grade) return work.grade.released_at === null ? 2 : 3;
-  return work?.isWithdrawn === false ? 1 : 0;
 }

@@ -23,11 +23,11 @@ test("the grade that was shown stands, then the better one, then that of the new
   assert.equal(gradeThatCounts(high, same), same);
 });
 
-test("no draft is lost: both texts stay, the older one first, as long as there is room", () => {
+test("no draft is lost: both texts stay, the older one first", () => {
   assert.equal(unitedText(["", "new"]), "new");
   assert.equal(unitedText(["old", " "]), "old");
   assert.equal(unitedText(["same", "same "]), "same ");
   assert.equal(unitedText(["old", "new"]), "old\n\n---\n\nnew");
   const long = "x".repeat(textAnswerLengthMax);
-  assert.equal(unitedText(["old", long]), long);
+  assert.equal(unitedText(["old", long]), `old\n\n---\n\n${long}`);
 });

@@ -5,7 +5,6 @@ import { gather } from "#kernel/contributions/point.ts";
 import { type AccountMerge, conflictsShownMax, type MergeConflict } from "#kernel/declare/person-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { anyActivitiesById } from "#slices/activities/api.ts";
-import { textAnswerLengthMax } from "../submissions/submission-schema.ts";
 import type { AssignmentsTables } from "../tables.ts";
 import { givenFor, gradeThatCounts } from "./merge-grading.ts";
 import { inDifferentGroups, mergeGroupWork } from "./merge-group-work.ts";
@@ -56,12 +55,11 @@ async function mergeDrafts({ tx }: Step<AssignmentsTables>, { from, into }: Acco
   return both.length === rowsPerStep;
 }
 
-/** The older text first. If both are too long together, only the newer one. */
+/** The older text first. If both are too long together, the student has to shorten them. */
 export function unitedText([older, newer]: readonly [string, string]): string {
   if (older.trim() === newer.trim() || older.trim() === "") return newer;
   if (newer.trim() === "") return older;
-  const united = `${older}\n\n---\n\n${newer}`;
-  return united.length <= textAnswerLengthMax ? united : newer;
+  return `${older}\n\n---\n\n${newer}`;
 }
 
 /** Submissions that both accounts have, with their grades. */
@@ -82,23 +80,39 @@ export async function conflictsInAssignments(db: Db, merge: AccountMerge): Promi
       result: String(into.attempt + from.attempt),
     };
     const [kept, other] = [await givenFor(db, into), await givenFor(db, from)];
-    return [work, ...bothGraded(about, kept, other, gradeThatCounts(kept, other))];
+    return [
+      work,
+      ...bothGraded({ about, activityId: into.assignment_id }, kept, other, gradeThatCounts(kept, other)),
+    ];
   });
-  const ofGroupWork = await gather(groupWork, async ({ assignmentId, kept, theirs, counting }) => {
-    const gradeOf = ({ submissionId, studentId }: typeof kept) =>
-      givenFor(db, { id: submissionId, assignment_id: assignmentId }, studentId);
-    const [ours, other] = [await gradeOf(kept), await gradeOf(theirs)];
-    return bothGraded(titleOf(assignmentId), ours, other, counting === kept ? ours : other);
-  });
+  const ofGroupWork = groupWork.flatMap(({ assignmentId, kept, theirs, counting }) =>
+    bothGraded(
+      { about: titleOf(assignmentId), activityId: assignmentId },
+      kept.grade,
+      theirs.grade,
+      counting.grade,
+    ),
+  );
   return [...ofOwnWork, ...ofGroupWork];
 }
 
 type Grade = { readonly hundredths: number } | undefined;
 
-function bothGraded(about: string, kept: Grade, other: Grade, counting: Grade): MergeConflict[] {
+function bothGraded(
+  work: { readonly about: string; readonly activityId: string },
+  kept: Grade,
+  other: Grade,
+  counting: Grade,
+): MergeConflict[] {
   if (kept === undefined || other === undefined) return [];
   const points = ({ hundredths }: typeof kept) => String(hundredths / 100);
   return [
-    { code: "both_graded", about, into: points(kept), from: points(other), result: points(counting ?? kept) },
+    {
+      code: "both_graded",
+      ...work,
+      into: points(kept),
+      from: points(other),
+      result: points(counting ?? kept),
+    },
   ];
 }

@@ -195,9 +195,11 @@ async function showNamesWhenAllSee(
     .select("submissions.id")
     .where("submissions.assignment_id", "=", assignmentId)
     .where((each) =>
-      each("submissions.needs_regrading", "=", true).or(
+      each.or([
+        each("submissions.needs_regrading", "=", true),
+        each("submissions.waiting_attempt", "is not", null),
         each("submissions.withdrawn_at", "is", null).and("grades.released_at", "is", null),
-      ),
+      ]),
     )
     .where(countsForAnyone(tx, assignmentId, "submissions"))
     .limit(1)

@@ -1,12 +1,13 @@
 /**
  * Which submission counts for a student: their own or, for group work, one that they took part in. People who join the
- * group later have no part in it. For a student who changes groups, it's decided when they take part in the new group's
- * work (`take-part.ts`), and never by the order of grading.
+ * group later have no part in it. A student who has submitted with several groups gets a grade from each, and these are
+ * compared like attempts. So the order of grading and releasing decides nothing.
  */
 
 import type { Kysely } from "kysely";
 import { gradeKey } from "#contributions/grades.ts";
 import { anyActivitiesById } from "#slices/activities/api.ts";
+import { scoredAttempts, scoresOfWork } from "#slices/grading/api.ts";
 import type { AssignmentsTables, GradesTable } from "../tables.ts";
 
 type Db = Kysely<AssignmentsTables>;
@@ -21,7 +22,7 @@ export interface CountedWork {
   readonly receivedAt: number;
   /** It was withdrawn and nothing has replaced it. */
   readonly isWithdrawn: boolean;
-  /** Whether their last attempt has no grade, and staff haven't chosen another instead, or a changed rubric needs a grader. */
+  /** Whether their last attempt has no grade, and staff haven't chosen another instead, or an earlier one needs a grader. */
   readonly isToGrade: boolean;
   /** The number of the submission's latest attempt, and of the one that staff have chosen. */
   readonly attempt: number;
@@ -46,34 +47,48 @@ export async function workThatCounts(
 ): Promise<ReadonlyMap<string, CountedWork>> {
   const parts = await partsOf(db, question);
   const torn = [...parts.values()].flatMap((all) => (all.length > 1 ? all : []));
-  const decided =
-    torn.length === 0
-      ? []
-      : await db
-          .selectFrom("counted_submissions")
-          .selectAll()
-          .where("assignment_id", "in", [...new Set(torn.map((part) => part.assignmentId))])
-          .where("student_id", "in", [...new Set(torn.map((part) => part.studentId))])
-          .execute();
-  const decidedIds = new Map(
-    decided.map((row) => [gradeKey(row.assignment_id, row.student_id), row.submission_id]),
-  );
-  // Only merged accounts can have several parts and no decision.
-  return new Map(
-    [...parts].map(([key, all]) => [
-      key,
-      all.find((part) => part.submissionId === decidedIds.get(key)) ?? byTimes(all),
-    ]),
-  );
+  const choose = torn.length === 0 ? latestOf : await loadChoice(db, torn);
+  return new Map([...parts].map(([key, all]) => [key, choose(all)]));
 }
 
-/** The part that counts if the student took part in these one after the other. A grade that they have seen stays with them. */
-export function byTimes(parts: readonly CountedWork[]): CountedWork {
-  return parts
-    .toSorted((one, other) => one.receivedAt - other.receivedAt)
-    .reduce((earlier, later) =>
-      (earlier.grade?.released_at ?? Infinity) <= later.receivedAt ? earlier : later,
-    );
+/** The part that came in last. */
+export const latestOf = (parts: readonly CountedWork[]): CountedWork =>
+  parts.reduce((one, other) => (other.receivedAt < one.receivedAt ? one : other));
+
+/** Returns a function that chooses among one student's parts. Only released grades are compared, because the student sees the choice. */
+async function loadChoice(db: Db, torn: readonly CountedWork[]) {
+  const assignmentIds = [...new Set(torn.map((part) => part.assignmentId))];
+  const studentIds = [...new Set(torn.map((part) => part.studentId))];
+  const assignments = await anyActivitiesById(db, assignmentIds);
+  const current = await db
+    .selectFrom("counted_submissions")
+    .selectAll()
+    .where("assignment_id", "in", assignmentIds)
+    .where("student_id", "in", studentIds)
+    .execute();
+  const currentBy = new Map(current.map((row) => [gradeKey(row.submission_id, row.student_id), row]));
+  const scores = Map.groupBy(
+    await scoresOfWork(
+      db,
+      torn.map((part) => part.submissionId),
+      studentIds,
+    ),
+    (score) => gradeKey(score.work_id, score.student_id),
+  );
+  const keyOf = (part: CountedWork) => gradeKey(part.submissionId, part.studentId);
+  function worthOf(part: CountedWork): number {
+    const assignment = assignments.get(part.assignmentId);
+    if (currentBy.get(keyOf(part))?.is_chosen) return Infinity;
+    if (part.grade?.released_at == null) return -1;
+    if (assignment?.counted_attempt !== "best") return 0;
+    const scored = scoredAttempts(scores.get(keyOf(part)) ?? [], assignment.points_max_hundredths);
+    return Math.max(0, ...scored.map(({ hundredths }) => hundredths));
+  }
+  return (parts: readonly CountedWork[]): CountedWork => {
+    const most = Math.max(...parts.map(worthOf));
+    const best = parts.filter((part) => worthOf(part) === most);
+    return best.find((part) => currentBy.has(keyOf(part))) ?? latestOf(best);
+  };
 }
 
 /** The submissions that each student has a part in, by `gradeKey`. */
@@ -135,7 +150,7 @@ export async function partsOf(
     .innerJoin("grades", (join) =>
       join.onRef("grades.submission_id", "=", "submissions.id").onRef("grades.attempt", "=", "made.attempt"),
     )
-    .select(["grades.student_id as studentId", "needs_regrading", ...gradeColumns]);
+    .select(["grades.student_id as studentId", "needs_regrading", "waiting_attempt", ...gradeColumns]);
   const [ownParts, sharedParts, grades] = await Promise.all([
     own.$if(isSome, (each) => each.where("submissions.student_id", "in", ids)).execute(),
     shared.$if(isSome, (each) => each.where("submission_members.student_id", "in", ids)).execute(),
@@ -151,13 +166,14 @@ export async function partsOf(
       .sort((one, other) => one.ownAttempt - other.ownAttempt)
       .map((part) => [gradeKey(part.submissionId, part.studentId), ungradedPart(part)]),
   );
-  for (const { graded_at, graded_by, released_at, needs_regrading, ...row } of grades) {
+  for (const { graded_at, graded_by, released_at, needs_regrading, waiting_attempt, ...row } of grades) {
     const key = gradeKey(row.submissionId, row.studentId);
     const known = work.get(key);
     work.set(key, {
       ...(known ?? ungradedPart(row)),
       isToGrade:
         needs_regrading ||
+        waiting_attempt !== null ||
         (known?.isToGrade === true && known.ownAttempt > Math.max(row.ownAttempt, row.latestAtChoice ?? 0)),
       grade: { graded_at, graded_by, released_at },
     });

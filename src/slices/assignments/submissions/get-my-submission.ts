@@ -10,7 +10,7 @@ import { lateCostOf, ownReader, ownStandings } from "#slices/activities/api.ts";
 import { mayRequestRegrade, requestsAbout } from "#slices/grading/api.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
 import { isLate, windowAt } from "../deadlines/dates.ts";
-import { datesOfWork, isExtended } from "../deadlines/extensions.ts";
+import { deadlineOfWork, isExtended } from "../deadlines/extensions.ts";
 import { draftOf } from "../drafts/drafts.ts";
 import { gradingRow } from "../grading/grading-settings.ts";
 import { loadShownGrades } from "../grading/shown-grades.ts";
@@ -94,7 +94,7 @@ async function mySubmissionOf(
   const { actor, now } = asking;
   const { personId } = personOf(actor);
   const attempts = (await ownAttempts(db, personId, [row.id])).toReversed();
-  const { dueAt } = await datesOfWork(db, assignment, row);
+  const { lateAfter } = await deadlineOfWork(db, assignment, row, personId);
   const files = await filesOfAttempts(db, attempts);
   const grade = await db
     .selectFrom("grades")
@@ -118,7 +118,7 @@ async function mySubmissionOf(
         text: each.text_answer,
         receivedAt: each.received_at,
         queuedAt: each.queued_at,
-        late: isLate(dueAt, each.received_at),
+        late: isLate(lateAfter, each.received_at),
         submittedBy: personName(each.submitted_by, people),
         byStaff: staffSubmissionOf(each, people),
         withdrawnAt: each.withdrawn_at,
@@ -169,7 +169,7 @@ async function termsOf(
   }: { readonly asking: Asking; readonly standing: Standing; readonly countedId: string | undefined },
 ): Promise<MyTerms> {
   const { now } = asking;
-  const { owner, dates } = submitter;
+  const { owner, dates, lateAfter } = submitter;
   const state = row === undefined ? null : await stateOf(db, row);
   const allowance = await allowanceOf(asking, submitter, row);
   const whyNot = refusalOf(() => {
@@ -183,7 +183,7 @@ async function termsOf(
     ...dates,
     isOwnDate: isExtended(submitter),
     attemptsUsed: allowance.used,
-    window: windowAt(dates, now),
+    window: windowAt({ ...dates, dueAt: lateAfter }, now),
     latePercentNow: lateCost?.latePercent ?? 0,
     lateCost,
     lateDays: standing.lateDays && { available: standing.lateDays.available, spent: standing.lateDays.spent },

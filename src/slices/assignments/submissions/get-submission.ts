@@ -104,6 +104,10 @@ export const getSubmission = operation({
         description: "Whether the rubric has changed, and this attempt's grade doesn't cover all of it.",
       }),
       hasMoreToRegrade: z.boolean().meta({ description: "Whether that is so for another attempt." }),
+      waitingAttempt: z.enum(["this", "earlier"]).meta({ id: "WaitingAttempt" }).nullable().meta({
+        description:
+          "Which attempt needs points too, because the graded one loses more for being late. Null if none does.",
+      }),
       membersToGrade: z.array(z.object({ name: z.string(), attempt: z.int() })).meta({
         description:
           "Students who joined or left the group between attempts, and whose own last attempt has no grade. Empty while names are hidden.",
@@ -168,8 +172,9 @@ export const getSubmission = operation({
     const isGraded =
       row.latest_at_choice === row.attempt ||
       memberGrades.some((grade) => grade.scored.at(-1)?.attempt === row.attempt);
+    const isSentBack = row.needs_regrading || row.waiting_attempt !== null;
     const waiting = (await membersToGrade(db, assignment)).filter(
-      ({ submissionId, grade }) => submissionId === row.id && (grade === null || !row.needs_regrading),
+      ({ submissionId, grade }) => submissionId === row.id && (grade === null || !isSentBack),
     );
     const waitingNames = await nameView(
       db,
@@ -179,7 +184,7 @@ export const getSubmission = operation({
     const toRegrade = await attemptsToRegrade(db, row);
     const needsGrade =
       settings.workflow === "single" &&
-      (row.needs_regrading || (row.withdrawn_at === null && (!isGraded || waiting.length > 0)));
+      (isSentBack || (row.withdrawn_at === null && (!isGraded || waiting.length > 0)));
     const queue = queueOf({ needsGrade, hasRequest: regradeRequests.some(({ state }) => state === "open") });
     return {
       assignment: assignmentOf(assignment, { now, timeZone, visibility: "everything" }),
@@ -216,6 +221,7 @@ export const getSubmission = operation({
             }),
       needsRegrading: row.needs_regrading && (toRegrade.length === 0 || toRegrade.includes(attempt)),
       hasMoreToRegrade: toRegrade.some((each) => each !== attempt),
+      waitingAttempt: waitingAttemptOf(row.waiting_attempt, attempt),
       membersToGrade: waiting.map((each) => ({
         name: waitingNames.nameOf(each.studentId, row.id),
         attempt: each.ownAttempt,
@@ -259,6 +265,11 @@ function latenessOf(
     ...shownDeduction(deductionForDays(policy, daysLate - available)),
     lateDays: helps ? available : 0,
   };
+}
+
+function waitingAttemptOf(waiting: number | null, shown: number) {
+  if (waiting === null) return null;
+  return waiting === shown ? ("this" as const) : ("earlier" as const);
 }
 
 function queueOf(work: { readonly needsGrade: boolean; readonly hasRequest: boolean }) {

@@ -11,8 +11,7 @@ import type { SubmissionContext } from "./submitting.ts";
 import { keepsEarlierWork } from "./take-part.ts";
 
 /**
- * Describes the attempt that the student would submit now. It replaces their work with an earlier group, and makes the attempts
- * from before a withdrawal count again.
+ * Describes the late attempt that the student would submit now. It makes the attempts from before a withdrawal count again.
  */
 export function nextAttempt(
   db: Kysely<AssignmentsTables>,

@@ -122,7 +122,7 @@ eachCourse("a student who has left a group", [materialsSlice, assignmentsSlice],
     assert.deepEqual(namesIn(await stayer.mine()), ["first.md", "on-first.md", "on-second.md", "second.md"]);
   });
 
-  test("gets their earlier grade back if their new group withdraws its work, unless that was corrected since", async () => {
+  test("gets their earlier grade back if their new group withdraws its work, also if it was corrected since", async () => {
     const { assignment, leave, leaver, otherGroupId } = await groupWork("Tables");
     await buildGrade(built(), await leaver.submit((await leaver.add("first.md")).version), { points: 4 });
     await leave(otherGroupId);
@@ -137,8 +137,7 @@ eachCourse("a student who has left a group", [materialsSlice, assignmentsSlice],
     await leaver.submit((await leaver.mine()).draft.version);
     await buildGrade(built(), { submissionId }, { points: 9 });
     await leaver.withdraw(2);
-    assert.partialDeepStrictEqual(await teach("assignments.getSubmission", { submissionId }), {
-      membersToGrade: [{ attempt: 1 }],
-    });
+    await teach("assignments.releaseGrades", { assignmentId });
+    assert.equal((await leaver.mine()).submission?.grade?.points, 9);
   });
 });

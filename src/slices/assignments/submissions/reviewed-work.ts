@@ -67,10 +67,10 @@ export async function loadSubmitters(
   const counted = await workThatCounts(db, { assignments: [row.id], studentIds });
 
   const { groupIds, ownerKeyOf } = await loadOwners(db, [row]);
-  const deadlineOf = await loadDeadlines(db, [row], [...studentIds, ...groupIds]);
+  const deadlineOf = await loadDeadlines(db, row, [...studentIds, ...groupIds]);
   return studentIds.flatMap((studentId) => {
     const owner = ownerKeyOf(row, studentId);
-    const own = deadlineOf(row, owner ?? studentId);
+    const own = deadlineOf(owner ?? studentId);
     if (!own.isAssigned) return [];
     const work = counted.get(gradeKey(row.id, studentId));
     return {

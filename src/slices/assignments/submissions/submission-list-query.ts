@@ -52,7 +52,7 @@ export async function submissionListLines(
   { hidesNames }: { readonly hidesNames: boolean },
 ) {
   const db = tablesOf<AssignmentsTables>(school.database);
-  const deadlineOf = await loadDeadlines(db, [assignment]);
+  const deadlineOf = await loadDeadlines(db, assignment);
   // A gradebook cell belongs to a named student, so using it would tell whose pseudonym it is.
   const cells = hidesNames ? [] : await cellsOfActivity(school, assignment);
   const isOneOf = (some: readonly GradebookCell[]) =>
@@ -64,7 +64,7 @@ export async function submissionListLines(
     .selectFrom("submissions")
     .select("id")
     .where("assignment_id", "=", assignment.id)
-    .where("needs_regrading", "=", true);
+    .where((work) => work("needs_regrading", "=", true).or("waiting_attempt", "is not", null));
   return db
     .selectFrom(
       workLines(db, assignment, hidesNames, deadlineOf)
@@ -206,10 +206,10 @@ function workLines(db: Db, assignment: AssignmentsTable, hidesNames: boolean, de
  * draft. Otherwise, adding a student to the course, a section or the assignment would show which pseudonym is theirs.
  */
 function missingLines(db: Db, assignment: AssignmentsTable, hidesNames: boolean, deadlineOf: Deadlines) {
-  const { isAssigned } = deadlineOf(assignment, everyoneElse);
+  const { isAssigned } = deadlineOf(everyoneElse);
   const assignedKeys = isAssigned
     ? undefined
-    : new Set(deadlineOf.ownerKeys().filter((key) => deadlineOf(assignment, key).isAssigned));
+    : new Set(deadlineOf.ownerKeys().filter((key) => deadlineOf(key).isAssigned));
   const students = studentsQuery(db, assignment.course_id).as("students");
   const hasOwnDraft = hasDraft(db, assignment.id, sql<string>`"students"."personId"`);
   return (

@@ -1,7 +1,6 @@
 /** Accepts work as the next attempt of a student or group, with a receipt. Every way to submit ends up here. */
 
 import { createHash } from "node:crypto";
-import { present } from "#base/assert.ts";
 import { uuidv4 } from "#base/ids.ts";
 import type { Time } from "#base/time.ts";
 import type { School } from "#contributions/subject.ts";
@@ -72,8 +71,8 @@ export async function loadSubmissionContext(
   personId: string,
 ): Promise<SubmissionContext> {
   const owner = await ownerOf(tx, assignment, personId);
-  const deadline = await loadDeadline(tx, assignment, owner.key);
-  const hasSeenOthers = await hasSeenOthersWork(tx, assignment, owner, deadline.extension);
+  const deadline = await loadDeadline(tx, assignment, owner.key, personId);
+  const hasSeenOthers = await hasSeenOthersWork(tx, assignment, { personId, owner }, deadline.extension);
   return { assignment, owner, hasSeenOthers, ...deadline };
 }
 
@@ -123,7 +122,7 @@ export async function addAttempt(
   { files, text, queuedAt, staff }: Work,
   sign: Sign,
 ): Promise<{ readonly receipt: SubmissionReceipt; readonly changedIds: readonly string[] }> {
-  const { assignment, owner, dates } = submitter;
+  const { assignment, owner, lateAfter } = submitter;
   if (staff === undefined) requireOpen(submitter, now);
   const { personId: submittedBy, receivedAt } = staff ?? { personId, receivedAt: now };
   const [earlier, pseudonymKey] = await Promise.all([
@@ -137,15 +136,21 @@ export async function addAttempt(
   const { attempt } = next;
   // Normal ids start with a timestamp, which could reveal whose anonymous submission it is.
   const submissionId = earlier?.id ?? (assignment.anonymous ? uuidv4(random(16)) : newId());
-  const keepSections = await watchOwners({ tx, now, newId }, assignment, owner, earlier);
+  const keepSections = await watchOwners(tx, assignment, owner, earlier);
+  const late = isLate(lateAfter, receivedAt);
+  const members = {
+    personId,
+    memberIds: owner.memberIds,
+    isLate: async () => isLate((await loadDeadline(tx, assignment, owner.key)).lateAfter, receivedAt),
+  };
   const part =
-    owner.groupId === null ? null : await takePart(tx, assignment.id, submissionId, owner.memberIds);
+    owner.groupId === null
+      ? null
+      : await takePart(tx, { assignmentId: assignment.id, submissionId }, members);
   // Graders find the grade of a group's submission by this student, so it must be one for whom it counts.
   const countedIds = part?.countedIds ?? [personId];
   const moved = {
-    student_id:
-      [earlier?.student_id, personId].find((id) => countedIds.some((each) => each === id)) ??
-      present(countedIds[0], "it counts for someone"),
+    student_id: countedIds.find((id) => id === earlier?.student_id) ?? personId,
     attempt,
     withdrawn_at: null,
     version: next.version,
@@ -167,7 +172,6 @@ export async function addAttempt(
   else await tx.updateTable("submissions").set(moved).where("id", "=", submissionId).execute();
   await keepSections();
 
-  const late = isLate(dates.dueAt, receivedAt);
   const textFacts = text === null ? null : factsOfText(text);
   const receipt = writeReceipt(
     {
@@ -206,7 +210,7 @@ export async function addAttempt(
     await tx
       .insertInto("submission_members")
       .values(
-        owner.memberIds.map((student_id) => ({
+        countedIds.map((student_id) => ({
           submission_id: submissionId,
           attempt,
           student_id,
@@ -219,7 +223,7 @@ export async function addAttempt(
     courseId: assignment.course_id,
     submissionId,
     studentId: personId,
-    studentIds: owner.groupId === null ? [personId] : [...owner.memberIds],
+    studentIds: countedIds,
     attempt,
     hidesNames: pseudonymKey !== null,
     sawReceipt: staff === undefined && queuedAt === undefined,

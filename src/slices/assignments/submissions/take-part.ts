@@ -1,4 +1,4 @@
-/** Decides whose work a group's submission is, when an attempt comes in. `belonging.ts` reads the decision. */
+/** Decides who takes part in a group's attempt when it comes in. `belonging.ts` says which of a student's submissions counts. */
 
 import type { Kysely } from "kysely";
 import { sql } from "kysely";
@@ -6,11 +6,10 @@ import { gradeKey } from "#contributions/grades.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { ActivityRow } from "#slices/activities/api.ts";
 import { rolesIn } from "#slices/courses/api.ts";
-import { scoresOfWork } from "#slices/grading/api.ts";
 import { peopleOfAttempt } from "../assignment/whom-it-concerns.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
 import type { CountedWork } from "./belonging.ts";
-import { byTimes, partsOf, workThatCounts } from "./belonging.ts";
+import { latestOf, partsOf, workThatCounts } from "./belonging.ts";
 
 type Db = Kysely<AssignmentsTables>;
 type Work = Pick<SubmissionsTable, "id" | "assignment_id" | "student_id" | "group_id" | "attempt">;
@@ -18,7 +17,7 @@ type Work = Pick<SubmissionsTable, "id" | "assignment_id" | "student_id" | "grou
 const decisionsIn = (db: Db, assignmentId: string) =>
   db.selectFrom("counted_submissions").where("assignment_id", "=", assignmentId);
 
-/** Everyone for whom a submission counts, even if only by the grade of an earlier attempt. */
+/** Everyone whose current work a submission is, even if only by an earlier attempt. */
 export async function countedFor(db: Db, work: Pick<Work, "id" | "assignment_id">): Promise<string[]> {
   const rows = await decisionsIn(db, work.assignment_id)
     .select("student_id")
@@ -28,11 +27,18 @@ export async function countedFor(db: Db, work: Pick<Work, "id" | "assignment_id"
   return rows.map((row) => row.student_id);
 }
 
-/** Everyone an attempt counts for: the student, or the members of the group who took part in it. */
+/** Everyone who gets an attempt's grade: the student, or the members who took part. Those who have submitted with another group since come last. */
 export async function countedMembers(db: Db, work: Work, attempt = work.attempt): Promise<readonly string[]> {
   if (work.group_id === null) return [work.student_id];
-  const members = await peopleOfAttempt(db, { submissionId: work.id, attempt });
-  return (await countedFor(db, work)).filter((id) => members.includes(id));
+  const members = new Set(await peopleOfAttempt(db, { submissionId: work.id, attempt }));
+  const current = (await countedFor(db, work)).filter((id) => members.has(id));
+  return [...new Set([...current, ...members])];
+}
+
+/** Everyone who took part in any attempt of a group's submission. */
+export async function everyMemberOf(db: Db, { id }: Pick<Work, "id">): Promise<Set<string>> {
+  const members = db.selectFrom("submission_members").select("student_id").where("submission_id", "=", id);
+  return new Set((await members.orderBy("student_id").execute()).map((row) => row.student_id));
 }
 
 /** A condition on a query's submissions, under this alias. False for a group's work that all its members have replaced. */
@@ -85,97 +91,71 @@ export async function ungradedWorkOf(
   return [...works.values()].filter((work) => work.isToGrade && roles.get(work.studentId) === "student");
 }
 
-/** Whether an attempt of this submission wouldn't count for a student, because they have seen a grade for another group's. */
+/** Whether a student has no part in a late attempt of this submission, because they have submitted with another group. */
 export const keepsEarlierWork = (counted: CountedWork | undefined, submissionId: string | undefined) =>
-  counted?.submissionId !== submissionId && counted?.grade?.released_at != null;
+  counted !== undefined && counted.submissionId !== submissionId && !counted.isWithdrawn;
 
-/**
- * Call it before a group's attempt is stored. It counts for each member, who then leaves any other group's work. Only a
- * member who has already seen a grade for that keeps it. Returns for whom it counts, and whose facts change.
- */
+/** Call it before a group's attempt is stored. Returns the members who take part in it, and whose facts change. */
 export async function takePart(
   tx: Db,
-  assignmentId: string,
-  submissionId: string,
-  memberIds: readonly string[],
+  { assignmentId, submissionId }: Pick<CountedWork, "assignmentId" | "submissionId">,
+  {
+    personId,
+    memberIds,
+    isLate,
+  }: { readonly personId: string; readonly memberIds: readonly string[]; isLate(): Promise<boolean> },
 ) {
   const earlierIds = await countedFor(tx, { id: submissionId, assignment_id: assignmentId });
   const changedIds = [...new Set([...memberIds, ...earlierIds])];
-  const before = await workThatCounts(tx, { assignments: [assignmentId], studentIds: changedIds });
-  const workOf = (studentId: string) => before.get(gradeKey(assignmentId, studentId));
-  const countedIds = memberIds.filter((id) => !keepsEarlierWork(workOf(id), submissionId));
-  if (countedIds.length === 0)
+  const before = await partsOf(tx, { assignments: [assignmentId], studentIds: changedIds });
+  const partsOfStudent = (id: string) => before.get(gradeKey(assignmentId, id)) ?? [];
+  const withOthers = memberIds.filter(
+    (id) =>
+      !earlierIds.includes(id) && partsOfStudent(id).some((part) => keepsEarlierWork(part, submissionId)),
+  );
+  const leftOut = withOthers.length > 0 && (await isLate()) ? withOthers : [];
+  const countedIds = memberIds.filter((id) => !leftOut.includes(id));
+  if (!countedIds.includes(personId))
     throw new Refusal(
       "already_graded",
-      "You already have a grade for the work of your earlier group, so this wouldn't count. Ask your instructor.",
+      "The due date has passed, so the work that was submitted with your earlier group counts for you. Another member can submit this, or your instructor can give the group an extension.",
     );
-  // Someone who left the group while its work was withdrawn has submitted nothing, unless they have a grade.
-  const leftIds = earlierIds.filter(
-    (id) => !memberIds.includes(id) && workOf(id)?.isWithdrawn && !workOf(id)?.grade,
-  );
-  const parts = await partsOf(tx, { assignments: [assignmentId], studentIds: leftIds });
-  for (const id of leftIds) {
-    await tx
-      .deleteFrom("counted_submissions")
-      .where("assignment_id", "=", assignmentId)
-      .where("student_id", "=", id)
-      .execute();
-    // Their work with an earlier group then counts again, so it must be possible to release its grade.
-    const others = parts
-      .get(gradeKey(assignmentId, id))
-      ?.filter((part) => part.submissionId !== submissionId);
-    if (others?.length) await countFor(tx, byTimes(others), undefined);
+  // Someone who left the group while its work was withdrawn has submitted nothing with it, unless they have a grade.
+  for (const id of earlierIds.filter((each) => !memberIds.includes(each))) {
+    const own = partsOfStudent(id).find((part) => part.submissionId === submissionId);
+    if (!own?.isWithdrawn || own.grade) continue;
+    const others = partsOfStudent(id).filter((part) => part !== own);
+    if (others.length > 0) await countFor(tx, latestOf(others));
+    else
+      await tx
+        .deleteFrom("counted_submissions")
+        .where("assignment_id", "=", assignmentId)
+        .where("student_id", "=", id)
+        .execute();
   }
-  for (const studentId of countedIds)
-    await countFor(tx, { assignmentId, studentId, submissionId }, workOf(studentId)?.submissionId);
+  for (const studentId of countedIds.filter((id) => !earlierIds.includes(id)))
+    await countFor(tx, { assignmentId, studentId, submissionId });
   return { countedIds, changedIds };
 }
 
-/** Makes a submission the one that counts for a student, instead of the one that they leave. A grade that they had for it comes back. */
+/** Makes a submission a student's current one. The one that they leave gets another member as its owner, if it has one. */
 export async function countFor(
   tx: Db,
   { assignmentId, studentId, submissionId }: Pick<CountedWork, "assignmentId" | "studentId" | "submissionId">,
-  leftId: string | undefined,
+  { isChosen = false } = {},
 ): Promise<void> {
-  const decision = { submission_id: submissionId };
+  const decision = { submission_id: submissionId, is_chosen: isChosen };
   await tx
     .insertInto("counted_submissions")
     .values({ assignment_id: assignmentId, student_id: studentId, ...decision })
     .onConflict((conflict) => conflict.columns(["assignment_id", "student_id"]).doUpdateSet(decision))
     .execute();
-  if (leftId === submissionId) return;
-  const score = (await scoresOfWork(tx, [submissionId], [studentId])).at(-1);
-  if (score !== undefined) {
-    const { course_id, attempt, graded_by, graded_at } = score;
-    const place = {
-      submission_id: submissionId,
-      student_id: studentId,
-      assignment_id: assignmentId,
-      course_id,
-    };
-    await tx
-      .insertInto("grades")
-      .values({ ...place, attempt, graded_by, graded_at, released_at: null, release_id: null })
-      .onConflict((conflict) => conflict.columns(["submission_id", "student_id"]).doNothing())
-      .execute();
+  const owned = tx.selectFrom("submissions").selectAll().where("student_id", "=", studentId);
+  for (const left of await owned.where("assignment_id", "=", assignmentId).execute()) {
+    const [student_id = studentId] = left.id === submissionId ? [] : await countedMembers(tx, left);
+    if (student_id !== studentId)
+      await tx.updateTable("submissions").set({ student_id }).where("id", "=", left.id).execute();
   }
-  if (leftId === undefined) return;
-  // Deletes the unreleased grade of the work that they leave, because releasing it would announce a grade that doesn't count. Its
-  // scores stay, in case the work counts again.
-  await tx
-    .deleteFrom("grades")
-    .where("submission_id", "=", leftId)
-    .where("student_id", "=", studentId)
-    .where("released_at", "is", null)
-    .execute();
-  const left = await tx
-    .selectFrom("submissions")
-    .selectAll()
-    .where("id", "=", leftId)
-    .executeTakeFirstOrThrow();
-  const [student_id] = left.student_id === studentId ? await countedMembers(tx, left) : [];
-  if (student_id !== undefined)
-    await tx.updateTable("submissions").set({ student_id }).where("id", "=", leftId).execute();
 }
 
 /** Call it after a group has withdrawn its work. Members who took part in an earlier group's work have that again. */
@@ -187,6 +167,6 @@ export async function returnToEarlierWork(tx: Db, work: Pick<Work, "id" | "assig
   for (const all of parts.values()) {
     const others = all.filter((part) => !part.isWithdrawn);
     if (others.length > 0 && !all.some((part) => part.isWithdrawn && part.grade))
-      await countFor(tx, byTimes(others), work.id);
+      await countFor(tx, latestOf(others));
   }
 }

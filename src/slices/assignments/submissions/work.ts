@@ -70,7 +70,7 @@ export async function workOf(
   const attemptsOf = Map.groupBy(everyAttempt, (each) => each.submission_id);
   const grades = await db.selectFrom("grades").selectAll().where("submission_id", "in", ids).execute();
   const files = await filesOfAttempts(db, [...attempts, ...everyAttempt]);
-  const deadlineOf = await loadDeadlines(db, [assignment], rows.map(ownerKey));
+  const deadlineOf = await loadDeadlines(db, assignment, rows.map(ownerKey));
   const members = await membersOf(db, rows, attemptBy);
   const counted = await workThatCounts(db, {
     assignments: [assignment.id],
@@ -93,7 +93,7 @@ export async function workOf(
       ...file,
       fileName: names.fileNameOf(row.student_id, file.fileName, at + 1, row.id),
     }));
-    const { dueAt } = deadlineOf(assignment, ownerKey(row)).dates;
+    const { dates, lateAfter } = deadlineOf(ownerKey(row));
     // An earlier attempt of a group can be by other members.
     const tookPart = members.get(row.id) ?? [];
     const firstId = tookPart.includes(row.student_id) ? row.student_id : (tookPart[0] ?? row.student_id);
@@ -117,8 +117,8 @@ export async function workOf(
       receivedAt: names.hidesNames ? 0 : attempt.received_at,
       queuedAt: names.hidesNames ? null : attempt.queued_at,
       byStaff: names.hidesNames ? null : staffSubmissionOf(attempt, staff),
-      dueAt: names.hidesNames ? assignment.due_at : dueAt,
-      late: !names.hidesNames && isLate(dueAt, attempt.received_at),
+      dueAt: names.hidesNames ? assignment.due_at : dates.dueAt,
+      late: !names.hidesNames && isLate(lateAfter, attempt.received_at),
       groupId: names.hidesNames ? null : row.group_id,
       members: names
         .membersOf(row.student_id, members.get(row.id) ?? [row.student_id])
@@ -129,7 +129,7 @@ export async function workOf(
       attempts: (names.hidesNames ? [] : (attemptsOf.get(row.id) ?? [])).map((each) => ({
         attempt: each.attempt,
         receivedAt: each.received_at,
-        late: isLate(dueAt, each.received_at),
+        late: isLate(lateAfter, each.received_at),
         fileCount: files.get(attemptKey(each))?.length ?? 0,
       })),
       version: names.versionOf(row),

@@ -5,15 +5,16 @@ import { workProgress } from "#contributions/work-limits.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { Actor } from "#kernel/declare/actor.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
+import { membersBySet } from "../groups/groups-of-people.ts";
 import { studentIdsOf } from "../members/students.ts";
+import { type AssignStep, loadTerms } from "../obligations/terms.ts";
 import { loadAssigned } from "./assigned.ts";
 import { requireAssignees, requireDates } from "./checks.ts";
-import { type AssignStep, loadProgress } from "./keep-work.ts";
 import { datesOfAssignee } from "./rows.ts";
 import type { AssignTo } from "./schema.ts";
 import type { AssignTables } from "./tables.ts";
 
-type Command = AssignStep & { readonly actor: Actor };
+type Command = AssignStep & { readonly actor: Actor; readonly newId: () => string };
 
 interface Activity {
   readonly courseId: string;
@@ -78,7 +79,7 @@ export async function saveAssignTo(
  */
 async function requireNotStarted(
   command: Command,
-  { courseId, id }: Activity,
+  { courseId, id, groupSetId }: Activity,
   leftOut: readonly string[],
 ): Promise<void> {
   const { tx: database, slices } = command;
@@ -87,8 +88,14 @@ async function requireNotStarted(
       "assignTo",
       "Students have started this anonymous work, so you can't take it away from anyone until names are shown.",
     );
-  const progressOf = await loadProgress(command, courseId, { ids: new Set([id]), studentIds: leftOut });
-  if (leftOut.some((studentId) => progressOf(id, studentId).isStarted))
+  const groupIds = groupSetId == null ? [] : [...(await membersBySet(database, groupSetId)).keys()];
+  const { termsOf } = await loadTerms(command, {
+    courseId,
+    ids: new Set([id]),
+    studentIds: leftOut,
+    groupIds,
+  });
+  if (leftOut.map((each) => termsOf(id, each)).some(({ isStarted, isSubmitted }) => isStarted || isSubmitted))
     throw invalidField(
       "assignTo",
       "This would take it away from students who have started it. Keep their section, or add them by name.",
@@ -117,7 +124,7 @@ export async function splitByTime(
 
 /** Adds the rows for an activity that has none. It checks nothing. */
 export async function insertAssignTo(
-  { tx, newId }: Pick<AssignStep, "tx" | "newId">,
+  { tx, newId }: Pick<Command, "tx" | "newId">,
   { courseId, id, groupSetId = null }: Activity,
   assignTo: AssignTo,
 ): Promise<void> {

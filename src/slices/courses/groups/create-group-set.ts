@@ -63,6 +63,7 @@ export const createGroupSet = operation({
       size_max: input.sizeMax,
       sign_up: input.signUp,
       sign_up_until: input.signUpUntil,
+      sign_up_periods: null,
       removed_at: null,
       version: 1,
       updated_by: changedBy(actor),

@@ -1,10 +1,10 @@
 import { z } from "zod";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { inOrderOfName, peopleByIds } from "#slices/identity/api.ts";
+import { keepingObligations } from "../obligations/update.ts";
 import { operation } from "../tables.ts";
-import { changedBy } from "../versions.ts";
 import { distribute, shuffled } from "./distribution.ts";
-import { placeInGroup } from "./group-members.ts";
+import { addMember } from "./group-members.ts";
 import { isStaffOfSet } from "./group-policy.ts";
 import { groupMembersMax, groupSetIdField, placementsPerCallMax } from "./group-schema.ts";
 
@@ -40,7 +40,7 @@ export const distributeGroupMembers = operation({
   policy: isStaffOfSet,
   refusals: { no_groups: "failed_precondition" },
   async handle(context) {
-    const { input, actor, tx, random } = context;
+    const { input, tx, random } = context;
     const { row: set } = context.found;
     const rooms = await tx
       .selectFrom("course_groups")
@@ -74,12 +74,16 @@ export const distributeGroupMembers = operation({
       set.size_max ?? groupMembersMax,
     );
     const now = placements.slice(0, placementsPerCallMax);
-    for (const { personId, groupId } of now)
-      await placeInGroup(
-        context,
-        { courseId: set.course_id, groupSetId: set.id, groupId, personId },
-        changedBy(actor),
-      );
+    const where = { courseId: set.course_id, groupSetId: set.id };
+    const change = {
+      courseId: set.course_id,
+      only: { groupSetId: set.id },
+      studentIds: now.map(({ personId }) => personId),
+      joinedIds: now.map(({ groupId }) => groupId),
+    };
+    await keepingObligations(context, change, async () => {
+      for (const placement of now) await addMember(context, { ...where, ...placement });
+    });
     return {
       placed: now.length,
       withoutGroup: ids.length - now.length,

@@ -1,15 +1,12 @@
-/**
- * Adds people to groups and removes them. We remember former members, because the group's submissions are also theirs.
- */
+/** Adds people to groups and removes them. */
 
 import type { Kysely } from "kysely";
-import type { Database } from "#engines/store/port.ts";
-import { tablesOf } from "#engines/store/port.ts";
+import { workProgress } from "#contributions/work-limits.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { keepGroupWork } from "../assign/keep-group-work.ts";
-import type { AssignStep } from "../assign/keep-work.ts";
 import { groupJoined, groupLeft } from "../events.ts";
+import type { AssignStep } from "../obligations/terms.ts";
+import { keepingObligations } from "../obligations/update.ts";
 import type { CoursesTables, GroupMembersTable } from "../tables.ts";
 import { groupMembersMax } from "./group-schema.ts";
 
@@ -26,16 +23,22 @@ export interface GroupRef {
 
 /** Adds someone to a group and removes them from any other in the set. If they're already in it, nothing changes. */
 export async function placeInGroup(writing: Writing, place: GroupRef, by: string): Promise<void> {
-  const { tx, now, emit } = writing;
   const { courseId, groupSetId, groupId, personId } = place;
-  const known = await membershipIn(tx, groupSetId, personId);
+  const known = await membershipIn(writing.tx, groupSetId, personId);
   if (known?.group_id === groupId) return;
-  if (known !== null) await remember(writing, courseId, known, by);
-  const fresh = { group_id: groupId, since: now };
+  const change = { courseId, only: { groupSetId }, studentIds: [personId], joinedIds: [groupId] };
+  await keepingObligations(writing, change, async () => {
+    if (known !== null) await endMembership(writing, courseId, known, by);
+    await addMember(writing, place);
+  });
+}
+
+/** Adds someone who has no group in the set. Call it within `keepingObligations`. */
+export async function addMember({ tx, now, emit }: Writing, place: GroupRef): Promise<void> {
+  const { courseId, groupSetId, groupId, personId } = place;
   await tx
     .insertInto("group_members")
-    .values({ group_set_id: groupSetId, person_id: personId, ...fresh })
-    .onConflict((conflict) => conflict.columns(["group_set_id", "person_id"]).doUpdateSet(fresh))
+    .values({ group_set_id: groupSetId, person_id: personId, group_id: groupId, since: now })
     .execute();
   emit(groupJoined, { groupId, groupSetId, courseId, personId });
 }
@@ -48,12 +51,19 @@ export async function leaveGroup(
 ): Promise<void> {
   const known = await membershipIn(writing.tx, groupSetId, personId);
   if (known === null) return;
-  await remember(writing, courseId, known, by);
+  const change = { courseId, only: { groupSetId }, studentIds: [personId] };
+  await keepingObligations(writing, change, () => endMembership(writing, courseId, known, by));
+}
+
+async function endMembership(writing: Writing, courseId: string, member: GroupMembersTable, by: string) {
+  const { group_set_id, group_id, person_id } = member;
+  await addFormerMembers(writing, [member], by);
   await writing.tx
     .deleteFrom("group_members")
-    .where("group_set_id", "=", groupSetId)
-    .where("person_id", "=", personId)
+    .where("group_set_id", "=", group_set_id)
+    .where("person_id", "=", person_id)
     .execute();
+  writing.emit(groupLeft, { groupId: group_id, groupSetId: group_set_id, courseId, personId: person_id });
 }
 
 /** Removes someone from all groups of a course when they no longer take it. */
@@ -102,6 +112,19 @@ export async function requirePlace(
     throw new Refusal("group_full", `${group.name} is full. Choose another group.`);
 }
 
+/** Refuses with `work_begun` if a student would take what they know of their group's work to another group. */
+export async function requireFreeToLeave(
+  { tx: database, slices, now }: Writing,
+  member: Omit<GroupRef, "groupId">,
+): Promise<void> {
+  const title = await workProgress.of(slices)[0]?.unfinishedWork({ database, slices, now }, member);
+  if (title !== undefined)
+    throw new Refusal(
+      "work_begun",
+      `Your group has begun “${title}”, so you can't leave it on your own. Ask your instructor to move you.`,
+    );
+}
+
 /** Records that these memberships end now, because of the person `by`. */
 export async function addFormerMembers(
   { tx, now, newId }: Pick<Writing, "tx" | "now" | "newId">,
@@ -122,48 +145,5 @@ export async function addFormerMembers(
         ended_by: by,
       })),
     )
-    .execute();
-}
-
-/** Records a membership that is about to end as a former one. */
-async function remember(
-  writing: Writing,
-  courseId: string,
-  member: GroupMembersTable,
-  by: string,
-): Promise<void> {
-  const { group_set_id, group_id, person_id } = member;
-  await keepGroupWork(writing, group_id, person_id);
-  await addFormerMembers(writing, [member], by);
-  writing.emit(groupLeft, { groupId: group_id, groupSetId: group_set_id, courseId, personId: person_id });
-}
-
-/** The groups that these people are in now, in these sets. */
-export async function currentMemberships(
-  database: Database,
-  setIds: readonly string[],
-  personIds: readonly string[],
-) {
-  if (setIds.length === 0 || personIds.length === 0) return [];
-  return tablesOf<CoursesTables>(database)
-    .selectFrom("group_members")
-    .select(["group_set_id", "group_id", "person_id", "since"])
-    .where("person_id", "in", personIds)
-    .where("group_set_id", "in", setIds)
-    .execute();
-}
-
-/** The earlier memberships of these people in these sets. */
-export async function formerMemberships(
-  database: Database,
-  setIds: readonly string[],
-  personIds: readonly string[],
-) {
-  if (setIds.length === 0 || personIds.length === 0) return [];
-  return tablesOf<CoursesTables>(database)
-    .selectFrom("former_group_members")
-    .select(["group_set_id", "group_id", "person_id", "since", "until", "ended_by"])
-    .where("person_id", "in", personIds)
-    .where("group_set_id", "in", setIds)
     .execute();
 }

@@ -206,3 +206,18 @@ export function membershipsIn(database: Database, courseId: string) {
     .where("group_sets.course_id", "=", courseId)
     .execute();
 }
+
+/** The groups that these people are in now, in these sets. */
+export async function currentMemberships(
+  database: Database,
+  setIds: readonly string[],
+  personIds: readonly string[],
+) {
+  if (setIds.length === 0 || personIds.length === 0) return [];
+  return tablesOf<CoursesTables>(database)
+    .selectFrom("group_members")
+    .select(["group_set_id", "group_id", "person_id", "since"])
+    .where("person_id", "in", personIds)
+    .where("group_set_id", "in", setIds)
+    .execute();
+}

@@ -4,7 +4,7 @@ import { groupSetUses } from "#contributions/course-setup.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { PortablePart } from "#kernel/imports/portable-part.ts";
-import { rowSchema, storedInstant } from "#kernel/schema/row-schema.ts";
+import { reset, rowSchema, storedInstant } from "#kernel/schema/row-schema.ts";
 import { foldKey } from "../course/keys.ts";
 import { groupSetRemoved } from "../events.ts";
 import { type CoursesTables, coursesTables } from "../tables.ts";
@@ -23,6 +23,7 @@ export const portableGroupSets: PortablePart<CoursesTables, GroupSetRow, GroupSe
   schema: rowSchema(coursesTables.group_sets, {
     name: groupSetNameField,
     sign_up_until: storedInstant.nullable(),
+    sign_up_periods: reset(null),
   }),
   // Removed sets count too.
   max: 10 * groupSetsMax,

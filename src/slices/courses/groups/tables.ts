@@ -1,6 +1,7 @@
 /** The tables of groups and their members. */
 
-import { flag, integer, text } from "#kernel/declare/column.ts";
+import { z } from "zod";
+import { flag, integer, json, text } from "#kernel/declare/column.ts";
 import { table } from "#kernel/declare/table.ts";
 
 export const groupTables = {
@@ -15,6 +16,8 @@ export const groupTables = {
       /** True if students choose their own groups. */
       sign_up: flag,
       sign_up_until: integer.orNull,
+      /** When students could choose. Null if the two settings above have never changed. */
+      sign_up_periods: json(z.array(z.object({ from: z.number(), until: z.number().nullable() }))).orNull,
       removed_at: integer.orNull,
       version: integer,
       updated_by: text,
@@ -52,7 +55,7 @@ export const groupTables = {
     person: { theirs: ["person_id"], shown: { by: "groups" }, inView: true },
   }),
 
-  /** Former members of groups. The group's submissions from their time are still theirs. */
+  /** Former members of groups. A student who comes back to the course gets their groups back from here. */
   former_group_members: table({
     columns: {
       id: text,

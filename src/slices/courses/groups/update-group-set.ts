@@ -15,6 +15,7 @@ import {
   signUpUntilField,
 } from "./group-schema.ts";
 import { groupSetOf } from "./groups.ts";
+import { signUpPeriodsAfter } from "./sign-up-periods.ts";
 
 /** Changes the given fields. With a smaller size, no one has to leave a group, but no one else can join. */
 export const updateGroupSet = operation({
@@ -40,12 +41,16 @@ export const updateGroupSet = operation({
     await groupSetRows.requireVersion(tx, row, input.version);
     const name = cleanLine(input.name ?? row.name);
     await requireFreeSetName(tx, row.course_id, name, row.id);
+    const signUp = {
+      sign_up: input.signUp ?? row.sign_up,
+      sign_up_until: input.signUpUntil === undefined ? row.sign_up_until : input.signUpUntil,
+    };
     const updated = await groupSetRows.update({ tx, actor, now }, row, {
       name,
       name_key: foldKey(name),
       size_max: input.sizeMax === undefined ? row.size_max : input.sizeMax,
-      sign_up: input.signUp ?? row.sign_up,
-      sign_up_until: input.signUpUntil === undefined ? row.sign_up_until : input.signUpUntil,
+      ...signUp,
+      sign_up_periods: signUpPeriodsAfter(row, signUp, now),
     });
     emit(groupSetUpdated, { groupSetId: row.id, courseId: row.course_id });
     return groupSetOf(tx, updated, { actor, now });

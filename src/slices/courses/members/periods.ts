@@ -14,7 +14,7 @@ export async function loadEnrollmentPeriods(
   const rows =
     courseIds.length === 0 || personIds.length === 0 ? [] : await periodRows(database, courseIds, personIds);
   const byKey = new Map(rows.map((row) => [gradeKey(row.course_id, row.person_id), row]));
-  const always = { since: 0, absences: [], stoppedAt: null };
+  const always = { since: 0, absences: [], leftAt: null, stoppedAt: null };
   return (courseId: string, personId: string) => byKey.get(gradeKey(courseId, personId)) ?? always;
 }
 
@@ -22,7 +22,7 @@ const periodRows = oncePerSnapshot((database, courseIds: readonly string[], pers
   tablesOf<CoursesTables>(database)
     .selectFrom("enrollments")
     .innerJoin("courses", "courses.id", "enrollments.course_id")
-    .select(["course_id", "person_id", "since", "absences", "stopped_at as stoppedAt"])
+    .select(["course_id", "person_id", "since", "absences", "ended_at as leftAt", "stopped_at as stoppedAt"])
     .where("person_id", "in", personIds)
     .where("course_id", "in", courseIds)
     .execute(),

@@ -3,63 +3,61 @@
 import type { Kysely } from "kysely";
 import { courseRoles } from "#contributions/membership.ts";
 import { type AccountMerge, conflictsShownMax, type MergeConflict } from "#kernel/declare/person-life.ts";
-import { keepAllGroupWork, moveKeptDates } from "../assign/keep-group-work.ts";
-import { unitePast } from "../assign/keep-past.ts";
-import { uniteOwnDates } from "../assign/merge-dates.ts";
 import { courseNameOf } from "../course/courses.ts";
 import { enrollmentRoleChanged } from "../events.ts";
-import { addFormerMembers, leaveGroupsOfCourse, type Writing } from "../groups/group-members.ts";
+import {
+  addFormerMembers,
+  leaveGroupsOfCourse,
+  membershipIn,
+  type Writing,
+} from "../groups/group-members.ts";
 import { uniteAbsences } from "../members/absences.ts";
+import { mergingObligations } from "../obligations/merge.ts";
+import { renameAssignee } from "../obligations/update.ts";
+import { sectionIdsByPerson } from "../sections/sections-of-people.ts";
 import type { CoursesTables, EnrollmentsTable, GroupMembersTable } from "../tables.ts";
 
 type Db = Kysely<CoursesTables>;
 
-const coursesPerStep = 20;
-
 /**
- * Decides which dates the person keeps in the next courses that both accounts are in. Returns whether there are more. It runs before
- * their submissions and extensions are merged, because those dates depend on which account had them.
+ * Merges the next course that both accounts are in. Returns whether there was one. It runs before their submissions and extensions
+ * are merged, because the person's dates depend on which account had them.
  */
-export async function unitePastInCourses(step: Writing, merge: AccountMerge): Promise<boolean> {
-  const pairs = await bothEnrolled(step.tx, merge, coursesPerStep, { skipsUnited: true });
-  for (const { from, into } of pairs) {
-    await unitePast(step, into.course_id, { from, into });
-    // An interrupted merge starts over, when some work may have moved already. This empty row tells it that the course is done.
-    await step.tx
-      .insertInto("kept_activities")
-      .values({
-        id: from.id,
-        course_id: from.course_id,
-        student_id: from.person_id,
-        activities: [],
-        changed_at: null,
-        section_ids_before: null,
-      })
+export async function mergeInCourses(step: Writing, merge: AccountMerge): Promise<boolean> {
+  const [pair] = await bothEnrolled(step.tx, merge, 1);
+  if (pair === undefined) return false;
+  const { tx } = step;
+  const { course_id: courseId, person_id: personId } = pair.into;
+  await mergingObligations(step, courseId, merge, async () => {
+    await uniteEnrollments(step, pair);
+    const sectionIds = (await sectionIdsByPerson(tx, [courseId], [merge.from])).get(merge.from) ?? [];
+    for (const section_id of sectionIds)
+      await tx
+        .insertInto("section_members")
+        .values({ section_id, person_id: personId, course_id: courseId })
+        .onConflict((conflict) => conflict.doNothing())
+        .execute();
+    const memberships = await tx
+      .selectFrom("group_members")
+      .selectAll()
+      .where("person_id", "=", merge.from)
+      .where("group_set_id", "in", tx.selectFrom("group_sets").select("id").where("course_id", "=", courseId))
       .execute();
-  }
-  return pairs.length === coursesPerStep;
+    for (const from of memberships) await moveMembership(step, from, merge);
+  });
+  if (betterEnrollment(pair.into, pair.from).role !== "student")
+    await leaveGroupsOfCourse(step, { courseId, personId }, merge.by);
+  return true;
 }
 
-/** Merges the next courses and group sets that both accounts are in. Returns whether there are more. */
-export async function mergeInCourses(step: Writing, merge: AccountMerge): Promise<boolean> {
-  // One of the accounts can have been enrolled somewhere since the merge began.
-  if (await unitePastInCourses(step, merge)) return true;
-  const pairs = await bothEnrolled(step.tx, merge, coursesPerStep);
-  for (const pair of pairs) await uniteEnrollments(step, pair, merge);
-  const groups = await bothInGroups(step.tx, merge, coursesPerStep);
-  for (const pair of groups) await leaveOtherGroup(step, pair, merge);
-  await uniteOwnDates(step, merge);
-  const enrollments = await step.tx
+/** Groups may have kept the dates that the old account has by name. */
+export async function renameInCourses({ tx }: Writing, merge: AccountMerge): Promise<boolean> {
+  const enrollments = tx
     .selectFrom("enrollments")
     .select("course_id")
-    .where("person_id", "in", [merge.from, merge.into])
-    .execute();
-  await moveKeptDates(
-    step.tx,
-    merge,
-    enrollments.map((row) => row.course_id),
-  );
-  return pairs.length === coursesPerStep || groups.length === coursesPerStep;
+    .where("person_id", "in", [merge.from, merge.into]);
+  for (const { course_id } of await enrollments.execute()) await renameAssignee(tx, course_id, merge);
+  return false;
 }
 
 interface Pair<Row> {
@@ -76,52 +74,42 @@ export function betterEnrollment<Row extends Pick<EnrollmentsTable, "role" | "en
   return courseRoles.indexOf(other.role) < courseRoles.indexOf(one.role) ? other : one;
 }
 
-async function uniteEnrollments(
-  step: Writing,
-  { from, into }: Pair<EnrollmentsTable>,
-  merge: AccountMerge,
-): Promise<void> {
+async function uniteEnrollments(step: Writing, { from, into }: Pair<EnrollmentsTable>): Promise<void> {
   const { tx, emit } = step;
   const { course_id: courseId, person_id: personId } = into;
   const { role, origin, ended_at, ended_by } = betterEnrollment(into, from);
   const limited = from.limited || into.limited;
   const absences = uniteAbsences([from, into], role === "student" && ended_at === null, step.now);
-  await tx.deleteFrom("kept_activities").where("id", "=", from.id).execute();
   await tx.deleteFrom("enrollments").where("id", "=", from.id).execute();
   await tx
     .updateTable("enrollments")
     .set({ role, origin, ended_at, ended_by, limited, absences, since: Math.min(from.since, into.since) })
     .where("id", "=", into.id)
     .execute();
-  if (role !== "student")
-    for (const { person_id } of [from, into])
-      await leaveGroupsOfCourse(step, { courseId, personId: person_id }, merge.by);
   if (role !== into.role) emit(enrollmentRoleChanged, { enrollmentId: into.id, courseId, personId, role });
 }
 
-/** The kept account stays in its group. The other membership is recorded as a former one, for work submitted there. */
-async function leaveOtherGroup(
+/** The kept account stays in its group, if it has one. The other membership is then recorded as a former one. */
+async function moveMembership(
   step: Writing,
-  { from, into }: Pair<GroupMembersTable>,
-  { by }: AccountMerge,
+  from: GroupMembersTable,
+  { into, by }: AccountMerge,
 ): Promise<void> {
   const { tx } = step;
-  if (from.group_id !== into.group_id) await keepAllGroupWork(step, from.group_id, from.person_id);
+  const kept = await membershipIn(tx, from.group_set_id, into);
   await tx
     .deleteFrom("group_members")
     .where("group_set_id", "=", from.group_set_id)
     .where("person_id", "=", from.person_id)
     .execute();
-  if (from.group_id === into.group_id) {
-    await tx
-      .updateTable("group_members")
-      .set({ since: Math.min(from.since, into.since) })
-      .where("group_set_id", "=", into.group_set_id)
-      .where("person_id", "=", into.person_id)
-      .execute();
-    return;
-  }
-  await addFormerMembers(step, [{ ...from, person_id: into.person_id }], by);
+  const moved = { ...from, person_id: into };
+  if (kept !== null && kept.group_id !== from.group_id) return addFormerMembers(step, [moved], by);
+  const since = Math.min(from.since, kept?.since ?? Infinity);
+  await tx
+    .insertInto("group_members")
+    .values({ ...moved, since })
+    .onConflict((conflict) => conflict.columns(["group_set_id", "person_id"]).doUpdateSet({ since }))
+    .execute();
 }
 
 /** What to tell people before a merge: different roles, and groups that one of the accounts leaves. */
@@ -178,7 +166,6 @@ async function bothEnrolled(
   db: Db,
   { from, into }: AccountMerge,
   limit: number,
-  { skipsUnited = false } = {},
 ): Promise<Pair<EnrollmentsTable>[]> {
   const theirs = await db
     .selectFrom("enrollments")
@@ -186,13 +173,6 @@ async function bothEnrolled(
     .where("person_id", "=", from)
     .where("course_id", "in", (sub) =>
       sub.selectFrom("enrollments as kept").select("kept.course_id").where("kept.person_id", "=", into),
-    )
-    .$if(skipsUnited, (query) =>
-      query.where(
-        "id",
-        "not in",
-        db.selectFrom("kept_activities").select("id").where("student_id", "=", from),
-      ),
     )
     .orderBy("course_id")
     .limit(limit)

@@ -4,14 +4,14 @@
  */
 
 import { workProgress } from "#contributions/work-limits.ts";
-import { type Database, tablesOf } from "#engines/store/port.ts";
+import type { Database } from "#engines/store/port.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { isLimited } from "../access/course-access.ts";
 import type { InCourse } from "../access/decide-in-course.ts";
-import { type AssignStep, type KeepStep, keep } from "../assign/keep-work.ts";
-import type { KeptActivity } from "../assign/tables.ts";
 import { loadEnrollmentPeriods } from "../members/periods.ts";
-import type { CoursesTables } from "../tables.ts";
+import { loadObligations } from "../obligations/rows.ts";
+import type { AssignStep } from "../obligations/terms.ts";
+import { saveObligations } from "../obligations/update.ts";
 import { peopleInSections, sectionIdsByPerson, visibleStudents } from "./sections-of-people.ts";
 
 /** The fields of an activity that decide who sees its work. */
@@ -22,16 +22,11 @@ interface Work {
 
 /** Each person's sections, as they count for an activity that hides names. */
 export async function sectionsInAnonymousWork(database: Database, courseId: string, activityId: string) {
-  const rows = await tablesOf<CoursesTables>(database)
-    .selectFrom("kept_activities")
-    .select(["student_id", "activities"])
-    .where("course_id", "=", courseId)
-    .orderBy("id")
-    .execute();
   const byPerson = new Map(await sectionIdsByPerson(database, [courseId]));
-  for (const { student_id, activities } of rows)
-    for (const { id, sectionIds } of activities)
-      if (id === activityId && sectionIds !== undefined) byPerson.set(student_id, sectionIds);
+  for (const [personId, obligations] of (await loadObligations(database, [courseId])).byOwner) {
+    const kept = obligations[activityId]?.sectionIds;
+    if (kept !== undefined) byPerson.set(personId, kept);
+  }
   return byPerson;
 }
 
@@ -68,56 +63,67 @@ export async function splitByVisibleStudents<Each extends Work>(
 }
 
 /**
- * Call it before these people change sections. Returns what each has to keep. It doesn't depend on whether they have started the
- * work, because a change in an assistant's counts would tell that. Someone who is only now joining the course keeps
- * nothing, because they can't have started it.
+ * Call it before these people change sections. It doesn't depend on whether they have started the work, because a change in an
+ * assistant's counts would tell that. Someone who is only now joining the course keeps nothing, because they can't have started it.
  */
-export async function loadSectionsToKeep(
+export async function keepSectionsOfStudents(
   { tx: database, slices, now }: AssignStep,
   courseId: string,
   personIds: readonly string[],
-): Promise<(personId: string) => KeptActivity[]> {
+): Promise<void> {
   const ids = await gather(workProgress.of(slices), (work) =>
     work.startedAnonymousIds({ database, slices }, courseId),
   );
-  if (ids.length === 0) return () => [];
+  if (ids.length === 0) return;
   const periodsOf = await loadEnrollmentPeriods(database, { courseIds: [courseId], personIds });
-  const before = await gather(ids, async (id) => [
-    { id, byPerson: await sectionsInAnonymousWork(database, courseId, id) },
-  ]);
-  return (personId) =>
-    periodsOf(courseId, personId).since < now
-      ? before.map(({ id, byPerson }) => keptSections(id, byPerson.get(personId)))
-      : [];
+  const earlierIds = personIds.filter((id) => periodsOf(courseId, id).since < now);
+  const kept = await gather(ids, async (id) => {
+    const byPerson = await sectionsInAnonymousWork(database, courseId, id);
+    return earlierIds.map((ownerId) => ({ id, ownerId, sectionIds: byPerson.get(ownerId) }));
+  });
+  await saveSections(database, courseId, kept);
 }
 
-const keptSections = (id: string, sectionIds: readonly string[] = []): KeptActivity => ({
-  id,
-  assigneeIds: [],
-  since: 0,
-  sectionIds,
-});
+async function saveSections(
+  tx: Database,
+  courseId: string,
+  kept: readonly {
+    readonly id: string;
+    readonly ownerId: string;
+    readonly sectionIds: readonly string[] | undefined;
+  }[],
+): Promise<void> {
+  const stored = await loadObligations(
+    tx,
+    [courseId],
+    kept.map(({ ownerId }) => ownerId),
+  );
+  const decided = kept.map(({ id, ownerId, sectionIds = [] }) => ({
+    id,
+    ownerId,
+    obligation: { ...stored.of(id, ownerId), sectionIds },
+  }));
+  await saveObligations(tx, courseId, decided);
+}
 
 /**
  * Call it when anonymous work of groups changes owners. Each new owner, `to`, takes over the sections of the old one. The old
  * owner's next work belongs to their own sections again.
  */
 export async function keepSectionsOfWork(
-  step: KeepStep,
+  tx: Database,
   { id, course_id: courseId }: { readonly id: string; readonly course_id: string },
   changes: readonly { readonly from: string; readonly to: string }[],
 ): Promise<void> {
   if (changes.length === 0) return;
-  const before = await sectionsInAnonymousWork(step.tx, courseId, id);
+  const before = await sectionsInAnonymousWork(tx, courseId, id);
   const current = await sectionIdsByPerson(
-    step.tx,
+    tx,
     [courseId],
     changes.map(({ from }) => from),
   );
-  const after = new Map([
-    ...changes.map(({ from }) => [from, current.get(from)] as const),
-    ...changes.map(({ from, to }) => [to, before.get(from)] as const),
+  await saveSections(tx, courseId, [
+    ...changes.map(({ from }) => ({ id, ownerId: from, sectionIds: current.get(from) })),
+    ...changes.map(({ from, to }) => ({ id, ownerId: to, sectionIds: before.get(from) })),
   ]);
-  for (const [personId, sectionIds] of after)
-    await keep(step, courseId, personId, [keptSections(id, sectionIds)]);
 }

@@ -1,14 +1,14 @@
 import { z } from "zod";
 import { jobFor } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import type { AssignStep } from "../assign/keep-work.ts";
 import { managesCourseOfSection } from "../members/member-policy.ts";
+import type { AssignStep } from "../obligations/terms.ts";
 import { type CoursesTables, operation } from "../tables.ts";
 import { setSections } from "./section-members.ts";
 import { sectionIdField } from "./section-schema.ts";
 import { sectionIdsByPerson } from "./sections-of-people.ts";
 
-const peopleAtOnce = 200;
+const peopleAtOnce = 100;
 
 /**
  * The section's invitation links still lead to the course. Assistants who were limited to it stay limited, even if they have no

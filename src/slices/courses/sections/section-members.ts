@@ -2,11 +2,12 @@
 
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
-import { type AssignStep, keepingWork } from "../assign/keep-work.ts";
 import { sectionsChanged } from "../events.ts";
 import type { Writing } from "../groups/group-members.ts";
+import type { AssignStep } from "../obligations/terms.ts";
+import { keepingObligations } from "../obligations/update.ts";
 import type { CoursesTables } from "../tables.ts";
-import { loadSectionsToKeep } from "./anonymous-work.ts";
+import { keepSectionsOfStudents } from "./anonymous-work.ts";
 import { sectionIdsByPerson, sectionsOf } from "./sections-of-people.ts";
 
 const rowsMax = 450;
@@ -26,15 +27,15 @@ export async function setSections(
     return left.length + joined.length === 0 ? [] : { personId, left, joined };
   });
   if (changed.length === 0) return;
-  // Each person can also get a row for the work that they keep.
-  if (changed.reduce((sum, { left, joined }) => sum + left.length + joined.length + 1, 0) > rowsMax)
+  // Each person can also get two changes of the work that they keep.
+  if (changed.reduce((sum, { left, joined }) => sum + left.length + joined.length + 2, 0) > rowsMax)
     throw invalidField("people", "That's too many changes. Select fewer people.");
   const studentIds = changed.map(({ personId }) => personId);
   const rows = changed.flatMap(({ personId, joined }) =>
     joined.map((section_id) => ({ section_id, person_id: personId, course_id: courseId })),
   );
-  const alsoKept = await loadSectionsToKeep(step, courseId, studentIds);
-  await keepingWork(step, { courseId, studentIds, deletedId, alsoKept }, async () => {
+  await keepSectionsOfStudents(step, courseId, studentIds);
+  await keepingObligations(step, { courseId, studentIds, deletedId }, async () => {
     for (const { personId, left } of changed.filter(({ left }) => left.length > 0))
       await tx
         .deleteFrom("section_members")

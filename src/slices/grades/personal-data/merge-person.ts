@@ -1,7 +1,12 @@
 /** Merges two accounts of one person in gradebooks: one grade per column, and none is lost. */
 
 import type { Kysely } from "kysely";
-import { type AccountMerge, conflictsShownMax, type MergeConflict } from "#kernel/declare/person-life.ts";
+import {
+  type AccountMerge,
+  chosenIn,
+  conflictsShownMax,
+  type MergeConflict,
+} from "#kernel/declare/person-life.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import { anyActivitiesById } from "#slices/activities/api.ts";
 import type { GradeCellsTable, GradesTables } from "../tables.ts";
@@ -26,7 +31,10 @@ export async function mergeInGradebooks(
   const pairs = await bothGraded(tx, merge, cellsPerStep);
   for (const { from, into } of pairs) {
     const key = { column_id: into.column_id, student_id: into.student_id };
-    const after = betterGrade(into, from);
+    const chosen = chosenIn(merge, into.column_id, { from, into });
+    const after = chosen
+      ? { hundredths: chosen.hundredths, excused: chosen.excused }
+      : betterGrade(into, from);
     await tx
       .deleteFrom("grade_cells")
       .where("column_id", "=", from.column_id)
@@ -59,7 +67,9 @@ export async function mergeInGradebooks(
         hundredths_after: after.hundredths,
         excused_before: into.excused,
         excused_after: after.excused,
-        reason: "Two accounts of this person were merged. The better grade was kept.",
+        reason: chosen
+          ? "Two accounts of this person were merged. An admin chose this grade."
+          : "Two accounts of this person were merged. The better grade was kept.",
         changed_by: merge.by,
         changed_at: now,
       })
@@ -83,6 +93,7 @@ export async function conflictsInGradebooks(db: Db, merge: AccountMerge): Promis
     into: describeGrade(into),
     from: describeGrade(from),
     result: describeGrade(betterGrade(into, from)),
+    activityId: into.column_id,
   }));
 }
 

@@ -26,11 +26,11 @@ export const mergePeopleJob = job({
   async run({ input: { mergeId, sweep }, read, write, services, signal, progress }) {
     const row = await read((db) => findMerge(db, mergeId));
     if (row === undefined || (row.state === "done") !== sweep) return {};
-    const { from_id: from, into_id: into, asked_by: by } = row;
+    const { from_id: from, into_id: into, asked_by: by, chosen } = row;
     const dependencies: MergeDependencies = {
       slices: services.slices,
       steps: { read, write } as unknown as MergeDependencies["steps"],
-      merge: { from, into, by },
+      merge: { from, into, by, chosen },
       signal,
     };
     const shares = new Map(row.shares.map((share) => [share.slice, share]));

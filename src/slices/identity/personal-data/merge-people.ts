@@ -6,7 +6,7 @@ import { personDeactivated } from "../events.ts";
 import { mergeNoticeMail } from "../mail/mail-texts.ts";
 import { postMail } from "../mail/mails.ts";
 import { fillStudentNumber, requireAnotherAdmin } from "../people/people.ts";
-import { nameLengthMax } from "../schema.ts";
+import { idField, nameLengthMax } from "../schema.ts";
 import { findSchool } from "../school/school.ts";
 import { endAddedAccess } from "../sign-up/end-earlier-access.ts";
 import { operation } from "../tables.ts";
@@ -21,6 +21,8 @@ import {
   PersonMerge,
   requireMergeable,
 } from "./merges.ts";
+
+const choicesMax = 200;
 
 /**
  * Merges two accounts of one person. One is closed immediately, so that nothing is added to it. A job then moves its
@@ -37,6 +39,13 @@ export const mergePeople = operation({
       .string()
       .max(nameLengthMax)
       .meta({ description: "The name of the account that is merged and removed, to confirm." }),
+    choices: z
+      .array(z.strictObject({ activityId: idField, accountId: idField }).meta({ id: "MergeChoice" }))
+      .max(choicesMax)
+      .default([])
+      .meta({
+        description: "For work that both accounts have a grade for: the account whose grade and dates count.",
+      }),
   }),
   output: PersonMerge,
   policy: hasRole("admin"),
@@ -49,6 +58,8 @@ export const mergePeople = operation({
     await requireAnotherAdmin(tx, from);
     if (!isNameTyped(from.name, input.confirmName))
       throw invalidField("confirmName", `Enter the name of the account to remove: ${from.name}.`);
+    if (input.choices.some(({ accountId }) => accountId !== from.id && accountId !== into.id))
+      throw invalidField("choices", "Choose one of the two accounts.");
     await tx
       .updateTable("people")
       .set((each) => ({ active: false, merged_into: into.id, version: each("version", "+", 1) }))
@@ -70,6 +81,11 @@ export const mergePeople = operation({
         slices_done: 0,
         slices_total: 0,
         shares: [],
+        chosen: Object.fromEntries(
+          input.choices.map(
+            ({ activityId, accountId }) => [activityId, accountId === from.id ? "from" : "into"] as const,
+          ),
+        ),
         asked_by: adminId,
         asked_at: now,
         ended_at: null,

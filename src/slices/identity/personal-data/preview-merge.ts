@@ -52,6 +52,10 @@ export const previewMerge = operation({
               into: z.string(),
               from: z.string(),
               result: z.string().meta({ description: "What the merge does about it." }),
+              activityId: z.string().optional().meta({
+                description:
+                  "Set if you can choose whose grade counts, under `choices`. Without a choice, `result` does.",
+              }),
             })
             .meta({ id: "MergeConflict" }),
         )

@@ -20,6 +20,8 @@ export const personalDataTables = {
       slices_total: integer,
       /** What was moved, by slice. */
       shares: json(z.array(MergedShare)),
+      /** Whose grade the admin has chosen, by activity. */
+      chosen: json(z.record(z.string(), z.enum(["from", "into"]))).orNull,
       asked_by: text,
       asked_at: integer,
       ended_at: integer.orNull,

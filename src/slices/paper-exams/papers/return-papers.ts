@@ -1,7 +1,7 @@
 /** Gives papers back, and says how the class did. */
 
 import { z } from "zod";
-import { loadClass, recordAllFacts } from "#slices/activities/api.ts";
+import { loadClass, recordAllFacts, setActivity } from "#slices/activities/api.ts";
 import {
   announceRelease,
   discriminationOf,
@@ -16,7 +16,7 @@ import { examRows, isStaffOfExam } from "../policy.ts";
 import { examIdField } from "../schema.ts";
 import { operation } from "../tables.ts";
 import { showNames } from "./hidden-names.ts";
-import { canBeReturned, papersOf } from "./papers.ts";
+import { canBeReturned, countUnmatchedPapers, papersOf } from "./papers.ts";
 
 /** Each changes one row. */
 const papersPerCall = 500;
@@ -48,6 +48,10 @@ export const returnPapers = operation({
       await examRows.update(context, exam, { published: true, posted: true });
     if (ready.length === ids.length && papers.every(({ hundredths }) => hundredths !== null))
       await showNames(context, exam);
+    // From now on, a student without a paper has missed the exam. Until all are matched, they may have written one.
+    const isNews = exam.due_at !== null || exam.released_at === null;
+    if (isNews && (await countUnmatchedPapers(tx, [exam.id])).size === 0)
+      await setActivity(tx, exam.id, { released_at: now });
     await recordAllFacts(tx, exam.id);
     emit(papersReturned, { courseId: exam.course_id, examId: exam.id, returnedAt: now });
     announceRelease(emit, "release", { courseId: exam.course_id, activityId: exam.id });

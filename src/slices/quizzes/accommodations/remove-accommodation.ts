@@ -8,5 +8,5 @@ export async function dropAccommodation(
   { tx, now, found }: ActivityCommand,
   row: ExtensionRow,
 ): Promise<void> {
-  await withinAssistantLimits({ tx: tablesOf(tx), now, found }, () => dropExtension(tx, row, now));
+  await withinAssistantLimits({ tx: tablesOf(tx), now, found }, () => dropExtension(tx, row));
 }

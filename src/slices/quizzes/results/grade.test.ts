@@ -18,7 +18,7 @@ test("a quiz counts the highest, the latest or the first attempt, or their mean"
   assert.deepEqual(gradesOf(200, 900, 0), [900, 0, 200, 367]);
 });
 
-test("if the first or latest attempt counts, there is no grade until that attempt is graded", () => {
-  assert.deepEqual(gradesOf(null, 500, null), [500, null, null, 500]);
+test("as in an assignment, the latest attempt only replaces a grade once it's graded", () => {
+  assert.deepEqual(gradesOf(null, 500, null), [500, 500, null, 500]);
   assert.deepEqual(gradesOf(), [null, null, null, null]);
 });

@@ -27,8 +27,7 @@ export function gradeOf(quiz: GradedQuiz, attempts: readonly ScoredAttempt[]): n
     .filter(({ submitted_at }) => submitted_at !== null)
     .toSorted((one, other) => one.started_at - other.started_at)
     .map((each, at) => ({ attempt: at + 1, daysLate: 0, givenHundredths: gradeOfAttempt(quiz, each) }));
-  // If the latest attempt counts, there is no grade until it's graded, even if an earlier one is.
-  const counts = ({ highest: "best", average: "mean", first: 1, latest: submitted.length } as const)[
+  const counts = ({ highest: "best", average: "mean", first: 1, latest: "latest" } as const)[
     quiz.grade_method
   ];
   const latePolicy = { kind: "none", percent: 0, floorPercent: 0 } as const;

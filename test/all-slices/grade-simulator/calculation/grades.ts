@@ -1,16 +1,14 @@
-import { afterDeduction, amountOff, daysLate, dueDateOf, lateDaysTaken } from "./lateness.ts";
+import {
+  afterDeduction,
+  amountOff,
+  couldMeet,
+  daysLate,
+  lateAfterOf,
+  lateDaysTaken,
+  ownDueDateOf,
+} from "./lateness.ts";
 import { attendancePointsOf, curved, pointsOf, rounded, sum } from "./points.ts";
-import type {
-  Attempt,
-  Category,
-  GradeState,
-  Owner,
-  Reader,
-  Student,
-  Submission,
-  Term,
-  Work,
-} from "./record.ts";
+import type { Attempt, Category, Owner, Reader, Student, Submission, Term, Work } from "./record.ts";
 import { choicesOfBetterGrades, inPlaceOf, originalOf, placesOf } from "./replacing.ts";
 import { lessAbsences, totalOf } from "./total.ts";
 
@@ -57,19 +55,18 @@ export function standingOf(view: View): Standing {
     const { isSubmitted, isExcused, points } = gradeOf(view, makeUp, 0);
     return !isExcused && (isSubmitted || (points !== null && isVisible(makeUp)));
   });
-  const grades: Grade[] = [];
-  let lateDaysLeft = term.scheme.lateDays > 0 ? term.scheme.lateDays + student.extraLateDays : 0;
-  for (const work of byDueDate) {
+  const takingDays = byDueDate.filter((work) => {
     const place = places.get(work);
     const improved = place?.replaces?.isMakeUp === false ? place.replaces.works : [];
     const isInTotal = (each: Work) => !each.isDeleted && each.isCounted && hasWeight(term, each);
     const reachesTotal = place && (place === work || work.isCounted) && [place, ...improved].some(isInTotal);
-    const canMatter = reachesTotal && work.maximum > 0 && !work.entered.has(student);
-    const available = Math.min(lateDaysLeft, term.scheme.lateDaysPerWork ?? lateDaysLeft);
-    const grade = gradeOf(view, work, canMatter ? available : 0);
-    lateDaysLeft -= grade.lateDays;
-    grades.push({ ...grade, isMissing: grade.isMissing && place !== undefined && !originalOf(work) });
-  }
+    return reachesTotal && work.maximum > 0 && !work.entered.has(student);
+  });
+  const { lateDays, lateDaysLeft } = spendLateDays(view, takingDays);
+  const grades = byDueDate.map((work) => {
+    const grade = gradeOf(view, work, lateDays.get(work) ?? 0);
+    return { ...grade, isMissing: grade.isMissing && places.has(work) && !originalOf(work) };
+  });
   const placed = grades.flatMap(({ work, curvedPoints, isMissing }) => {
     const original = places.get(work);
     const place = original && !isVisible(original) ? { ...work, category: original.category } : original;
@@ -85,6 +82,27 @@ export function standingOf(view: View): Standing {
   return { grades, lateDaysLeft, percent };
 }
 
+/** "Group work gets the days that each member's own work leaves, in the order in which its attempts came in." */
+function spendLateDays(view: View, works: readonly Work[]) {
+  const { scheme } = view.term;
+  const days = scheme.lateDays > 0 ? scheme.lateDays + view.student.extraLateDays : 0;
+  const lateDays = new Map<Work, number>();
+  const daysLeft = () => days - sum([...lateDays.values()]);
+  function spend(work: Work, until?: number) {
+    const left = daysLeft() + (lateDays.get(work) ?? 0);
+    lateDays.set(work, gradeOf(view, work, Math.min(left, scheme.lateDaysPerWork ?? left), until).lateDays);
+  }
+  for (const work of works) if (!work.isForTeams) spend(work);
+  const arrivals = works.flatMap((work) =>
+    (work.isForTeams ? (submissionOf(work, view.student)?.attempts ?? []) : [])
+      .filter(({ students, isWithdrawn }) => !isWithdrawn && students.includes(view.student))
+      .map(({ arrivedAt }) => ({ work, arrivedAt })),
+  );
+  for (const { work, arrivedAt } of arrivals.sort((a, b) => a.arrivedAt - b.arrivedAt))
+    spend(work, arrivedAt);
+  return { lateDays, lateDaysLeft: daysLeft() };
+}
+
 function categoryOf({ scheme }: Term, work: Work): Category | null {
   const name = work.category ?? (scheme.isWeighted ? scheme.defaultCategory : null);
   return scheme.categories.find((category) => category.name === name) ?? null;
@@ -96,101 +114,70 @@ const hasWeight = (term: Term, work: Work) =>
 const attemptsOf = (submission: Submission, student: Student) =>
   submission.attempts.filter((attempt) => !attempt.isWithdrawn && attempt.students.includes(student));
 
-/**
- * "They keep the attempts that they took part in", unless they left without a grade while the work was withdrawn. A new
- * group's work counts instead, unless they had a released grade.
- */
+/** "He gets both grades. Once they're released, the better one counts, or B's if the latest attempt counts." */
 export function submissionOf(work: Work, student: Student): Submission | null {
+  const current = currentSubmissionOf(work, student);
+  const released = work.submissions.filter(({ releasedTo }) => work.isForTeams && releasedTo.has(student));
+  const worth = (submission: Submission) =>
+    work.countedAttempt === "best"
+      ? Math.max(
+          ...attemptsOf(submission, student).map((each) => pointsOf(work, submission, each, student) ?? 0),
+        )
+      : 0;
+  const best = released.filter((one) => released.every((other) => worth(one) >= worth(other)));
+  return best.find((each) => each === current) ?? best[0] ?? current;
+}
+
+/** "They keep the attempts that they took part in", unless they left without a grade while the work was withdrawn. */
+export function currentSubmissionOf(work: Work, student: Student): Submission | null {
   const all = work.submissions.flatMap((submission) =>
     submission.attempts.map((attempt) => ({ submission, attempt })),
   );
   let counting: Submission | null = null;
   for (const { submission, attempt } of all.sort((a, b) => a.attempt.number - b.attempt.number)) {
-    const before: Submission | null = counting;
+    const otherThan = (soFar: (attempt: Attempt) => boolean) =>
+      work.submissions.find((other) => other !== submission && attemptsOf(other, student).some(soFar));
+    const isEarlier = ({ number }: Attempt) => number < attempt.number;
     const previous = submission.attempts[submission.attempts.indexOf(attempt) - 1];
-    const grade = attempt.gradesBefore.get(student);
-    if (attempt.students.includes(student) && grade !== "released") counting = submission;
-    else if (counting === submission && !grade && previous?.isWithdrawn) counting = null;
-    // "If that is withdrawn before it has a grade, their earlier work counts again."
-    if (counting === submission && attempt.isWithdrawn && !(grade && before === submission)) {
-      const earlier: Submission | undefined = work.submissions.find((other) => {
-        const soFar = other.attempts.filter(({ number }) => number < attempt.number);
-        return (
-          other !== submission &&
-          !soFar.at(-1)?.isWithdrawn &&
-          attemptsOf(other, student).some((own) => soFar.includes(own))
-        );
-      });
-      counting = earlier ?? submission;
+    const hasGrade = attempt.gradedBefore.includes(student);
+    if (attempt.students.includes(student)) counting = submission;
+    else if (counting === submission && !hasGrade && previous?.isWithdrawn)
+      counting = otherThan(isEarlier) ?? null;
+    if (counting === submission && attempt.isWithdrawn && !hasGrade) {
+      const earlier = otherThan(isEarlier);
+      if (earlier && !earlier.attempts.findLast(isEarlier)?.isWithdrawn) counting = earlier;
     }
   }
   const isInLatest = ({ attempts }: Submission) => attempts.at(-1)?.students.includes(student);
   return counting ?? work.submissions.find(isInLatest) ?? null;
 }
 
-/** Whether a student has a grade for the work now. */
-export function gradeStateOf(work: Work, student: Student): GradeState | null {
-  const submission = submissionOf(work, student);
-  if (!submission || !hasPoints(work, submission, student)) return null;
-  return submission.releasedTo.has(student) ? "released" : "unreleased";
-}
+/** "If B submits late, he has no part in that attempt, and keeps A's work." */
+export const hasSubmittedWithOthers = (work: Work, student: Student, owner: Owner) =>
+  currentSubmissionOf(work, student)?.owner !== owner &&
+  work.submissions.some(
+    (other) =>
+      other.owner !== owner && !other.attempts.at(-1)?.isWithdrawn && attemptsOf(other, student).length > 0,
+  );
 
-const hasPoints = (work: Work, submission: Submission, student: Student) =>
+export const hasPoints = (work: Work, submission: Submission, student: Student) =>
   attemptsOf(submission, student).some((attempt) => pointsOf(work, submission, attempt, student) !== null);
 
 /** "After withdrawing, nothing is submitted until the student submits again, although a grade for an earlier attempt stays." */
 const isSubmitted = (work: Work, submission: Submission, student: Student) =>
   !submission.attempts.at(-1)?.isWithdrawn || hasPoints(work, submission, student);
 
-/**
- * "Extending a deadline to a time that has already passed only forgives lateness. It never makes work missing. Students who
- * have left a group keep the deadline that it had when they left, unless they come back while it has more time."
- */
-function dueDateToMiss(work: Work, owner: Owner | null, leftAt = Number.POSITIVE_INFINITY): number | null {
-  const usual = work.dueAt;
-  if (usual === null) return null;
-  const own = work.extensionChanges.filter((change) => change.owner === owner && change.at <= leftAt);
-  // A deadline that was replaced in the same millisecond never applied.
-  const applied = own.filter(({ at }, index) => at !== own[index + 1]?.at);
-  const given = [{ at: 0, dueAt: null }, ...applied].map(({ at, dueAt }) => ({
-    at,
-    dueAt: Math.max(usual, dueAt ?? usual),
-  }));
-  const [inTime, next] = given.slice(given.findLastIndex(({ at, dueAt }) => at <= dueAt));
-  return Math.min(...[inTime?.dueAt, next?.at, given.at(-1)?.dueAt].flatMap((at) => at ?? []));
-}
-
-/**
- * "Group work is only missing for a student who was in a group, now or earlier, when that group's deadline passed". These
- * are the times when the student left such a team. For their current team, it's Infinity.
- */
-function teamsLeftAfterDeadline(work: Work, { moves, team }: Student): number[] {
-  const all = [...moves, { at: Number.POSITIVE_INFINITY, from: team }];
-  const inTime = all.flatMap(({ at: leftAt, from }, index) => {
-    const dueAt = from && dueDateToMiss(work, from, leftAt);
-    return dueAt !== null && (moves[index - 1]?.at ?? 0) <= dueAt ? { from, leftAt, dueAt } : [];
-  });
-  const cameBack = ({ from, leftAt }: (typeof inTime)[number]) =>
-    inTime.some((later) => later.from === from && later.leftAt > leftAt && Number.isFinite(later.leftAt));
-  return inTime.flatMap((each) => (each.dueAt < each.leftAt && !cameBack(each) ? each.leftAt : []));
-}
-
-function gradeOf(view: View, work: Work, lateDaysAvailable: number): Grade {
+/** Only the attempts that arrived by `until` take late days. */
+function gradeOf(view: View, work: Work, lateDaysAvailable: number, until = Number.POSITIVE_INFINITY): Grade {
   const { student, now } = view;
   const found = submissionOf(work, student);
   const submission = found && isSubmitted(work, found, student) ? found : null;
-  const owner = work.isForTeams ? student.team : student;
-  const dueAt = dueDateOf(work, owner);
-  const wasAway = (at: number) => student.timesAway.some(({ from, until }) => from <= at && at < until);
-  const left = work.isForTeams ? teamsLeftAfterDeadline(work, student) : [Number.POSITIVE_INFINITY];
-  const couldMeet = (at: number) =>
-    !wasAway(work.reviewed?.dueAt ?? at) &&
-    !wasAway(work.reviewed?.dueAt ?? dueDateToMiss(work, owner) ?? at);
-  const isOverdue =
-    dueAt !== null && dueAt < now && left.some((at) => Number.isFinite(at) || couldMeet(dueAt));
+  const dueAt = ownDueDateOf(work, student) ?? work.returnedAt;
+  const isOver = dueAt !== null && (dueAt < now || dueAt === work.returnedAt);
+  const isOverdue = isOver && couldMeet(work, student, work.reviewed?.dueAt ?? dueAt);
 
   const own = submission
-    ? ownGradeOf(view, work, submission, lateDaysAvailable)
+    ? ownGradeOf(view, work, submission, lateDaysAvailable, until)
     : { ownPoints: attendancePointsOf(work, student), lateDays: 0, latestAmountOff: 0 };
   const entered = work.entered.get(student);
   const isExcused = entered === "excused";
@@ -213,7 +200,13 @@ function isReleased({ student, now }: View, work: Work, submission: Submission):
   return work.dueAt !== null && now > Math.max(work.dueAt, ...work.extensions.values());
 }
 
-function ownGradeOf(view: View, work: Work, submission: Submission, lateDaysAvailable: number): OwnGrade {
+function ownGradeOf(
+  view: View,
+  work: Work,
+  submission: Submission,
+  lateDaysAvailable: number,
+  until: number,
+): OwnGrade {
   const { term, student, reader } = view;
   const isSeen = reader === "staff" || isReleased(view, work, submission);
   // "While work is withdrawn, only its attempts that have points take any."
@@ -225,23 +218,17 @@ function ownGradeOf(view: View, work: Work, submission: Submission, lateDaysAvai
     (attempt) =>
       isSeen && attempt === submission.chosen && pointsOf(work, submission, attempt, student) !== null,
   );
-  const dueAt = dueDateOf(work, submission.owner);
+  const dueAt = lateAfterOf(work, student, submission.owner);
   const daysOf = (attempt: Attempt) =>
     isSeen && attempt.isWaived ? 0 : daysLate(attempt.arrivedAt, dueAt, term.timeZone);
 
-  const couldCount = chosen ? [chosen] : attempts;
+  const couldCount = (chosen ? [chosen] : attempts).filter(({ arrivedAt }) => arrivedAt <= until);
   const lateDays = Math.max(
+    0,
     ...couldCount.map((attempt) => lateDaysTaken(work, daysOf(attempt), lateDaysAvailable)),
   );
 
-  // "If the first or the latest attempt counts, the student has no grade until that one has."
-  const quizAttempts = {
-    first: attempts.slice(0, 1),
-    latest: attempts.slice(-1),
-    best: attempts,
-    mean: attempts,
-  };
-  const compared = work.questions.length > 0 ? quizAttempts[work.countedAttempt] : attempts;
+  const compared = work.countedAttempt === "first" ? attempts.slice(0, 1) : attempts;
   const results = (chosen ? [chosen] : compared).flatMap((attempt) => {
     const points = pointsOf(work, submission, attempt, student);
     return points === null ? [] : [afterDeduction(work, daysOf(attempt) - lateDays, points)];

@@ -1,5 +1,5 @@
 import { rounded } from "./points.ts";
-import type { Owner, Work } from "./record.ts";
+import type { Owner, Student, Work } from "./record.ts";
 
 const DAY = 86_400_000;
 const formats = new Map<string, Intl.DateTimeFormat>();
@@ -17,6 +17,25 @@ function wallClock(at: number, timeZone: string): number {
 export function dueDateOf(work: Work, owner: Owner | null): number | null {
   if (work.dueAt === null) return null;
   return Math.max(work.dueAt, (owner && work.extensions.get(owner)) ?? work.dueAt);
+}
+
+/** "A student has their group's dates", and "whoever leaves a group keeps its extension". */
+export function ownDueDateOf(work: Work, student: Student, owner = work.isForTeams ? student.team : student) {
+  const owners = [owner, ...(work.keptExtensions.get(student) ?? [])];
+  return work.dueAt && Math.max(...owners.map((each) => dueDateOf(work, each) ?? 0));
+}
+
+/** Whether the student had the work, and was in the course, at this deadline. */
+export function couldMeet(work: Work, student: Student, dueAt: number): boolean {
+  const since = work.owedSince.get(student) ?? (work.isForTeams ? student.firstTeamAt : 0);
+  return since <= dueAt && !student.timesAway.some(({ from, until }) => from <= dueAt && dueAt < until);
+}
+
+/** "Work that was due before a student got it, or while they were away, isn't late if they catch up on it." */
+export function lateAfterOf(work: Work, student: Student, owner: Owner): number | null {
+  const dueAt = ownDueDateOf(work, student, owner);
+  const isCatchingUp = dueAt !== null && !couldMeet(work, student, dueAt);
+  return isCatchingUp ? null : dueAt;
 }
 
 /** The days that have begun since the due date. Each ends at the time of day when the work was due. */

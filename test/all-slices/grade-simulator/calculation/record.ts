@@ -19,20 +19,15 @@ export interface Student {
   readonly timesAway: Period[];
   hasLeft: boolean;
   team: Team | null;
-  /** Their changes of team, the oldest first. They have none while they're away. */
-  readonly moves: Move[];
+  teamBeforeLeaving: Team | null;
+  /** When they first got a team. Infinity until then. */
+  firstTeamAt: number;
   extraLateDays: number;
 }
 
 export interface Period {
   readonly from: number;
   until: number;
-}
-
-export interface Move {
-  readonly at: number;
-  /** Null if they had no team before. */
-  readonly from: Team | null;
 }
 
 export interface Team {
@@ -88,8 +83,10 @@ export interface Work {
   readonly questions: readonly Question[];
   readonly submissions: Submission[];
   readonly extensions: Map<Owner, number>;
-  /** Each time that an extension was given or changed, oldest first. `dueAt` is null if it was removed. */
-  readonly extensionChanges: { readonly owner: Owner; readonly at: number; readonly dueAt: number | null }[];
+  /** The teams that each student has left while they had an extension. */
+  readonly keptExtensions: Map<Student, Team[]>;
+  /** For students who got a deadline after it had passed: when that was. */
+  readonly owedSince: Map<Student, number>;
   /** What was entered in the gradebook. */
   readonly entered: Map<Student, number | "excused">;
   readonly attendance: Attendance | null;
@@ -102,6 +99,8 @@ export interface Work {
   replaces: Replacement | null;
   maximum: number;
   dueAt: number | null;
+  /** For an exam on paper: when its papers were first returned. */
+  returnedAt: number | null;
   latePolicy: LatePolicy;
   countedAttempt: CountedAttempt;
   category: string | null;
@@ -144,15 +143,13 @@ export interface Submission {
   readonly releasedTo: Set<Student>;
 }
 
-export type GradeState = "unreleased" | "released";
-
 export interface Attempt {
   /** Its place among all attempts at the work, because several can arrive at the same moment. */
   readonly number: number;
   readonly arrivedAt: number;
   readonly students: readonly Student[];
-  /** For team work: who had a grade for it, in any team, when this arrived. */
-  readonly gradesBefore: ReadonlyMap<Student, GradeState | null>;
+  /** Who had points for this submission when the attempt arrived. */
+  readonly gradedBefore: readonly Student[];
   /** One for each of the work's questions. */
   readonly answers: readonly Answer[];
   /** The score that was applied, from tests or from whatever else scores the work by itself. */

@@ -1,6 +1,6 @@
 /** Assignments: alone or in teams, and graded with points, a rubric or tests. */
 import { present } from "#base/assert.ts";
-import { gradeStateOf, submissionOf } from "../calculation/grades.ts";
+import { hasPoints as hasPointsIn, submissionOf } from "../calculation/grades.ts";
 import { pointsOf, rounded, sum } from "../calculation/points.ts";
 import type { Attempt, Submission, Work } from "../calculation/record.ts";
 import { checkWhatWasTold } from "../checks.ts";
@@ -27,10 +27,6 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
     play.read("grace", "assignments.getSubmission", { submissionId: idOf(submission) });
   const mine = (student: Player) => play.read(student.name, "assignments.getMySubmission", { assignmentId });
   const standing = (submission: Submission) => submission.attempts.filter(({ isWithdrawn }) => !isWithdrawn);
-  const gradable = (submission: Submission) =>
-    standing(submission).filter(({ students }) =>
-      students.some((student) => submissionOf(work, student) === submission),
-    );
   const hasPoints = (submission: Submission, attempt: Attempt) =>
     attempt.students.some((student) => pointsOf(work, submission, attempt, student) !== null);
   const isGraded = (submission: Submission) =>
@@ -83,10 +79,7 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
     const isFromMaximum = gradedBy === "points" && deductionIds.length > 0 && chance.oneIn(2);
     const points = levels?.points ?? (isFromMaximum ? work.maximum : play.somePoints(work.maximum));
     const waivesLateness = chance.oneIn(6);
-    const members =
-      work.isForTeams && !tests
-        ? attempt.students.filter((student) => submissionOf(work, student) === submission && chance.oneIn(5))
-        : [];
+    const members = work.isForTeams && !tests ? attempt.students.filter(() => chance.oneIn(5)) : [];
     const memberPoints = new Map(members.map((member) => [member, play.somePoints(work.maximum)]));
     const exceptions = [...memberPoints].map(([member, own]) => `, ${own} for ${member.name}`).join("");
     play.tell(
@@ -141,8 +134,8 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
       ? play.teach("assignments.releaseGrades", input)
       : play.teach("assignments.hideGrades", { ...input, reason: "Too early" }));
     for (const submission of submissions)
-      for (const student of play.players.filter((each) => submissionOf(work, each) === submission))
-        if (isReleased && gradeStateOf(work, student)) submission.releasedTo.add(student);
+      for (const student of play.players)
+        if (isReleased && hasPointsIn(work, submission, student)) submission.releasedTo.add(student);
         else submission.releasedTo.delete(student);
   }
 
@@ -171,8 +164,8 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
   }
 
   const gradeOne = onSome(
-    (submission) => gradable(submission).length > 0,
-    (submission) => grade(submission, chance.pick(gradable(submission).slice(chance.oneIn(2) ? -1 : 0))),
+    (submission) => standing(submission).length > 0,
+    (submission) => grade(submission, chance.pick(standing(submission).slice(chance.oneIn(2) ? -1 : 0))),
   );
   const releaseAll = () => release(work.submissions.filter(isGraded), true);
   return {
@@ -194,7 +187,7 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
       ...(tests && !rubric
         ? [tests.apply]
         : work.submissions.flatMap((submission) =>
-            gradable(submission)
+            standing(submission)
               .slice(-1)
               .filter(({ byHand }) => !byHand)
               .map((attempt) => () => grade(submission, attempt)),

@@ -84,6 +84,7 @@ export async function addPaper(play: Play, title: string, isHomework: boolean): 
         for (const student of submission.attempts.flatMap(({ students }) => students))
           submission.releasedTo.add(student);
         work.isHidden = false;
+        if (!isHomework) work.returnedAt ??= play.now();
       }
   }
 

@@ -1,6 +1,7 @@
 /** An assignment's automatic tests. The scripted runner prints what a program says, or its input for `INPUT`. */
 import { applyScores, finishRuns, program } from "#app/releases/graded-term/programming.ts";
 
+import { currentSubmissionOf } from "../calculation/grades.ts";
 import { sum } from "../calculation/points.ts";
 import type { Attempt, Submission, Work } from "../calculation/record.ts";
 import type { Play } from "../play.ts";
@@ -40,11 +41,14 @@ export async function addTests(play: Play, work: Work) {
     await finish();
   }
 
+  const isCurrent = (submission: Submission) =>
+    play.players.some((each) => currentSubmissionOf(work, each) === submission);
+
   async function apply() {
     play.tell(`${work.title}: staff apply the scores`);
     await applyScores(course, work.title);
     for (const submission of work.submissions)
-      if (!submission.attempts.at(-1)?.isWithdrawn) recordScores(submission);
+      if (!submission.attempts.at(-1)?.isWithdrawn && isCurrent(submission)) recordScores(submission);
   }
 
   return {

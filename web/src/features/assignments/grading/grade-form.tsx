@@ -261,7 +261,7 @@ export function GradeForm({
       />
       {work.notCountedFor.length > 0 && (
         <Notice tone="warm">
-          {text("grading.notCountedFor", { names: listText(work.notCountedFor.map(({ name }) => name)) })}
+          {text("grading.alsoWithOthers", { names: listText(work.notCountedFor.map(({ name }) => name)) })}
         </Notice>
       )}
       {(memberPoints.length > 1 || memberPoints[0]?.isOwn) && !(isShared && !isAgreeing) && (

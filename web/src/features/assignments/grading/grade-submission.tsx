@@ -203,6 +203,11 @@ function Desk({ found, onStale, onOpen }: DeskProps) {
           <ChooseAttempt found={found} onOpen={onOpen} />
           {found.needsRegrading && <Notice tone="warm" title={text("grading.needsRegrading")} />}
           {found.hasMoreToRegrade && <p className="soft">{text("grading.moreToRegrade")}</p>}
+          {found.waitingAttempt !== null && (
+            <Notice tone="warm" title={text(`attempts.waits.${found.waitingAttempt}`)}>
+              {text("attempts.waitsHint")}
+            </Notice>
+          )}
           {found.membersToGrade.map(({ name, attempt }) => (
             <Notice
               key={`${attempt} ${name}`}

@@ -50,7 +50,6 @@ function MySet({ set }: { readonly set: GroupSet }) {
             : text("groups.mayChooseUntil", { until: dateTimeText(set.signUpUntil) })
           : text("groups.signUpClosed")}
       </p>
-      {myGroup !== null && maySignUp && <p className="soft">{text("groups.beforeSwitching")}</p>}
       <ErrorNotice error={signUp.error ?? leave.error} />
       <Paged of={groups}>
         {(items) => (

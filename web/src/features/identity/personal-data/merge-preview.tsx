@@ -11,12 +11,16 @@ import { Avatar, Badge } from "../../../ui/elements.tsx";
 import { TextField } from "../../../ui/forms/fields.tsx";
 import { limitOf } from "../../../ui/forms/form-for.ts";
 import { ErrorNotice } from "../../../ui/notice.tsx";
+import { Segments } from "../../../ui/segments.tsx";
 import { type Column, Table } from "../../../ui/table.tsx";
 import { type MessageKey, text } from "../../../ui/text.ts";
 
 type Preview = ReadOutput<"identity.previewMerge">;
 type Share = Preview["shares"][number];
 type Conflict = Preview["conflicts"][number];
+
+/** The account whose grade counts, by activity. */
+type Choices = Readonly<Record<string, "into" | "from">>;
 
 export interface MergePreviewProps {
   readonly fromId: string;
@@ -28,6 +32,7 @@ export interface MergePreviewProps {
 
 export function MergePreview({ fromId, intoId, onSwap, onAnother, onBegun }: MergePreviewProps) {
   const preview = useRead("identity.previewMerge", { fromId, intoId });
+  const [choices, setChoices] = useState<Choices>({});
   return (
     <div className="stack-wide">
       <Loaded of={preview}>
@@ -44,8 +49,8 @@ export function MergePreview({ fromId, intoId, onSwap, onAnother, onBegun }: Mer
                 <Button onPress={onAnother}>{text("merge.another")}</Button>
               </div>
             </section>
-            <Outcome preview={shown} />
-            <Confirm preview={shown} onBegun={onBegun} />
+            <Outcome preview={shown} choices={choices} onChoose={setChoices} />
+            <Confirm preview={shown} choices={choices} onBegun={onBegun} />
           </>
         )}
       </Loaded>
@@ -81,7 +86,13 @@ function Account({ person, mark, isKept = false }: AccountProps) {
   );
 }
 
-function Outcome({ preview }: { readonly preview: Preview }) {
+interface OutcomeProps {
+  readonly preview: Preview;
+  readonly choices: Choices;
+  readonly onChoose: (choices: Choices) => void;
+}
+
+function Outcome({ preview, choices, onChoose }: OutcomeProps) {
   const { from, into, roles, fromTwoStep, shares, conflicts } = preview;
   const columns: readonly Column<Share>[] = [
     { title: text("merge.what"), isLead: true, cell: (share) => share.title },
@@ -102,14 +113,29 @@ function Outcome({ preview }: { readonly preview: Preview }) {
         <>
           <h3>{text("merge.conflicts")}</h3>
           <ul className="list">
-            {conflicts.map((conflict) => (
-              <li key={`${conflict.code} ${conflict.about}`}>
-                <div className="grow stack-tight">
-                  <p className="item-title">{conflict.about}</p>
-                  <p className="soft">{conflictText(conflict)}</p>
-                </div>
-              </li>
-            ))}
+            {conflicts.map(({ activityId, ...conflict }) => {
+              const side = choices[activityId ?? ""];
+              const result = side === undefined ? conflict.result : conflict[side];
+              return (
+                <li key={`${conflict.code} ${activityId ?? conflict.about}`}>
+                  <div className="grow stack-tight">
+                    <p className="item-title">{conflict.about}</p>
+                    <p className="soft">{conflictText({ ...conflict, result })}</p>
+                    {activityId !== undefined && conflict.into !== conflict.from && (
+                      <Segments
+                        label={text("merge.whichCounts", { title: conflict.about })}
+                        options={(["into", "from"] as const).map((value) => ({
+                          value,
+                          label: text("merge.count", { grade: conflict[value] }),
+                        }))}
+                        value={side ?? (result === conflict.from ? "from" : "into")}
+                        onChange={(value) => onChoose({ ...choices, [activityId]: value })}
+                      />
+                    )}
+                  </div>
+                </li>
+              );
+            })}
           </ul>
         </>
       )}
@@ -145,17 +171,23 @@ function conflictText({ code, into, from, result }: Conflict): string {
 
 function Confirm({
   preview: { from, into },
+  choices,
   onBegun,
 }: {
   readonly preview: Preview;
+  readonly choices: Choices;
   readonly onBegun: (mergeId: string) => void;
 }) {
   const merge = useCommand("identity.mergePeople");
   const [typed, setTyped] = useState("");
   const isTyped = typed.trim().toLowerCase() === from.name.trim().toLowerCase();
   function run() {
+    const chosen = Object.entries(choices).map(([activityId, side]) => ({
+      activityId,
+      accountId: { from, into }[side].id,
+    }));
     // The error appears below.
-    merge.run({ fromId: from.id, intoId: into.id, confirmName: typed }).then(
+    merge.run({ fromId: from.id, intoId: into.id, confirmName: typed, choices: chosen }).then(
       ({ id }) => onBegun(id),
       () => undefined,
     );
