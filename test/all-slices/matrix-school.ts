@@ -646,6 +646,7 @@ export async function buildMatrixSchool(kernel: TestKernel): Promise<MatrixSchoo
       getRestore: {},
       getBackup: {},
       setNightlyBackups: { isOn: false },
+      backUpNow: {},
       getCertificate: {},
       openSchool: {},
       checkFiles: {},

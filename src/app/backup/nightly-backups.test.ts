@@ -48,4 +48,17 @@ test("each day gets one checked backup, and only a good one replaces the oldest"
   clock.skipTo(clock.now() + hourMs);
   assert.deepEqual(await filesAfter("2026-01-04"), after);
   assert.equal(Date.parse(await readFile(paths.lastBackup, "utf8")), createdAt);
+
+  const askNow = async () => {
+    clock.skipTo(clock.now() + 1_000);
+    for (const _ of [1, 2]) await backups.ensureSince(clock.now(), t.signal);
+    return (await backups.list()).map(({ name }) => name.split("-")[0]).sort();
+  };
+  await rename(paths.masterKey, `${paths.masterKey}.away`);
+  assert.deepEqual(await askNow(), ["auto", "auto"]);
+  await rename(`${paths.masterKey}.away`, paths.masterKey);
+  assert.deepEqual(await askNow(), ["auto", "auto", "manual"], "a retry doesn't wait for the pause");
+  assert.equal(await backups.problem(), null);
+  await askNow();
+  assert.deepEqual(await askNow(), ["auto", "auto", "manual", "manual"], "the nights' backups stay");
 });

@@ -1,4 +1,4 @@
-/** The backups that an admin switches on in the app. The node writes them itself, so they need no timer. */
+/** The backups of each night, and those that an admin asks for in the app. The node writes them itself, so they need no timer. */
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, rm, stat, statfs, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -9,6 +9,7 @@ import type { Blobs } from "#engines/blobs/port.ts";
 import { Unavailable } from "#engines/errors.ts";
 import type { Store } from "#engines/store/port.ts";
 import type { NightlyBackups } from "#kernel/cluster/upkeep.ts";
+import { gather } from "#kernel/contributions/point.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import { currentKey } from "#kernel/encryption/current-key.ts";
 import { diskFreeBytesMin } from "#slices/cluster/api.ts";
@@ -17,11 +18,11 @@ import type { Config } from "../settings/config.ts";
 import { dataPathsOf } from "../settings/data-paths.ts";
 import { buildVersion } from "../version.ts";
 import { backUp } from "./back-up.ts";
-import { noteInFolder } from "./last-backup.ts";
+import { type BackupNote, notedAt, noteInFolder } from "./last-backup.ts";
 import { saveBackup } from "./save-backup.ts";
 
-/** Matches the names of nightly backups and their partial files. No other file in the folder is ever deleted. */
-const ownName = /^auto-\d{4}-\d\d-\d\d\.backup(\.part)?$/;
+/** Matches the names of these backups and their partial files. No other file in the folder is ever deleted. */
+const ownName = /^(auto-\d{4}-\d\d-\d\d|manual-\d{4}-\d\d-\d\d-\d{6})\.backup(\.part)?$/;
 const pauseMs = hourMs;
 
 export interface BackupDependencies {
@@ -42,8 +43,11 @@ export function openNightlyBackups({ config, store, blobs, clock, log }: BackupD
     const names = (await readdir(folder)).filter((each) => ownName.test(each));
     // A draft is left if the node was killed during a backup.
     for (const draft of names.filter((each) => each.endsWith(".part"))) await rm(join(folder, draft));
+    // Each series has its own limit, so that an admin's backups don't push out those of the last nights.
     const newestFirst = names
-      .filter((each) => each.endsWith(".backup"))
+      .filter(
+        (each) => each.endsWith(".backup") && each !== name && each.split("-")[0] === name.split("-")[0],
+      )
       .sort()
       .reverse();
     // The file is checked again, because a backup is only any good with a key that is still on disk.
@@ -63,7 +67,25 @@ export function openNightlyBackups({ config, store, blobs, clock, log }: BackupD
     await rm(paths.nightlyBackupProblem, { force: true });
     // Old backups are only deleted after the new one has succeeded, so that a failed night never loses a good backup.
     for (const old of newestFirst.slice(config.backupsKept - 1)) await rm(join(folder, old));
-    log("info", "created a nightly backup", { file: join(folder, name) });
+    log("info", "created a backup", { file: join(folder, name) });
+  }
+
+  async function tryToCreate(name: string, signal: AbortSignal): Promise<void> {
+    try {
+      await create(name, signal);
+    } catch (error) {
+      if (signal.aborted) return;
+      pausedUntil = clock.monotonic() + pauseMs;
+      const problem = error instanceof Error ? error.message : String(error);
+      log("error", "the backup failed", { problem });
+      await writeFile(paths.nightlyBackupProblem, problem);
+      await noteInFolder(paths, "lastBackupFailure", clock.now());
+    }
+  }
+
+  async function lastTriedAt(): Promise<number> {
+    const at = async (note: BackupNote) => (await notedAt(store, paths, note, clock.now())) ?? 0;
+    return Math.max(await at("lastBackup"), await at("lastBackupFailure"));
   }
 
   return {
@@ -71,19 +93,29 @@ export function openNightlyBackups({ config, store, blobs, clock, log }: BackupD
     kept: config.backupsKept,
     masterKeyFile: paths.masterKey,
     problem: () => readFile(paths.nightlyBackupProblem, "utf8").catch(() => null),
+    lastTriedAt,
     async ensure(day, signal) {
       const name = `auto-${day}.backup`;
-      if (clock.monotonic() < pausedUntil || existsSync(join(folder, name))) return;
-      try {
-        await create(name, signal);
-      } catch (error) {
-        if (signal.aborted) return;
-        pausedUntil = clock.monotonic() + pauseMs;
-        const problem = error instanceof Error ? error.message : String(error);
-        log("error", "the nightly backup failed", { problem });
-        await writeFile(paths.nightlyBackupProblem, problem);
-        await noteInFolder(paths, "lastBackupFailure", clock.now());
-      }
+      if (clock.monotonic() >= pausedUntil && !existsSync(join(folder, name)))
+        await tryToCreate(name, signal);
+    },
+    async ensureSince(at, signal) {
+      if (at > clock.now() || at <= (await lastTriedAt())) return;
+      const time = new Date(at).toISOString().slice(0, 19).replace("T", "-").replaceAll(":", "");
+      await tryToCreate(`manual-${time}.backup`, signal);
+    },
+    async list() {
+      const names = await readdir(folder).catch(() => []);
+      const files = await gather(
+        names.filter((name) => ownName.test(name) && name.endsWith(".backup")),
+        // An old one can be deleted at any moment.
+        (name) =>
+          stat(join(folder, name)).then(
+            ({ size, mtimeMs }) => [{ name, createdAt: Math.round(mtimeMs), bytes: size }],
+            () => [],
+          ),
+      );
+      return files.sort((one, other) => other.createdAt - one.createdAt);
     },
   };
 }

@@ -19,6 +19,12 @@ export interface NightlyBackups {
   problem(): Promise<string | null>;
   /** Creates the backup for a day such as `2026-10-21`, unless it exists or one failed a short while ago. */
   ensure(day: string, signal: AbortSignal): Promise<void>;
+  /** Creates a backup, unless one was tried since then. */
+  ensureSince(at: number, signal: AbortSignal): Promise<void>;
+  /** When the last backup was made or failed. 0 if never. */
+  lastTriedAt(): Promise<number>;
+  /** Those in the folder, newest first. */
+  list(): Promise<{ readonly name: string; readonly createdAt: number; readonly bytes: number }[]>;
 }
 
 /** For a kernel without a data folder. */

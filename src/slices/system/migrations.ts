@@ -9,4 +9,7 @@ export const migrations = [
       key: ["id"],
     },
   ]),
+  migration("system/0002-requested-backups", [
+    { addColumn: "requested_at", to: "backup_settings", as: "integer" },
+  ]),
 ];

@@ -3,6 +3,7 @@
 import type { Slice } from "#kernel/declare/slice.ts";
 import { activateMasterKey } from "./activate-master-key.ts";
 import { backUpNightly } from "./back-up-nightly.ts";
+import { backUpNow } from "./back-up-now.ts";
 import { cancelJob } from "./cancel-job.ts";
 import { checkFiles } from "./check-files.ts";
 import { exportAuditEntries } from "./export-audit-entries.ts";
@@ -32,6 +33,7 @@ export const systemSlice = {
     getRestore,
     getBackup,
     setNightlyBackups,
+    backUpNow,
     getCertificate,
     openSchool,
     checkFiles,

@@ -144,6 +144,7 @@ eachEngine("system", (engine) => {
       "system.getRestore": {},
       "system.getBackup": {},
       "system.setNightlyBackups": { isOn: false },
+      "system.backUpNow": {},
       "system.getCertificate": {},
       "system.openSchool": {},
       "system.checkFiles": {},

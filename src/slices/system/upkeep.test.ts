@@ -41,22 +41,31 @@ test("admins get an email each day once a renewal has failed for an hour", async
   assert.match(JSON.stringify(mailer.sent[0]), new RegExp(`${admin.email}.*Port 80 is closed`));
 });
 
-test("nightly backups run while they're switched on, with a new day at four in the morning", async (t) => {
+test("backups are on from the first night, with a new day at four in the morning, and on request", async (t) => {
   const days = new Set<string>();
+  let triedAt = 0;
   const { admin, must, afterHours } = await setUp(t, new ManualClock(Date.UTC(2026, 0, 10, 1)), {
     nightlyBackups: {
       ...{ folder: "/backups", kept: 7, masterKeyFile: "/master.key" },
       problem: async () => null,
       ensure: async (day) => void days.add(day),
+      async ensureSince(at) {
+        triedAt = at;
+      },
+      lastTriedAt: async () => triedAt,
+      list: async () => [],
     },
   });
+  const state = async () => (await must<{ nightly: object }>(admin.token, "system.getBackup", {})).nightly;
   await afterHours(1);
   assert.equal(days.size, 0);
-  await must(admin.token, "system.setNightlyBackups", { isOn: true });
-  await afterHours(0.5);
-  assert.deepEqual([...days], ["2026-01-09"]);
-  await afterHours(2);
+  await afterHours(2.5);
+  assert.deepEqual([...days], ["2026-01-10"]);
   await must(admin.token, "system.setNightlyBackups", { isOn: false });
+  await must(admin.token, "system.backUpNow", {});
+  assert.partialDeepStrictEqual(await state(), { isOn: false, isRunning: true });
+  await afterHours(1);
+  assert.partialDeepStrictEqual(await state(), { isRunning: false });
   await afterHours(24);
-  assert.deepEqual([...days], ["2026-01-09", "2026-01-10"]);
+  assert.deepEqual([...days], ["2026-01-10"]);
 });

@@ -109,10 +109,12 @@ test("an admin sees what is left to set up, switches backups, and gives the scho
   await page.getByRole("button", { name: say("home.ownSchool") }).click();
   assert.equal(await page.getByLabel(say("ownSchool.here")).inputValue(), "npm run school");
   await page.keyboard.press("Escape");
-  await page.getByRole("link", { name: say("admin.step.backups") }).click();
+  await page.getByRole("link", { name: say("admin.step.firstBackup") }).click();
   await page.getByRole("button", { name: say("backups.turnOn") }).click();
   await page.getByRole("button", { name: say("backups.turnOff") }).click();
   await page.getByRole("button", { name: say("backups.turnOn") }).waitFor();
+  await page.getByRole("button", { name: say("backups.now") }).click();
+  await page.getByText(say("backups.running")).waitFor();
   await openSettled(page, "/school#branding");
   const buffer = await page.screenshot();
   await page.locator("input[type=file]").setInputFiles({ name: "logo.png", mimeType: "image/png", buffer });

@@ -7,7 +7,14 @@ import { useContentHost } from "../../shared/use-content-host.ts";
 import { Badge, bytesText, relativeText } from "../../ui/elements.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";
-import { isRecent, SetUpList } from "./set-up-list.tsx";
+import { SetUpList } from "./set-up-list.tsx";
+
+/** The same as for the alert LyceumBackupTooOld. */
+const backupAgeMsMax = 36 * 3_600_000;
+
+/** Whether a backup is recent enough. It can also come from a timer on the server. */
+const isRecent = (backedUpAt: number | null) =>
+  backedUpAt !== null && Date.now() - backedUpAt <= backupAgeMsMax;
 
 const failedJobsMax = 50;
 const tones = { good: "good", off: undefined, bad: "danger" } as const;
@@ -94,9 +101,9 @@ function useChecks(): Check[] {
     const isLow = concerns.some(({ kind }) => kind === "disk_low");
     if (free.length > 0)
       add("disk", "/storage", verdict(isLow), text("admin.disk", { size: bytesText(Math.min(...free)) }));
-    if (backup?.nightly?.problem) add("backup", "/backups", "bad", text("backups.failed"));
+    if (backup?.nightly?.problem) add("backup", "/backups", "bad", text("backups.lastFailed"));
     else if (backup?.createdAt === null)
-      add("backup", "/backups", "off", text(backup.nightly?.isOn ? "backups.starting" : "admin.noBackups"));
+      add("backup", "/backups", "off", text(backup.nightly?.isOn ? "backups.firstNight" : "admin.noBackups"));
     else if (backup !== undefined)
       add(
         "backup",

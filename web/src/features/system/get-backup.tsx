@@ -1,4 +1,5 @@
-/** Nightly backups: their switch, how the last one went, and how to copy the master key. */
+/** The school's backups, their switch, how the last one went, and how to copy the master key. */
+import { useEffect } from "react";
 import { Loaded } from "../../app/frame/loaded.tsx";
 import { RefreshButton } from "../../app/frame/refresh-button.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
@@ -6,7 +7,7 @@ import { useCommand, useRead } from "../../client/data.ts";
 import { CopyField } from "../../shared/copy-field.tsx";
 import { SystemPath } from "../../shared/system-path.tsx";
 import { Button } from "../../ui/button.tsx";
-import { Badge, PageHead, relativeText } from "../../ui/elements.tsx";
+import { Badge, bytesText, dateTimeText, PageHead, relativeText } from "../../ui/elements.tsx";
 import { ErrorNotice, Notice } from "../../ui/notice.tsx";
 import { text } from "../../ui/text.ts";
 import "./messages.ts";
@@ -16,6 +17,14 @@ type Nightly = NonNullable<ReadOutput<"system.getBackup">["nightly"]>;
 
 export function BackupsPage() {
   const backup = useRead("system.getBackup", {});
+  const { refetch } = backup;
+  const isRunning = backup.data?.nightly?.isRunning;
+  // Backups are files on the server, so no change in the database tells the page of them.
+  useEffect(() => {
+    if (!isRunning) return;
+    const timer = setInterval(() => void refetch(), 2_000);
+    return () => clearInterval(timer);
+  }, [isRunning, refetch]);
   return (
     <>
       <PageHead
@@ -31,6 +40,7 @@ export function BackupsPage() {
           ) : (
             <>
               <NightlySection nightly={nightly} createdAt={createdAt} />
+              <FilesSection nightly={nightly} />
               <KeySection file={nightly.masterKeyFile} />
             </>
           )
@@ -47,7 +57,7 @@ interface NightlySectionProps {
   readonly createdAt: number | null;
 }
 
-function NightlySection({ nightly: { isOn, folder, kept, problem }, createdAt }: NightlySectionProps) {
+function NightlySection({ nightly: { isOn, kept }, createdAt }: NightlySectionProps) {
   const set = useCommand("system.setNightlyBackups");
   return (
     <section className="section" aria-labelledby="nightly">
@@ -55,7 +65,7 @@ function NightlySection({ nightly: { isOn, folder, kept, problem }, createdAt }:
       <div className="card row row-apart">
         <p className="row" role="status">
           <Badge tone={isOn ? "good" : undefined}>{text(isOn ? "backups.on" : "backups.off")}</Badge>
-          {createdAt === null ? text(isOn ? "backups.starting" : "admin.noBackups") : lastText(createdAt)}
+          {createdAt === null ? text(isOn ? "backups.firstNight" : "admin.noBackups") : lastText(createdAt)}
         </p>
         <Button
           look={isOn ? "plain" : "primary"}
@@ -66,12 +76,44 @@ function NightlySection({ nightly: { isOn, folder, kept, problem }, createdAt }:
         </Button>
       </div>
       <ErrorNotice error={set.error} />
-      {problem !== null && (
-        <Notice tone="danger" title={text("backups.failed")}>
-          <p className="file-problem">{problem}</p>
-        </Notice>
+      <p className="prose">{text("backups.schedule", { count: kept })}</p>
+    </section>
+  );
+}
+
+function FilesSection({ nightly: { folder, files, problem, isRunning } }: { readonly nightly: Nightly }) {
+  const start = useCommand("system.backUpNow");
+  return (
+    <section className="section" aria-labelledby="backup-files">
+      <div className="row row-apart">
+        <h2 id="backup-files">{text("backups.files")}</h2>
+        <Button isPending={start.isPending || isRunning} onPress={() => void start.run({}).catch(() => {})}>
+          {text(problem === null ? "backups.now" : "backups.retry")}
+        </Button>
+      </div>
+      <ErrorNotice error={start.error} />
+      {isRunning ? (
+        <Notice>{text("backups.running")}</Notice>
+      ) : (
+        problem !== null && (
+          <Notice tone="danger" title={text("backups.lastFailed")}>
+            <p className="file-problem">{problem}</p>
+          </Notice>
+        )
       )}
-      <p className="prose">{text("backups.where", { count: kept })}</p>
+      {files.length > 0 && (
+        <ul className="list">
+          {files.map(({ name, createdAt, bytes }) => (
+            <li key={name}>
+              <div className="grow">
+                <p className="item-title">{dateTimeText(createdAt)}</p>
+                <p className="faint file-problem">{`${name} · ${bytesText(bytes)}`}</p>
+              </div>
+            </li>
+          ))}
+        </ul>
+      )}
+      <p className="prose">{text("backups.folder")}</p>
       <p className="mono file-problem" dir="ltr">
         {folder}
       </p>

@@ -14,13 +14,6 @@ const CreateCourseDialog = lazyPart(
   async () => (await import("../courses/course/create-course.tsx")).CreateCourseDialog,
 );
 
-/** The same as for the alert LyceumBackupTooOld. */
-const backupAgeMsMax = 36 * 3_600_000;
-
-/** Whether a backup is recent enough. It can also come from a timer on the server. */
-export const isRecent = (backedUpAt: number | null) =>
-  backedUpAt !== null && Date.now() - backedUpAt <= backupAgeMsMax;
-
 export function SetUpList() {
   const steps = useSteps();
   const [isCreating, setCreating] = useState(false);
@@ -73,9 +66,9 @@ function useSteps() {
       href: course === undefined ? "/people" : `/courses/${course.courseId}/people`,
       isDone: students.length > 0,
     },
-    { name: "backups", href: "/backups", isDone: backup.nightly?.isOn || isRecent(backup.createdAt) },
+    { name: "firstBackup", href: "/backups", isDone: backup.createdAt !== null },
     { name: "model", href: "/language-models", isDone: test.model !== null },
     { name: "twoStep", href: "/school", isDone: school.twoStepRequiredFor !== "nobody" },
   ] as const;
-  return steps.filter(({ name }) => name !== "backups" || backup.nightly !== null);
+  return steps.filter(({ name }) => name !== "firstBackup" || backup.nightly !== null);
 }
