@@ -285,3 +285,25 @@ test("a grade from the gradebook ends the wait for one, and graders see it in th
   const list = await demo.openAs("ines", `/courses/${courseId}/assignments/${assignmentId}/submissions`);
   await list.getByRole("row", { name: /Mira/ }).getByText(say("grading.overriddenInGradebook")).waitFor();
 });
+
+test("photos that aren't in the draft yet are never left out of a submission", async () => {
+  const { page, mine, submit, answer } = await openDesk();
+  const button = (name: string) => page.getByRole("button", { name, exact: true }).last();
+  await answer.fill("See the photo.");
+  const photo = {
+    name: "camera.jpg",
+    mimeType: "image/jpeg",
+    buffer: await page.screenshot({ type: "jpeg" }),
+  };
+  await button(say("photos.open")).click();
+  await page.locator("input[capture=environment]").setInputFiles(photo);
+  await page.getByRole("img", { name: say("photos.page", { page: 1 }) }).waitFor();
+  await button(say("close")).click();
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  assert(await submit.isDisabled());
+  await button(say("photos.finish")).click();
+  await Promise.all([page.waitForResponse("**/submit-draft"), submit.click()]);
+  assert.partialDeepStrictEqual(await mine(), {
+    submission: { attempts: [{ files: [{ mediaType: "application/pdf" }] }] },
+  });
+});

@@ -16,7 +16,7 @@ import { timeText } from "../../../ui/elements.tsx";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { locale, text } from "../../../ui/text.ts";
 import { DraftProgram, useDraftProgram, useTestTerms } from "../../autograders/tests-on-page.ts";
-import { AddPhotos } from "../photos/add-photos.tsx";
+import { AddPhotos, usePendingPhotos } from "../photos/add-photos.tsx";
 import { acceptOf, acceptsPdf, takenText } from "./accepted.ts";
 import { type DraftText, useDraftText } from "./draft-text.ts";
 import { hasLeftovers, Leftovers } from "./leftovers.tsx";
@@ -56,9 +56,13 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt, onUnsaved }
   const queuedFiles = useQueuedWork(assignment).files;
   const room = filesMax - draft.files.length - queuedFiles.length - waiting;
   const unfinished = useUnfinishedFiles(assignmentId, items, draft.files);
+  const photos = usePendingPhotos();
   const isEmpty = draft.files.length + queuedFiles.length === 0 && written.text.trim() === "";
   const isIncomplete =
-    waiting > 0 || unfinished.names.length > 0 || hasLeftovers({ assignment, draft, written });
+    waiting > 0 ||
+    photos.isPending ||
+    unfinished.names.length > 0 ||
+    hasLeftovers({ assignment, draft, written });
 
   async function submitNow(signal?: AbortSignal) {
     // Sends the late deduction that the student saw. If the work has become late in the meantime, the server asks for confirmation first.
@@ -112,8 +116,13 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt, onUnsaved }
         room={room}
         isDisabled={isReadOnly}
       />
-      {room > 0 && !isReadOnly && !isTested && acceptsPdf(assignment) && (
-        <AddPhotos bytesMax={assignment.fileBytesMax} onPdf={(file) => queue.add([file])} />
+      {(room > 0 || photos.isPending) && !isReadOnly && !isTested && acceptsPdf(assignment) && (
+        <AddPhotos
+          pending={photos}
+          hasRoom={room > 0}
+          bytesMax={assignment.fileBytesMax}
+          onPdf={(file) => queue.add([file])}
+        />
       )}
       {unfinished.names.map((name) => (
         <Notice key={name} tone="warm" title={text("submit.unfinished", { file: name })}>
@@ -152,15 +161,17 @@ export function DraftDesk({ assignment, mine, isReadOnly, onReceipt, onUnsaved }
           {text(submission?.isSubmitted ? "submit.submitAgain" : "submit.submit")}
         </Button>
         <span className="faint">
-          {isEmpty
-            ? text("submit.nothingYet")
-            : program.needsChoice
-              ? text("submit.chooseFirst")
-              : terms.attemptsMax !== null &&
-                text("submit.attemptOf", {
-                  attempt: new Intl.NumberFormat(locale).format(terms.attemptsUsed + 1),
-                  count: terms.attemptsMax,
-                })}
+          {photos.isPending
+            ? text("photos.first")
+            : isEmpty
+              ? text("submit.nothingYet")
+              : program.needsChoice
+                ? text("submit.chooseFirst")
+                : terms.attemptsMax !== null &&
+                  text("submit.attemptOf", {
+                    attempt: new Intl.NumberFormat(locale).format(terms.attemptsUsed + 1),
+                    count: terms.attemptsMax,
+                  })}
         </span>
       </div>
       {isSubmitting && terms.dueAt !== null && <p className="soft">{text("submit.countsFromArrival")}</p>}

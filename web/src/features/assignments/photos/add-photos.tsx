@@ -1,4 +1,5 @@
 /** Takes photos of work on paper, and adds them to the draft as one PDF. */
+import { useRouter } from "@tanstack/react-router";
 import { useEffect, useState } from "react";
 import { FileTrigger } from "react-aria-components/FileTrigger";
 import { Button, IconButton } from "../../../ui/button.tsx";
@@ -13,17 +14,31 @@ import "./photos.css";
 const photosMax = 50;
 const loadTools = () => import("./photo-pdf.ts");
 
+/** Photos that aren't in the draft yet. They are only in this window, so leaving the page asks first. */
+export function usePendingPhotos() {
+  const [photos, setPhotos] = useState<readonly Photo[]>([]);
+  const [isBusy, setBusy] = useState(false);
+  const isPending = photos.length > 0 || isBusy;
+  const { history } = useRouter();
+  useEffect(() => {
+    if (!isPending) return;
+    return history.block({ blockerFn: () => !confirm(text("photos.leave")), enableBeforeUnload: true });
+  }, [history, isPending]);
+  return { photos, setPhotos, isBusy, setBusy, isPending };
+}
+
 interface AddPhotosProps {
+  readonly pending: ReturnType<typeof usePendingPhotos>;
   readonly bytesMax: number;
+  /** False if the draft can't take another file. */
+  readonly hasRoom: boolean;
   readonly onPdf: (file: File) => void;
 }
 
-export function AddPhotos({ bytesMax, onPdf }: AddPhotosProps) {
+export function AddPhotos({ pending, bytesMax, hasRoom, onPdf }: AddPhotosProps) {
+  const { photos, setPhotos, isBusy, setBusy } = pending;
   const [isOpen, setOpen] = useState(false);
-  // The photos stay if the dialog is closed, because taking them again is work.
-  const [photos, setPhotos] = useState<readonly Photo[]>([]);
   const [problem, setProblem] = useState<string | null>(null);
-  const [isBusy, setBusy] = useState(false);
 
   async function attempt(work: () => Promise<void>) {
     setBusy(true);
@@ -65,9 +80,27 @@ export function AddPhotos({ bytesMax, onPdf }: AddPhotosProps) {
   };
   return (
     <div>
-      <Button icon="image" onPress={() => setOpen(true)}>
-        {text("photos.open")}
-      </Button>
+      {photos.length > 0 && !isOpen ? (
+        <Notice tone="warm" title={text("photos.pending", { count: photos.length })}>
+          {!hasRoom && <p>{text("photos.noRoom")}</p>}
+          {problem !== null && <p>{problem}</p>}
+          <div className="row">
+            <Button
+              look="primary"
+              isPending={isBusy}
+              isDisabled={!hasRoom}
+              onPress={() => void attempt(finish)}
+            >
+              {text("photos.finish")}
+            </Button>
+            <Button onPress={() => setOpen(true)}>{text("photos.review")}</Button>
+          </div>
+        </Notice>
+      ) : (
+        <Button icon="image" onPress={() => setOpen(true)}>
+          {text("photos.open")}
+        </Button>
+      )}
       <Dialog title={text("photos.open")} isOpen={isOpen} onClose={() => setOpen(false)} isLive>
         <p className="soft">{text("photos.hint")}</p>
         {photos.length > 0 && (
@@ -98,7 +131,7 @@ export function AddPhotos({ bytesMax, onPdf }: AddPhotosProps) {
           <Button
             look="primary"
             isPending={isBusy}
-            isDisabled={photos.length === 0}
+            isDisabled={photos.length === 0 || !hasRoom}
             onPress={() => void attempt(finish)}
           >
             {text("photos.finish")}
