@@ -59,6 +59,7 @@ export { peopleByEmails, peoplePageOf } from "./people/found-people.ts";
 export { languageOf } from "./people/language.ts";
 export { displayNameOf, foldEmail, inOrderOfName, joinName, nameForStaff, nameKey } from "./people/names.ts";
 export { fillStudentNumber } from "./people/people.ts";
+export { isNumberTaken } from "./people/student-numbers.ts";
 export { signedInThemselves } from "./policy.ts";
 export type { Person, TaughtCourse } from "./schema.ts";
 export {

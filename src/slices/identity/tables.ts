@@ -175,7 +175,11 @@ export const identityTables = declareTables({
     },
     key: ["id"],
     unique: { people_by_email: ["email"] },
-    indexes: { people_by_name: ["name_key", "id"], people_by_merged_into: ["merged_into"] },
+    indexes: {
+      people_by_name: ["name_key", "id"],
+      people_by_merged_into: ["merged_into"],
+      people_by_student_number: ["student_number"],
+    },
     personal: [
       "name",
       "sort_name",

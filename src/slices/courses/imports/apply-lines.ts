@@ -5,7 +5,13 @@ import type { Contributors } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { Applier } from "#kernel/imports/spec.ts";
-import { fillStudentNumber, inviteNewcomer, personIsAdmin, unlessAllowed } from "#slices/identity/api.ts";
+import {
+  fillStudentNumber,
+  inviteNewcomer,
+  isNumberTaken,
+  personIsAdmin,
+  unlessAllowed,
+} from "#slices/identity/api.ts";
 import { foldKey } from "../course/keys.ts";
 import { membersImported } from "../events.ts";
 import { membershipIn, placeInGroup } from "../groups/group-members.ts";
@@ -129,8 +135,8 @@ async function bringIn(
       throw error;
     }
   const problem = line.group_name === null ? null : await place(step, row, line.group_name, personId);
-  await remember(step, row, line, personId);
-  return problem === null ? applied : skip(problem);
+  const remembered = await remember(step, row, line, personId);
+  return problem === null ? remembered : skip(problem);
 }
 
 /** Adds a student to the group with this name, and creates it if needed. Returns a sentence if that isn't possible. */
@@ -222,8 +228,12 @@ async function remember(
   personId: string,
 ): Promise<Applied> {
   // The ID is used in all of the person's courses, so one course's instructor doesn't decide it.
-  if (line.student_number && (await personIsAdmin(tx, row.applied_by ?? row.made_by)))
-    await fillStudentNumber(tx, personId, line.student_number);
+  const number =
+    line.student_number && (await personIsAdmin(tx, row.applied_by ?? row.made_by))
+      ? line.student_number
+      : null;
+  const isTaken = await isNumberTaken(tx, number, personId);
+  if (!isTaken) await fillStudentNumber(tx, personId, number);
   const imported = {
     import_id: row.id,
     role: line.said_role ?? line.role ?? "student",
@@ -236,5 +246,5 @@ async function remember(
     .values({ course_id: row.course_id, person_id: personId, ...imported })
     .onConflict((conflict) => conflict.columns(["course_id", "person_id"]).doUpdateSet(imported))
     .execute();
-  return applied;
+  return isTaken ? skip("Enrolled, but without this student ID, because someone else has it.") : applied;
 }

@@ -8,6 +8,7 @@ import { renewLinksOfNewAdmin } from "../access-tokens/admins-by-token.ts";
 import { personActivated, personAdded, personDeactivated, personUpdated } from "../events.ts";
 import { insertInvitation, mailInvitation } from "../invitations/invitations.ts";
 import { isAdmin, personIdOfEmail, setRoles, tryInsertPerson, updatePersonRow } from "../people/people.ts";
+import { isNumberTaken, studentNumberTaken } from "../people/student-numbers.ts";
 import { closeLinks } from "../personal-data/close-account.ts";
 import { revokeSessionsOf } from "../sessions/sessions.ts";
 import type { IdentityTables, PeopleImportRowsTable, PeopleImportsTable } from "../tables.ts";
@@ -66,6 +67,7 @@ async function applyLine(step: ImportStep, line: Line, byMail: boolean): Promise
 async function add(step: ImportStep, line: Line, byMail: boolean): Promise<Applied> {
   const { tx, now, newId, emit } = step;
   const person = { name: line.name, email: line.email, roles: rolesOfText(line.roles), passwordHash: null };
+  if (await isNumberTaken(tx, line.student_number, null)) return skip(studentNumberTaken);
   const added = await tryInsertPerson(
     tx,
     { id: newId(), ...person, studentNumber: line.student_number },
@@ -83,6 +85,7 @@ async function change(step: ImportStep, line: Line, byMail: boolean): Promise<Ap
   const { tx, emit } = step;
   const before = await unchanged(step, line);
   if (before === null) return changedMeanwhile;
+  if (await isNumberTaken(tx, line.student_number, before.id)) return skip(studentNumberTaken);
   await updatePersonRow(tx, before.id, {
     sortName: line.name,
     active: true,

@@ -62,6 +62,18 @@ Nobody,nobody,student
 `;
 
 eachEngine("imports of people", (engine) => {
+  test("a student ID is given to one person, also by two imports at once", async (t) => {
+    const school = await openSchool(t, engine);
+    const fileOf = (...names: string[]) =>
+      `name,email,student id\n${names.map((name) => `${name},${name}@lindenhof.example,1001\n`).join("")}`;
+    const [first, second] = [await preview(school, fileOf("bo", "cy")), await preview(school, fileOf("di"))];
+    assert.match((await lines(school, first.id, "invalid"))[0]?.reason ?? "", /student ID .* line 2/);
+    for (const { id } of [first, second]) await apply(school, id);
+    assert.match((await lines(school, second.id))[0]?.skipped ?? "", /already has this student ID/);
+    assert.equal((await preview(school, fileOf("ed"))).invalid, 1);
+    assert.equal((await preview(school, fileOf("bo"))).same, 1);
+  });
+
   onSqlite().test("a preview changes nothing; applied, each line does what it showed", async (t) => {
     const school = await openSchool(t, engine);
     const before = await activeNames(school);

@@ -2,10 +2,12 @@
  * Reads the file of an import and prepares the preview: what would happen to each person, and who is missing. Nothing
  * else changes.
  */
+
 import type { Kysely } from "kysely";
 import type { NewLine, PreviewContext } from "#kernel/imports/spec.ts";
 import { sortNameOf } from "../people/names.ts";
 import { withRoles } from "../people/people.ts";
+import { loadIsTaken, studentNumberTaken } from "../people/student-numbers.ts";
 import type { IdentityTables, PeopleImportRowsTable, PeopleImportsTable } from "../tables.ts";
 import { type Base, decide, type Present, readRow } from "./decisions.ts";
 import { type FileRow, openPeopleFile } from "./import-file.ts";
@@ -24,8 +26,9 @@ export async function previewPeople(
   const { row, open, inChunks, read, save } = context;
   const file = await openPeopleFile(open);
   const lineByEmail = new Map<string, number>();
+  const lineByNumber = new Map<string, number>();
   for await (const chunk of inChunks(file.rows))
-    await save(await read((db) => compare(db, chunk, lineByEmail)));
+    await save(await read((db) => compare(db, chunk, lineByEmail, lineByNumber)));
   let after = row.deactivate_missing ? "" : null;
   while (after !== null) {
     const lines: NewRow[] = await read((db) => missing(db, row.id, after ?? ""));
@@ -37,16 +40,22 @@ export async function previewPeople(
 }
 
 /**
- * What would happen to the people in these rows. `lineByEmail` remembers the first row of each address or person's id.
+ * What would happen to the people in these rows. `lineByEmail` remembers the first row of each address or person's id, and
+ * `lineByNumber` that of each student ID.
  */
 async function compare(
   db: Db,
   rows: readonly FileRow[],
   lineByEmail: Map<string, number>,
+  lineByNumber: Map<string, number>,
 ): Promise<NewRow[]> {
   const read = rows.map((row) => ({ row, meaning: readRow(row) }));
   const emails = read.flatMap(({ meaning }) => ("wanted" in meaning ? [meaning.wanted.email] : []));
   const here = emails.length === 0 ? new Map<string, Known>() : await knownByEmail(db, emails);
+  const isTaken = await loadIsTaken(
+    db,
+    read.flatMap(({ meaning }) => ("wanted" in meaning && meaning.wanted.studentNumber) || []),
+  );
   return read.map(({ row, meaning }) => {
     const blank = { line: row.line, person_id: null, person_version: null };
     const invalid = (reason: string): NewRow => ({
@@ -71,6 +80,13 @@ async function compare(
       if (same !== undefined)
         return invalid(`This is the same person as in line ${same}, with a different email address.`);
       lineByEmail.set(known.id, row.line);
+    }
+    const { studentNumber: number } = wanted;
+    if (number && number !== known?.present.studentNumber) {
+      const first = lineByNumber.get(number);
+      if (first !== undefined) return invalid(`This student ID is already used in line ${first}.`);
+      if (isTaken(number, known?.id ?? null)) return invalid(studentNumberTaken);
+      lineByNumber.set(number, row.line);
     }
     const { outcome, name, roles, reason } = decide(wanted, known?.present ?? null, known?.base ?? null);
     return {

@@ -1,4 +1,5 @@
 /** People as a roster sees them. It can neither create admins nor change them. */
+
 import { present } from "#base/assert.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
@@ -15,6 +16,7 @@ import {
   setRoles,
   updatePersonRow,
 } from "../people/people.ts";
+import { requireFreeNumber } from "../people/student-numbers.ts";
 import { closeAccount } from "../personal-data/close-account.ts";
 import { isBeingErased } from "../personal-data/erasures.ts";
 import { beingErased } from "../personal-data/preview-erasure.ts";
@@ -56,6 +58,8 @@ export const syncedPeople: SyncedRecord<PersonFields> = {
 
   async create(step, { name, studentNumber, email, role }, { byMail }) {
     if (role === "admin") throw adminRefusal();
+    // Staff can have numbers from a series of their own.
+    if (role === "student") await requireFreeNumber(step.tx, studentNumber, null);
     const id = await inviteNewcomer(step, { name, studentNumber, email, role, byMail });
     if (id === null) throw emailTaken();
     return id;
@@ -69,6 +73,7 @@ export const syncedPeople: SyncedRecord<PersonFields> = {
     if (before.role === "admin" || role === "admin") throw adminRefusal();
     requireNotMerged(person);
     if (await isBeingErased(tx, personId)) throw beingErased();
+    if (role === "student") await requireFreeNumber(tx, studentNumber, personId);
     if (email !== before.email) {
       await changeEmail(step, person, email, []);
       await forgetEmailChange(tx, personId);

@@ -17,6 +17,7 @@ import { askAddress, changeEmail, forgetEmailChange, requireFreeAddress } from "
 import { foldEmail } from "./names.ts";
 import { findPerson, requireAnotherAdmin, requireNotMerged, setRoles, updatePersonRow } from "./people.ts";
 import { personDetails } from "./person-details.ts";
+import { requireFreeNumber } from "./student-numbers.ts";
 
 /**
  * Changes the given fields. If the school sends email, people who can already sign in keep the old address until they
@@ -70,6 +71,7 @@ export const updatePerson = operation({
     if (input.email !== undefined || input.roles !== undefined)
       demandSignInForAdmins(actor, [...person.roles, ...(input.roles ?? [])]);
 
+    await requireFreeNumber(tx, input.studentNumber, personId);
     await updatePersonRow(tx, personId, {
       sortName: input.name,
       preferredName: input.preferredName,
