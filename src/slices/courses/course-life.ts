@@ -139,7 +139,7 @@ const announcementRows = coursePartFor<CoursesTables>()({
       .orderBy("id")
       .execute(),
   idOf: (row) => row.id,
-  dates: ({ posted, title, posted_at: at }) => (!posted ? [{ title, field: "publish_at", at }] : []),
+  dates: ({ needs_date, title, posted_at: at }) => (needs_date ? [] : [{ title, field: "publish_at", at }]),
   portable: portableAnnouncements,
   async write({ tx, courseId, by, now, newIdOf, relinked, shift }, rows) {
     for (const row of rows)
@@ -151,8 +151,10 @@ const announcementRows = coursePartFor<CoursesTables>()({
           course_id: courseId,
           body: relinked(row.body),
           posted_by: by,
-          // What is scheduled in the old course is scheduled in the new one too.
-          posted_at: row.posted ? now : shift(row.posted_at),
+          // Last term's news, which may have a solution in it, waits for its day in the new term.
+          posted: false,
+          posted_at: shift(row.posted_at),
+          needs_date: row.needs_date || shift(row.posted_at) <= now,
           edited_at: null,
           version: 1,
           updated_by: by,

@@ -27,6 +27,7 @@ export async function announcementsBetween({
     .where("course_id", "in", [...accessByCourse.keys()])
     .where("removed_at", "is", null)
     .$if(hidden.length > 0, (all) => all.where("id", "not in", hidden))
+    .where("needs_date", "=", false)
     .where("posted_at", ">=", from)
     .where("posted_at", "<", to)
     .orderBy("posted_at")

@@ -315,6 +315,7 @@ export const coursesSlice = {
     {
       reason: "The announcements of the exam's course.",
       only: [
+        getCourseImage,
         listAnnouncements,
         getAnnouncement,
         getAnnouncementFile,

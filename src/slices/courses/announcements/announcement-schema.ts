@@ -66,6 +66,9 @@ export const Announcement = z
       .nullable()
       .meta({ description: "Milliseconds UTC. Null unless the announcement was removed." }),
     state: AnnouncementState,
+    needsDate: z.boolean().meta({
+      description: "Whether it was copied from another course, and isn't posted until it gets a `publishAt`.",
+    }),
     isPinned: z.boolean(),
     isUnread: z
       .boolean()

@@ -46,6 +46,7 @@ export async function announcementsOf(
     body: row.body,
     postedBy: { personId: row.posted_by, name: people.get(row.posted_by)?.name ?? "" },
     postedAt: row.posted_at,
+    needsDate: row.needs_date,
     removedAt: row.removed_at,
     state: stateOfAnnouncement(row),
     isPinned: row.pinned,

@@ -1,4 +1,4 @@
-/** How announcements and their files travel in Lyceum's own export. No one is notified of those that were posted. */
+/** How announcements and their files travel in Lyceum's own export. */
 import { z } from "zod";
 import type { PortablePart } from "#kernel/imports/portable-part.ts";
 import { reset, rowSchema } from "#kernel/schema/row-schema.ts";

@@ -93,6 +93,7 @@ export const postAnnouncement = operation({
         posted_by: by,
         posted_at: publishAt ?? now,
         posted: isPosted,
+        needs_date: false,
         pinned: input.pinned,
         edited_at: null,
         removed_at: null,

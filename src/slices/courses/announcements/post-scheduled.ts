@@ -16,6 +16,7 @@ export const postScheduled = scheduleFor<CoursesTables>()({
         .innerJoin("courses", "courses.id", "announcements.course_id")
         .select(["announcements.id as id", "announcements.posted_at as at"])
         .where("announcements.posted", "=", false)
+        .where("announcements.needs_date", "=", false)
         .where("announcements.removed_at", "is", null)
         .where("courses.published", "=", true)
         .where("courses.staged", "=", false)

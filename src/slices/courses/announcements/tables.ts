@@ -23,6 +23,8 @@ export const announcementTables = {
       version: integer.withDefault(1),
       updated_by: text.withDefault(""),
       updated_at: integer.withDefault(0),
+      /** A copy whose date had passed. It isn't posted until someone gives it a new one. */
+      needs_date: flag.withDefault(false),
     },
     key: ["id"],
     indexes: {

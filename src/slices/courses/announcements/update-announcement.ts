@@ -77,6 +77,7 @@ export const updateAnnouncement = operation({
       body,
       pinned: input.pinned ?? row.pinned,
       posted_at: publishAt === null ? now : (publishAt ?? row.posted_at),
+      needs_date: row.needs_date && publishAt === undefined,
       posted: isPostedNow ? true : row.posted,
       edited_at: row.posted && isOther ? now : row.edited_at,
     });

@@ -111,7 +111,11 @@ export function AnnouncementCard({ course, announcement, isAlone = false }: Anno
         <span className="row announcement-marks">
           {(isNew || isUnread) && <Badge tone="accent">{text("announcements.isNew")}</Badge>}
           {isPinned && <Badge>{text("announcements.isPinned")}</Badge>}
-          {state === "scheduled" && <Badge tone="warm">{text("announcements.isScheduled")}</Badge>}
+          {state === "scheduled" && (
+            <Badge tone="warm">
+              {text(announcement.needsDate ? "announcements.needsDate" : "announcements.isScheduled")}
+            </Badge>
+          )}
           {isRemoved && <Badge tone="danger">{text("announcements.isRemoved")}</Badge>}
           {mayChange && actions.length > 0 && (
             <Menu label={text("actionsFor", { name: title })} actions={actions} />
@@ -158,7 +162,8 @@ export function AnnouncementCard({ course, announcement, isAlone = false }: Anno
 }
 
 function When({ announcement, course }: Pick<AnnouncementCardProps, "announcement" | "course">) {
-  const { state, postedAt, editedAt } = announcement;
+  const { state, postedAt, editedAt, needsDate } = announcement;
+  if (needsDate) return <span className="faint">{text("announcements.needsDateHint")}</span>;
   if (state === "scheduled")
     return (
       <span className="faint">

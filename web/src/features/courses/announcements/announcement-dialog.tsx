@@ -72,8 +72,12 @@ function AnnouncementForm({ course, announcement, onClose }: AnnouncementDialogP
   const [body, setBody] = useState(announcement?.body ?? "");
   const [isPinned, setPinned] = useState(announcement?.isPinned ?? false);
   const isScheduled = announcement?.state === "scheduled";
-  const [isLater, setLater] = useState(isScheduled && announcement.postedAt > Date.now());
-  const [at, setAt] = useState(isScheduled ? fieldOf(announcement.postedAt, timeZone) : "");
+  const [isLater, setLater] = useState(
+    isScheduled && (announcement.needsDate || announcement.postedAt > Date.now()),
+  );
+  const [at, setAt] = useState(
+    isScheduled && !announcement.needsDate ? fieldOf(announcement.postedAt, timeZone) : "",
+  );
   const [theirs, setTheirs] = useState<{ readonly base: string; readonly now: Announcement } | null>(null);
   const files = useFiles(
     draft,
