@@ -29,13 +29,13 @@ export interface RowChange {
 /** Starts recording the handler's writes to these tables. It returns a function with which a check reads the changes. */
 export type WatchRows = (tables: DeclaredTables) => () => Promise<RowChange[]>;
 
-/** Runs before a command's handler, and returns checks for after it. One that throws a refusal undoes the command. */
+/** Runs before a command's handler or a job's `asCommand`, and returns checks for after it. One that throws a refusal undoes the command. */
 export const changeGuards =
   contributionPoint<
     (
       permission: Permission,
       question: GuardedQuestion,
-      command: Operation,
+      command: Pick<Operation, "leavesWorkAlone" | "assistantsMay">,
       watchRows: WatchRows,
     ) => Promise<(() => Promise<void>)[]>
   >();

@@ -2,7 +2,9 @@
  * Background work uses the store in steps: reads on a snapshot, and small transactions with the same tools as commands.
  * Long work is split into many steps, so that commands don't wait.
  */
+
 import type { Kysely } from "kysely";
+import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import { createIdSource } from "#base/ids.ts";
 import type { JsonObject } from "#base/json.ts";
@@ -63,6 +65,18 @@ const occasions = new WeakMap<Database, Occasion>();
 /** For histories that are written deep inside a step, where only its `tx` is at hand. Undefined for any other handle. */
 export const occasionOf = (tx: Database): Occasion | undefined => occasions.get(tx);
 
+/** The same step, whose work goes through a wrapper of its transaction. */
+export function withHandle<Own extends { readonly tx: Database }>(step: Own, handle: Database): Own {
+  occasions.set(handle, present(occasionOf(step.tx), "a step has an occasion"));
+  return { ...step, tx: handle };
+}
+
+const attempts = new WeakMap<Database, WriteTransaction["attempt"]>();
+
+/** Runs a part of a job's step in a savepoint. If it throws, its writes and events are undone. */
+export const attemptIn = <Result>(tx: Database, work: () => Promise<Result>): Promise<Result> =>
+  present(attempts.get(tx), "only steps in the background have savepoints")(work);
+
 /** What work in a transaction can use. Its events are collected in `events`. */
 export function stepIn<Tables>(
   database: Database,
@@ -107,6 +121,13 @@ export async function takeStep<Tables, Result>(
     events,
     causedBy,
     personId,
+  });
+  attempts.set(transaction.database, (part) => {
+    const { length } = events;
+    return transaction.attempt(part).catch((error: unknown) => {
+      events.length = length;
+      throw error;
+    });
   });
   const result = await work(step);
   if (events.length > 0) await appendEvents(transaction, events, now);

@@ -76,6 +76,7 @@ export {
   gradesInForecast,
   gradesOfActivity,
   gradesOfExtension,
+  gradesOfRemoval,
   gradesOfSettings,
   gradesSharingLateDays,
   hasLateDays,

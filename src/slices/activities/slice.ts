@@ -8,6 +8,7 @@ import { deleteActivity, restoreActivity } from "./activity/trash.ts";
 import { changeDates, updateActivity } from "./activity/update-activity.ts";
 import { activitiesOfGroupSet, activityDates, activityParts } from "./contributions.ts";
 import { copyActivity, duplicateActivity } from "./copies/duplicate-activity.ts";
+import { repeatedWork } from "./copies/repeated-work.ts";
 import { studentsOfOwner } from "./extensions/extensions.ts";
 import { getStudentDates } from "./extensions/get-student-dates.ts";
 import { listExtensions, removeExtension, setExtension } from "./extensions/operations.ts";
@@ -83,6 +84,7 @@ export const activitiesSlice = {
     progressOfWork,
     activityDates,
     activityParts,
+    repeatedWork,
     activitiesOfGroupSet,
     activityDueSoon,
     gradeChangedNotification,

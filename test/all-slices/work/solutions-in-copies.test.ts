@@ -6,8 +6,10 @@ import { canvasFiles, zipOf } from "#slices/course-import/fixtures.ts";
 import { exportedFile, importsInto } from "#slices/course-import/testing/imports.ts";
 import {
   addMaterial,
+  addWork,
   built,
   call,
+  copyCourse,
   courseId,
   inHours,
   inNewCourses,
@@ -74,4 +76,72 @@ test("old dates in Canvas open nothing, and keys wait until their quiz closes", 
     settings: { reviewSolutions: "after_close" },
   });
   assert.match(quiz.notes, /after it closes/);
+});
+
+/** Two labs with the same report, and a solution that waits for the first. Lab B has longer. */
+async function addLabs() {
+  const labA = await addWork({ title: "Lab A", instructions: "Weigh the leaf." });
+  const duplicate = async (title: string, hours: number) => {
+    const { activityId } = await call("activities.duplicateActivity", { activityId: labA, title });
+    const dates = { dueAt: inHours(hours), closesAt: inHours(hours) };
+    await call("activities.updateActivity", { activityId, published: true, ...dates });
+    return activityId;
+  };
+  return { labA, duplicate, labB: await duplicate("Lab B", 5) };
+}
+
+const idsByTitle = async (id: string) =>
+  Object.fromEntries(
+    (await call("activities.listActivities", { courseId: id })).items.map((each) => [
+      each.title,
+      each.activityId,
+    ]),
+  );
+
+/** What a new solution to this work says that it waits for. */
+async function awaitedIn(id: string, title: string) {
+  const { materialId } = await call("materials.createPage", { courseId: id, title: "Key", published: true });
+  const after = [{ kind: "work_over", id: (await idsByTitle(id))[title] ?? "" }];
+  await call("materials.setMaterialRelease", { materialId, version: 1, after });
+  const { items } = await call("materials.getCourseContents", { courseId: id });
+  return JSON.stringify(items.find((each) => each.materialId === materialId)?.waitsFor);
+}
+
+test("duplicates still belong together in an import, and when they're copied one by one", async () => {
+  const { labA, labB } = await addLabs();
+  const exported = await exportedFile(built.test, built.people.instructor.token, courseId);
+  await newCourse();
+  await importFile(exported);
+  assert.match(await awaitedIn(courseId, "Lab A"), /Lab B/);
+  await newCourse();
+  for (const from of [labA, labB]) {
+    const { activityId } = await call("activities.copyActivity", { activityId: from, toCourseId: courseId });
+    await call("activities.updateActivity", { activityId, published: true });
+  }
+  assert.match(await awaitedIn(courseId, "Lab A"), /Lab B/);
+});
+
+test("they also do in a copy of the course, if their original is in the trash", async () => {
+  const { labA, duplicate } = await addLabs();
+  await duplicate("Lab C", 9);
+  await call("activities.deleteActivity", { activityId: labA });
+  assert.match(await awaitedIn(await copyCourse(["outline", "assignments"]), "Lab B"), /Lab C/);
+});
+
+test("a copied announcement waits for its new date, or for someone to choose one", async () => {
+  await call("courses.postAnnouncement", { courseId, title: "The solution" });
+  await wait(1);
+  for (const shiftDays of [0, 7]) {
+    const input = { courseId, code: `N-${shiftDays}`, term: "Spring", shiftDays, choices: ["announcements"] };
+    const copy = { courseId: (await call("courses.copyCourse", input)).course?.courseId ?? "" };
+    await built.test.kernel.settle();
+    await call("courses.publishCourse", copy);
+    const postedAfter = async (hours: number) => {
+      built.test.clock.skipTo(inHours(hours));
+      await built.test.kernel.settle();
+      return (await call("courses.listAnnouncements", copy)).items.length;
+    };
+    assert.equal(await postedAfter(1), 0);
+    if (shiftDays > 0) assert.equal(await postedAfter(7 * 24), 1);
+  }
 });

@@ -3,11 +3,13 @@
 import type { Subject } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
+import { gather } from "#kernel/contributions/point.ts";
 import type { CopySource, CopyStep, CoursePart } from "#kernel/declare/course-life.ts";
 import { coursePartFor } from "#kernel/declare/course-life.ts";
 import { nextVersion } from "#slices/courses/api.ts";
 import { activitiesIn, insertActivity } from "../activity/rows.ts";
 import { loadIsInHiddenModule } from "../activity/visibility.ts";
+import { earlierHashesOf } from "../standing/over.ts";
 import type { ActivityRow } from "../tables.ts";
 import { copiedReplaces, type PortableActivity, portableActivity } from "./portable-activity.ts";
 
@@ -46,7 +48,7 @@ export function activityPartFor<Tables>() {
       isItem: spec.isItem ?? true,
       rowsEach: spec.rowsEach ?? 4,
       withActivity: "always",
-      async read({ db, courseId, only }) {
+      async read({ db, courseId, only, slices }) {
         const activities = (await activitiesIn(db, [courseId], about.kind))
           .filter(({ id }) => only?.activityIds.includes(id) ?? true)
           .sort((one, other) => (one.id < other.id ? -1 : 1));
@@ -58,8 +60,11 @@ export function activityPartFor<Tables>() {
             : await tables.selectFrom<string>(table).selectAll().where("id", "in", ids).execute();
         const own = new Map(ownRows.map((row) => [row.id, row]));
         const isInHiddenModule = await loadIsInHiddenModule(db, activities);
-        return activities
-          .map((activity) => ({ ...own.get(activity.id), ...activity }) as Row)
+        const rows = await gather(activities, async (activity) => {
+          const earlier_hashes = slices ? await earlierHashesOf({ database: db, slices }, activity) : null;
+          return [{ ...own.get(activity.id), ...activity, earlier_hashes } as Row];
+        });
+        return rows
           .filter((row) => only !== undefined || (spec.isCopied?.(row) ?? true))
           .map((row) => ({ row, isInHiddenModule: isInHiddenModule(row) }));
       },
@@ -97,9 +102,9 @@ export function activityPartFor<Tables>() {
             },
             replaces: copiedReplaces(row.replaces, newIdIfCopied),
             duplicate_of_id: null,
-            first_id: newIdIfCopied(row.first_id),
+            // Duplicates still belong together if the work that they were made from stays behind.
+            first_id: newIdIfCopied(row.first_id) ?? row.first_id,
             copied_at: now,
-            earlier_hashes: null,
             reopened_at: null,
             trash_periods: null,
             released_at: null,

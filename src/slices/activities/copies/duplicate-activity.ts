@@ -30,6 +30,7 @@ import type { ActivityCommand } from "../kind.ts";
 import { canBeDraft, canBeDuplicated, kindOf, pathsOf } from "../kind.ts";
 import { isStaffOfActivity, readsWholeActivity } from "../policy.ts";
 import { activityIdField, CourseActivity, titleLengthMax } from "../schema.ts";
+import { loadTask } from "../standing/over.ts";
 import type { ActivityRow } from "../tables.ts";
 import { operation } from "../tables.ts";
 
@@ -79,10 +80,14 @@ async function copyInto(command: ActivityCommand, row: ActivityRow, title: strin
     // A duplicate replaces nothing. Otherwise publishing it would change the grades of other work.
     replaces: null,
     duplicate_of_id: isSameCourse ? row.id : null,
-    first_id: isSameCourse ? (row.first_id ?? row.id) : null,
+    // In another course too, so that two sections' versions that are copied one by one still belong together.
+    first_id: row.first_id ?? row.id,
     ...(canBeDraft(kind) ? { published: false } : { posted: false }),
     // In its own course, it has the original's place, and follows it because it's newer.
     ...(!isSameCourse && { module_id: null }),
+    // There, the files that an original arrives with are its own task.
+    ...(!isSameCourse &&
+      row.first_id === null && { earlier_hashes: (await loadTask({ database: tx, slices }, row)).hashes }),
   });
   if (isSameCourse)
     await insertAssignTo(

@@ -57,9 +57,7 @@ const common = rowSchema(activitiesTables.activities, {
   late_hundredths: z.int().min(0).max(10_000_000).default(0),
   counted_attempt: reset("best"),
   duplicate_of_id: reset(null),
-  first_id: reset(null),
   copied_at: reset(null),
-  earlier_hashes: reset(null),
   reopened_at: reset(null),
   trash_periods: reset(null),
   released_at: reset(null),
@@ -76,6 +74,8 @@ const beyondContent = common
     category_id: true,
     in_total: true,
     replaces: true,
+    first_id: true,
+    earlier_hashes: true,
     posted: true,
   })
   .extend({ is_exam: z.boolean() });
@@ -92,7 +92,7 @@ export function portableActivity<Tables, Row extends ActivityRow>(
   const schemaWith = (shape: z.ZodRawShape) =>
     z.object({ row: z.object({ ...shape, ...spec.columns?.shape }) }) as unknown as z.ZodType<{ row: Row }>;
   const unset = Object.fromEntries(
-    ["open_materials", "replaces", ...(spec.instructorColumns ?? [])].map((name) => [name, null]),
+    ["open_materials", ...(spec.instructorColumns ?? [])].map((name) => [name, null]),
   );
   const allowed = ({ isInstructor }: ArrivalStep<Tables>, row: Row): Row =>
     isInstructor ? row : { ...row, ...unset };

@@ -154,16 +154,29 @@ export const isOtherSitting = (assigned: Assigned, work: ActivityRow, other: Act
 const madeUpIdOf = ({ id, replaces }: ActivityRow) => originalIdOf(replaces ?? undefined) ?? id;
 const isMakeUp = (work: ActivityRow, other: ActivityRow) => madeUpIdOf(work) === madeUpIdOf(other);
 
-/** What an activity asks, as far as its kind can say: the text, and the hashes of its files, also of replaced ones. */
-export async function loadTask({ database, slices }: School, work: ActivityRow) {
+/** What a duplicate began with and no longer has was never its own task. */
+const ownSince = (work: ActivityRow) => (work.first_id === null ? 0 : (work.copied_at ?? 0));
+
+async function fileHashes({ database, slices }: School, work: ActivityRow, since?: number) {
   const address = { courseId: work.course_id, id: work.id };
-  // What a duplicate began with and no longer has was never its own task.
-  const since = work.first_id === null ? 0 : (work.copied_at ?? 0);
   const files = await gather(taskFiles.of(slices), (list) => list(database, address, since));
+  return files.map(({ sha256 }) => sha256);
+}
+
+/** What an activity asks, as far as its kind can say: the text, and the hashes of its files, also of replaced ones. */
+export async function loadTask(school: School, work: ActivityRow) {
+  const { database, slices } = school;
   return {
     text: (await kindOf(slices, work).loadText?.(database, work)) ?? "",
-    hashes: [...files.map(({ sha256 }) => sha256), ...(work.earlier_hashes ?? [])],
+    hashes: [...(await fileHashes(school, work, ownSince(work))), ...(work.earlier_hashes ?? [])],
   };
+}
+
+/** The `earlier_hashes` of a copy of the course, which only gets each file's latest version. */
+export async function earlierHashesOf(school: School, work: ActivityRow): Promise<string[] | null> {
+  const current = new Set(await fileHashes(school, work));
+  const replaced = new Set(await fileHashes(school, work, ownSince(work))).difference(current);
+  return replaced.size === 0 ? work.earlier_hashes : [...replaced.union(new Set(work.earlier_hashes))];
 }
 
 /** Call it before a task's files are deleted or replaced, so that their solutions keep waiting for the work. */

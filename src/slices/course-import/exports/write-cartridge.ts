@@ -3,6 +3,7 @@
 import { replacedInJson } from "#base/json.ts";
 import { type Content, escaped, fieldTags, tag, xmlDeclaration } from "#engines/xml/tags.ts";
 import { type ArchiveEntry, textEntry } from "#kernel/files/archive.ts";
+import { safeName } from "#kernel/files/archive-names.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import { htmlWriter, imageIdOf } from "#slices/question-bank/formats/api.ts";
 import { filesIn } from "../carried-rows.ts";
@@ -23,7 +24,9 @@ const addressOf = (path: string) => path.split("/").map(encodeURIComponent).join
 
 /** Each item has a folder of its own, so that all are equally far from each other and from the images. */
 function pathOf(item: ExportedItem): string {
-  const name = item.file?.fileName.replaceAll(/[\\/:*?"<>|%#]|^\.+$/g, "_") ?? writers[item.kind]?.fileName;
+  const name = item.file
+    ? safeName(item.file.fileName).replaceAll(/[%#]/g, "_")
+    : writers[item.kind]?.fileName;
   return `${keyOfId(item.id)}/${name}`;
 }
 

@@ -7,8 +7,9 @@ import { anonymous } from "#kernel/declare/actor.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { Step } from "#kernel/declare/step.ts";
 import type { Applier } from "#kernel/imports/spec.ts";
-import { kindsOf, setActivity } from "#slices/activities/api.ts";
-import { announceImportedContent } from "#slices/courses/api.ts";
+import { asCommand } from "#kernel/jobs/as-command.ts";
+import { activitiesByIds, canBeDraft, kindOf, kindsOf, setActivity } from "#slices/activities/api.ts";
+import { announceImportedContent, studentIdsOf } from "#slices/courses/api.ts";
 import { addImportedColumn } from "#slices/grades/api.ts";
 import { actorOfPerson, unlessAllowed } from "#slices/identity/api.ts";
 import { placeInModule } from "#slices/materials/api.ts";
@@ -16,6 +17,7 @@ import { isStaffOfImport } from "../policy.ts";
 import type { PlannedItem } from "../stored-values.ts";
 import type { CourseImportsTable, CourseImportTables, CourseImportLinesTable as Line } from "../tables.ts";
 import { contentKinds } from "./content-kinds.ts";
+import { gradesRuledBy } from "./grade-scope.ts";
 import { refusalOf } from "./refusal-of.ts";
 import { type Arriving, prepareRows } from "./write-rows.ts";
 
@@ -36,9 +38,16 @@ export const courseApplier: Applier<CourseImportTables, CourseImportsTable, Line
       const plan: PlannedItem = present(line.plan, "only lines with a plan are pending");
       details += plan.item.images.length + (plan.rows?.rows.length ?? 0);
       if (results.length > 0 && details > stepDetailsMax) break;
-      const result = await addLine(acting, { line, choices: row, skippedIds }, plan);
-      if (result.status !== "added") skippedIds.add(line.item_id);
-      results.push({ plan: null, ...result });
+      const change = { id: line.item_id, grades: gradesRuledBy(line.kind, row.course_id) };
+      const skipped = await refusalOf(async () => {
+        const added = await asCommand(acting, change, (guarded) =>
+          addLine(guarded, { line, choices: row, skippedIds }, plan),
+        );
+        results.push({ plan: null, ...added });
+      });
+      if (skipped === null) continue;
+      skippedIds.add(line.item_id);
+      results.push({ plan: null, outcome: "refused", skipped });
     }
     return results;
   },
@@ -113,12 +122,8 @@ async function addLine(
   const rows = plan.rows && (await prepareRows(step, arriving, plan.rows));
   const isPublished = plan.item.isPublished && rows?.mayPublish !== false;
   const item = asChosen({ ...plan.item, isPublished }, choices);
-  const notes = [...line.notes];
-  const notAdded = await refusalOf(async () => {
-    await kind.add(step as never, item);
-    notes.push(...((await rows?.write(item)) ?? []));
-  });
-  if (notAdded !== null) return { outcome: "refused", skipped: notAdded };
+  await kind.add(step as never, item);
+  const notes = [...line.notes, ...((await rows?.write(item)) ?? [])];
   await tx
     .insertInto("imported_items")
     .values({ id: `${courseId}:${key}`, course_id: courseId, item_id: item.id, fingerprint })
@@ -128,7 +133,18 @@ async function addLine(
   const isActivity = kindsOf(slices).has(line.kind);
   // Record the activity as a copy. Otherwise last term's dates would make it count as over, which would reveal its solutions.
   if (isActivity) await setActivity(tx, item.id, { copied_at: step.now });
+  if (isActivity && (await wouldBeMissing(step, item.id))) {
+    await setActivity(tx, item.id, { published: false });
+    notes.push("It's a draft, because its deadline has passed. Change its dates before you publish it.");
+  }
   const notPlaced = isActivity && plan.isPlaced ? await refusalOf(() => placeInModule(step, item)) : null;
   if (notPlaced !== null) notes.push(`It isn't in its module. ${notPlaced}`);
   return { status: "added", outcome: notes.length > 0 ? "degraded" : "exact", notes };
+}
+
+/** With last term's dates, the course's students would get a 0 for work that they never saw. */
+async function wouldBeMissing({ tx, slices, courseId, now }: ImportStep<CourseImportTables>, id: string) {
+  const [work] = await activitiesByIds(tx, [id]);
+  if (!work?.published || !work.graded || !canBeDraft(kindOf(slices, work))) return false;
+  return (work.due_at ?? work.closes_at ?? Infinity) <= now && (await studentIdsOf(tx, courseId)).size > 0;
 }

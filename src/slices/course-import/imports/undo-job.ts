@@ -6,7 +6,8 @@ import { gather } from "#kernel/contributions/point.ts";
 import { lanes } from "#kernel/declare/job.ts";
 import type { Slice } from "#kernel/declare/slice.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { deletedIdsIn } from "#slices/activities/api.ts";
+import { asCommand } from "#kernel/jobs/as-command.ts";
+import { activitiesByIds, deletedIdsIn, gradesOfRemoval } from "#slices/activities/api.ts";
 import { removeWithColumn } from "#slices/grades/api.ts";
 import { unlessAllowed } from "#slices/identity/api.ts";
 import { idsInModule } from "#slices/materials/api.ts";
@@ -14,6 +15,7 @@ import { isStaffOfImport } from "../policy.ts";
 import { type CourseImportTables, job, type CourseImportLinesTable as Line } from "../tables.ts";
 import { importStep } from "./apply-lines.ts";
 import { contentKinds } from "./content-kinds.ts";
+import { gradesRuledBy } from "./grade-scope.ts";
 import { refusalOf } from "./refusal-of.ts";
 import { removeDetails } from "./write-rows.ts";
 
@@ -116,12 +118,15 @@ async function removeOrSayWhyNot(step: Undoing, line: Line): Promise<string | nu
   if ((await deletedIdsIn(tx, courseId)).includes(line.item_id)) return null;
   if (await anyStays(step, line, await dependentIds(step, line))) return "Other things in the course use it.";
   const kind = contentKinds(slices).get(line.kind);
-  const work = { courseId, workId: line.item_id };
+  const [row] = await activitiesByIds(tx, [line.item_id]);
+  const grades = row ? gradesOfRemoval({ found: { row } }) : gradesRuledBy(line.kind, courseId);
   return refusalOf(() =>
-    removeWithColumn(tx, work, async () => {
-      await kind?.remove(step as never, line.item_id);
-      await removeDetails(step, line);
-    }),
+    asCommand(step, { id: line.item_id, grades }, (guarded) =>
+      removeWithColumn(guarded.tx, { courseId, workId: line.item_id }, async () => {
+        await kind?.remove(guarded as never, line.item_id);
+        await removeDetails(guarded, line);
+      }),
+    ),
   );
 }
 
