@@ -2,6 +2,7 @@
 
 import { gather } from "#kernel/contributions/point.ts";
 import { personLifeFor, personSectionFor } from "#kernel/declare/person-life.ts";
+import { isVisibleToStudents } from "#slices/activities/api.ts";
 import { loadHistory, loadSubmitters, reviewedAssignments } from "#slices/assignments/api.ts";
 import { coursesTakenBy } from "#slices/courses/api.ts";
 import { reachOf, shownRun } from "./results.ts";
@@ -23,6 +24,7 @@ const resultsSection = personSectionFor<AutogradersTables>()({
       tested.map((row) => row.assignment_id),
     );
     const rows = await gather([...assignments.values()], async (assignment) => {
+      if (!(await isVisibleToStudents(db, assignment.row))) return [];
       const [{ submissionId = null } = {}] = await loadSubmitters(db, assignment, [personId]);
       const history = submissionId === null ? null : await loadHistory(db, submissionId, personId);
       const latest = history?.attempts.at(-1);

@@ -88,6 +88,7 @@ const chosenMaterials = {
     getMaterialDocument,
     getPage,
     getCaptions,
+    getPdfText,
     downloadMaterials,
     recordReading,
     markMaterialRead,

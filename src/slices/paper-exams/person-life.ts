@@ -4,6 +4,7 @@ import { present } from "#base/assert.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import type { ExportedFile } from "#kernel/declare/person-life.ts";
 import { personLifeFor, personSectionFor, rowErasureFor } from "#kernel/declare/person-life.ts";
+import { isVisibleToStudents } from "#slices/activities/api.ts";
 import { dropAnswerScores } from "#slices/grading/api.ts";
 import { examById } from "./exam/exams.ts";
 import { hasCopy } from "./exam/print-copies.ts";
@@ -53,7 +54,7 @@ const erasePaper = rowErasureFor<PaperExamsTables>()(async (step, [id = ""], per
   return false;
 });
 
-/** A scanned exam is only included once it's returned. Until then, no one has checked that it's theirs. */
+/** A scanned exam is only included once it's returned. Until then, no one has checked that it's theirs. Its pages have the questions, so it's also left out while it's hidden. */
 const papersSection = personSectionFor<PaperExamsTables>()({
   name: "papers",
   title: "Paper exams and handwritten homework",
@@ -69,7 +70,7 @@ const papersSection = personSectionFor<PaperExamsTables>()({
     const files: ExportedFile[] = [];
     const rows = await gather(papers, async (paper) => {
       const exam = present(await examById(db, paper.exam_id), "a paper has an exam");
-      const isShown = isReturned(exam, paper);
+      const isShown = isReturned(exam, paper) && (await isVisibleToStudents(db, exam));
       if (!isShown && !isHomework(exam)) return [];
       const pages = (await pagesOfPaper(db, paper)).filter((page) => isHomework(exam) || isPlaced(page));
       const fileOf = await fileReader(db, pages, ["original"]);

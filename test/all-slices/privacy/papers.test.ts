@@ -50,6 +50,17 @@ eachCourse("the privacy of papers", used, (built) => {
     assert.deepEqual(await reveals(), Array(6).fill(true));
   });
 
+  test("a student's export loses the pages of an exam that is unpublished again", async () => {
+    const { examId } = await build({});
+    const { paperId, answerId } = await buildPaper(built().test, examId, idOf("student"));
+    await send("instructor", "gradePaperAnswer", { answerId, version: 1, points: 1 });
+    await send("instructor", "returnPapers", { examId });
+    await settle();
+    assert((await exportBy("student")).includes(`${paperId}/page-1.jpg`));
+    await ask("instructor", "activities.updateActivity", { activityId: examId, published: false });
+    assert(!(await exportBy("student")).includes(paperId));
+  });
+
   test("an assistant matches a paper without learning which one it is", async () => {
     const { examId } = await build({ hidesNames: true });
     const own = await buildPaper(built().test, examId, null);

@@ -114,13 +114,21 @@ export const getOpenMaterials = operation({
 export const materialsOfWork = workContents(async ({ database }, _courseId, workIds) => {
   const ids = (await activitiesByIds(database, workIds)).flatMap((work) => work.open_materials?.ids ?? []);
   if (ids.length === 0) return [];
-  const rows = await tablesOf<MaterialsTables>(database)
-    .selectFrom("materials")
-    .selectAll()
-    .where("id", "in", ids)
-    .orderBy("id")
-    .execute();
-  return gather(rows, async ({ place: _, ...row }) => [[row, await isInSeenModule(database, row)]]);
+  const db = tablesOf<MaterialsTables>(database);
+  const rows = await db.selectFrom("materials").selectAll().where("id", "in", ids).orderBy("id").execute();
+  // Some students can only use a PDF as text, or a recording with its captions.
+  const texts = db.selectFrom("material_pdf_texts").select(["material_id", "file_hash", "page", "version"]);
+  const captions = db.selectFrom("material_captions").select(["id", "sha256"]);
+  return [
+    await gather(rows, async ({ place: _, ...row }) => [[row, await isInSeenModule(database, row)]]),
+    await texts
+      .where("material_id", "in", ids)
+      .orderBy("material_id")
+      .orderBy("file_hash")
+      .orderBy("page")
+      .execute(),
+    await captions.where("material_id", "in", ids).orderBy("id").execute(),
+  ];
 });
 
 /** During closed-book work, the contents only have titles, because a description or a link could be the material itself. */
