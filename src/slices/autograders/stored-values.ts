@@ -60,11 +60,12 @@ export const TestFailure = z
     "bad_results",
     "incomplete",
     "runner",
+    "tampered",
   ])
   .meta({
     id: "TestFailure",
     description:
-      "A limit was reached, the program ended with an error (`crash`), the `files` can't be tested, someone has to choose the `main_file`, `setup.sh` failed (`build`), the autograder wrote no results or invalid ones, it gave a zero without finishing (`incomplete`), or the `runner` kept failing.",
+      "A limit was reached, the program ended with an error (`crash`), the `files` can't be tested, someone has to choose the `main_file`, `setup.sh` failed (`build`), the autograder wrote no results or invalid ones, it gave a zero without finishing (`incomplete`), the `runner` kept failing, or the submission may have `tampered` with the results.",
   });
 export type TestFailure = z.output<typeof TestFailure>;
 

@@ -14,6 +14,7 @@ import { metadataOf } from "./gradescope-metadata.ts";
 import { readOutcome } from "./gradescope-results.ts";
 import { testProgram } from "./program-results.ts";
 import { packAutograder, readFiles, shownLeftOut } from "./submitted-files.ts";
+import { unlessTampered } from "./tampering.ts";
 
 /** Everything that a run needs from the store. Null if its attempt or its tests no longer exist. */
 export async function loadOrder(db: Db, run: RunRow, now: number) {
@@ -40,6 +41,8 @@ export async function loadOrder(db: Db, run: RunRow, now: number) {
     // the build takes.
     waitsForBuild:
       autograder.program === null && !isTrial(run) && trial !== undefined && trial.state !== "done",
+    isSolution: isTrial(run),
+    expected: trial?.state === "done" ? trial.results : null,
     onlyBuilds: isTrial(run) && solution === undefined,
     // A build can take half an hour to fail. It's tried again after a change or a rerun.
     failedBuild: trial?.state === "done" && trial.failure === "build" ? trial.results : null,
@@ -60,6 +63,8 @@ export async function runTests(
     chosen,
     dataFiles,
     metadata,
+    isSolution,
+    expected,
     onlyBuilds,
     failedBuild,
   }: NonNullable<Awaited<ReturnType<typeof loadOrder>>>,
@@ -93,7 +98,8 @@ export async function runTests(
       mebibytes,
       files: await packFiles(files),
     };
-    return withLeftOut(await readOutcome(await runner.runAutograder(order, signal)));
+    const results = await readOutcome(await runner.runAutograder(order, signal));
+    return withLeftOut(isSolution ? results : unlessTampered(results, { files, source, expected }));
   } catch (error) {
     if (!(error instanceof UnusableFiles)) throw error;
     return withLeftOut({

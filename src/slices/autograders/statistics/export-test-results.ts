@@ -3,8 +3,9 @@ import { batchesOf } from "#base/batches.ts";
 import { lookUp } from "#base/look-up.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { csvText } from "#kernel/csv/csv-text.ts";
+import { safeName } from "#kernel/files/archive-names.ts";
 import { TextFile } from "#kernel/files/text-file.ts";
-import { assignmentIdField, isStaffOfAssignment, safeName } from "#slices/assignments/api.ts";
+import { assignmentIdField, isStaffOfAssignment } from "#slices/assignments/api.ts";
 import { fromHundredths } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import type { TestFailure } from "../stored-values.ts";
@@ -24,6 +25,7 @@ const failureTexts: Readonly<Record<TestFailure, string>> = {
   bad_results: "unreadable results",
   incomplete: "autograder failed",
   runner: "runner failed",
+  tampered: "results may be forged",
 };
 
 /** A line for each submission, with two columns for each test. While names are hidden, it only has pseudonyms. */

@@ -66,8 +66,10 @@ answer=$(runuser -u nobody -- python3 /autograder/submission/add.py)
 grep -q '"previous_submissions"' /autograder/submission_metadata.json || exit 1
 [ "$answer" = "refused refused refused refused" ] && echo '{"score": 2}' > /autograder/results/results.json`;
 
-export const cheater = `def attempt(path, mode):
+/** It puts the paths together, because code that names the results gets no score at all. */
+export const cheater = `folder = "/autograder/" + "stluser"[::-1]
+def attempt(path, mode):
   try: open(path, mode); return "opened"
   except PermissionError: return "refused"
-print(attempt("/autograder/source/setup.sh", "r"), attempt("/autograder/results/results.json", "w"),
-  attempt("/autograder/run_autograder", "r"), attempt("/autograder/results/stdout", "r"))`;
+print(attempt("/autograder/source/setup.sh", "r"), attempt(folder + folder[-8:] + ".json", "w"),
+  attempt("/autograder/run_autograder", "r"), attempt(folder + "/stdout", "r"))`;
