@@ -2,12 +2,15 @@
 import type { Mail } from "./port.ts";
 
 /** The mail in nodemailer's format. It must not name a file or an address to fetch. */
-export function composed(mail: Mail, from: string) {
+export async function composed(mail: Mail, from: string) {
+  const { encodeWord } = await import("nodemailer/lib/mime-funcs");
+  // nodemailer passes on what looks like an encoded word (RFC 2047), which mail programs would show as other text.
+  const literal = (text: string) => (text.includes("=?") ? encodeWord(text, "B", 52) : text);
   return {
     // As an object, each is always one address, even if its name has commas, brackets or quotation marks.
     from: senderOf(from),
-    to: { name: mail.toName ?? "", address: mail.to },
-    subject: mail.subject,
+    to: { name: (mail.toName ?? "").replaceAll("=?", "= ?"), address: mail.to },
+    subject: literal(mail.subject),
     text: mail.text,
     ...(mail.html === undefined ? {} : { html: mail.html }),
     messageId: `<${mail.messageId}>`,

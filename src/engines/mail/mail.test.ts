@@ -1,4 +1,5 @@
 /** Mail over a real SMTP socket, and to the outbox. */
+
 import assert from "node:assert/strict";
 import { mkdtemp, readdir, readFile, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -6,6 +7,7 @@ import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { createOutboxMailer } from "./outbox.ts";
 import { type Mail, MailRefused } from "./port.ts";
+import { readableMail } from "./readable-mail.ts";
 import { createSmtpMailer } from "./smtp.ts";
 import { openSmtpServer } from "./testing/smtp-server.ts";
 
@@ -47,6 +49,15 @@ test("a mail arrives with its id, its name in Arabic and its text", async (t) =>
   assert.match(received?.data ?? "", /^Auto-Submitted: auto-generated\r$/m);
   assert.match(received?.data ?? "", /^From: Lindenhof School <lyceum@lindenhof\.example>\r$/m);
   assert.match(received?.data ?? "", /^To: =\?UTF-8\?[BQ]\?/m);
+});
+
+test("what looks like an encoded word in a subject or a name isn't decoded", async (t) => {
+  const { server, mailer } = await openSmtp(t);
+  const word = "=?UTF-8?B?WW91IGZhaWxlZA==?=";
+  await mailer.send({ ...mail, toName: word, subject: `New question: ${word}` });
+  const read = readableMail(Buffer.from(server.received[0]?.data ?? ""));
+  assert(read.includes(`Subject: New question: ${word}`), read);
+  assert.doesNotMatch(read, /You failed/);
 });
 
 test("no punctuation in the sender's name keeps a mail from being sent", async (t) => {

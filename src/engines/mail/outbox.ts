@@ -30,7 +30,7 @@ export function createOutboxMailer({ folder, from, filesMax = filesMaxDefault }:
       await mkdir(folder, { recursive: true, mode: 0o700 });
       const { createTransport } = await import("nodemailer");
       const transport = createTransport({ streamTransport: true, buffer: true, newline: "windows" });
-      const { message } = await transport.sendMail(composed(mail, from));
+      const { message } = await transport.sendMail(await composed(mail, from));
       // Named by the message's id, so a mail that is sent again replaces itself.
       const name = `${mail.messageId.replaceAll(/[^A-Za-z0-9._-]/g, "-")}.eml`;
       const draft = join(folder, `.${randomUUID()}`);

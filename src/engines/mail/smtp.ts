@@ -43,7 +43,7 @@ export function createSmtpMailer({ url, from }: SmtpOptions): Mailer {
       // Accounts without an email address have one in this reserved domain (RFC 2606).
       if (mail.to.endsWith(".invalid")) return;
       try {
-        await (await transport).sendMail(composed(mail, from));
+        await (await transport).sendMail(await composed(mail, from));
       } catch (error) {
         throw isFinal(error) ? new MailRefused(reasonOf(error), { cause: error }) : error;
       }

@@ -42,6 +42,14 @@ test("a cell that begins like a formula is text to a spreadsheet", () => {
   assert.equal(csvText([["=1+1", "a,b", "-2", -2]], { bom: true }), "\uFEFF'=1+1,\"a,b\",'-2,-2\r\n");
 });
 
+test("no separator that a spreadsheet may choose splits a formula out of a cell", () => {
+  for (const separator of [",", ";", "\t"] as const) {
+    const written = csvText([["Eve;=1+41;", "a,@b", "a\t+b", "a\n=b", 'a;"=b']], { separator });
+    for (const chosen of [",", ";", "\t"].filter((each) => each !== separator))
+      for (const cell of written.split(new RegExp(`[${chosen}\r\n]`))) assert.doesNotMatch(cell, /^"*[=+@]/);
+  }
+});
+
 async function emailsIn(text: string): Promise<string[]> {
   const { rows } = await openCsvTable(async () => Readable.from([Buffer.from(text)]), {
     names: { email: ["email"] },

@@ -10,16 +10,27 @@ export interface CsvForm {
   readonly bom?: boolean;
 }
 
-const formulaSigns = "=+\\-@\t\r＝＋－＠";
-const needsMark = new RegExp(`^'*[${formulaSigns}]`);
-const hasMark = new RegExp(`^'+[${formulaSigns}]`);
+const formula = `"*[=+\\-@＝＋－＠]`;
+const separators = ",;\t\r\n";
+const mark = new RegExp(`(?<=^|[${separators}])'(?='*${formula})|^'(?='*[\t\r])`, "g");
+
+/**
+ * A spreadsheet may split the file at another separator than ours, and then ignores our quotes. So a cell can also begin after
+ * one of those. What looks like a mark gets one too, so that it's read back as it was.
+ */
+const needsMark = (separator: string) =>
+  new RegExp(
+    `(?<=^|[${separators.replace(separator, "")}])(?='*${formula})|(?<=${separator})(?='+${formula})|^(?='*[\t\r])`,
+    "g",
+  );
 
 export function csvText(
   rows: readonly (readonly (string | number | null)[])[],
   { separator = ",", bom = false }: CsvForm = {},
 ): string {
+  const places = needsMark(separator);
   const safe = rows.map((row) =>
-    row.map((cell) => (typeof cell === "string" && needsMark.test(cell) ? `'${cell}` : cell)),
+    row.map((cell) => (typeof cell === "string" ? cell.replaceAll(places, "'") : cell)),
   );
   return stringify(safe, {
     bom,
@@ -30,7 +41,7 @@ export function csvText(
   });
 }
 
-/** The original value of a cell, without the apostrophe. */
+/** The original value of a cell, without those apostrophes. */
 export function unmarked(cell: string): string {
-  return hasMark.test(cell) ? cell.slice(1) : cell;
+  return cell.replaceAll(mark, "");
 }

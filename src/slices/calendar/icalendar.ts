@@ -14,6 +14,9 @@ const words = { event: "", due: "Due:", closes: "Closes:", opens: "Opens:" } as 
 /** How often programs should check for updates. */
 const refreshSeconds = 3_600;
 
+/** iCalendar has no control characters but tabs and line breaks, and strict calendars refuse the whole feed for one. */
+const textOf = (text: string) => text.replaceAll(/\r\n?/g, "\n").replaceAll(/(?![\t\n])\p{Cc}/gu, " ");
+
 /** The items as a calendar, each with its course's code. When something was posted is left out: no one plans for that. */
 export function iCalendarOf(
   items: readonly CalendarItem[],
@@ -38,15 +41,17 @@ export function iCalendarOf(
     calendar.createEvent({
       id: `${idOf(item)}${suffix}@lyceum`,
       sequence: item.version - 1,
-      summary: [codes.get(item.courseId), translate(words[meaning]), item.title].filter(Boolean).join(" "),
+      summary: textOf(
+        [codes.get(item.courseId), translate(words[meaning]), item.title].filter(Boolean).join(" "),
+      ),
       start: new Date(item.startsAt),
       end: new Date(item.endsAt ?? item.startsAt),
       stamp: new Date(item.updatedAt),
       lastModified: new Date(item.updatedAt),
       // A lecture takes up time. A due date doesn't.
       transparency: meaning === "event" ? ICalEventTransparency.OPAQUE : ICalEventTransparency.TRANSPARENT,
-      ...(item.place === "" ? {} : { location: item.place }),
-      ...(item.note === "" ? {} : { description: item.note }),
+      ...(item.place === "" ? {} : { location: textOf(item.place) }),
+      ...(item.note === "" ? {} : { description: textOf(item.note) }),
     });
   }
   return calendar.toString();

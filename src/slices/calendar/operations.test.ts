@@ -309,7 +309,7 @@ eachCourse("a subscribed calendar", slices, (built) => {
   test("holds every event at its true instant, and is gone when its address is", async () => {
     const { test: kernel, people, course } = built();
     kernel.clock.advance(at("2026-10-10T12:00Z") - kernel.clock.now());
-    await makeEvents(built(), { ...lecture, title: "Größe; Maß, 天 🔭", note: "Bring\na stick" });
+    await makeEvents(built(), { ...lecture, title: "Größe; Maß, 天 🔭", note: "Bring\na\vstick" });
     await kernel.must(people.instructor.token, "assignments.createAssignment", {
       courseId: course.courseId,
       title: "Essay",
