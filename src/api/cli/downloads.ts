@@ -70,6 +70,7 @@ export async function downloadArchive(
       code: "download_refused",
       message: `Couldn't download the archive (status ${response.status}).`,
     });
+  // 0 for anonymous work, whose size isn't known in advance. HTTP itself then reports a missing end.
   const bytes = Number(response.headers.get("content-length"));
   const bar = progressBar(dependencies, file.fileName, bytes);
   let got = 0;
@@ -94,7 +95,7 @@ export async function downloadArchive(
     await pipeline(response.body, counted, sink, { end: !isStdout }).catch((error: Error) => {
       throw broken(error.message);
     });
-    if (got !== bytes) throw broken("part of it is missing");
+    if (got < bytes) throw broken("part of it is missing");
   } catch (error) {
     if (!isStdout) await rm(draft, { force: true });
     throw error;

@@ -19,7 +19,8 @@ export interface Progress {
 
 /** A progress bar on standard error, only for people. */
 export function progressBar(dependencies: TransferDependencies, name: string, bytes: number): Progress {
-  if (dependencies.quiet || dependencies.terminal.stderr.isTTY !== true) return { at() {}, stop() {} };
+  if (bytes === 0 || dependencies.quiet || dependencies.terminal.stderr.isTTY !== true)
+    return { at() {}, stop() {} };
   const bar = new SingleBar({
     format: `${name.slice(0, 30)} {bar} {percentage}% of ${bytesText(bytes)}, {eta_formatted} left`,
     stream: dependencies.terminal.stderr as NodeJS.WriteStream,

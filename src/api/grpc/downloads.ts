@@ -1,8 +1,8 @@
 /** Sends files as a stream: first the facts that the policy allows, then the contents, as fast as the client reads. */
 import type { Readable } from "node:stream";
 import type { JsonObject, JsonValue } from "#base/json.ts";
-import type { Blobs } from "#engines/blobs/port.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
+import type { SentFile, StoredFile } from "#kernel/files/anonymous-files.ts";
 import type { DownloadKind } from "#kernel/files/open-downloads.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { CallRequest } from "#kernel/run/call.ts";
@@ -11,12 +11,10 @@ import type { CallRequest } from "#kernel/run/call.ts";
 const chunkBytesMax = 256 * 1024;
 
 /** A file in a response, and its place there. */
-export interface NamedFile {
+export interface NamedFile extends StoredFile {
   readonly path: string;
   /** The last map key on the way to the file, or empty. */
   readonly key: string;
-  readonly sha256: string;
-  readonly bytes: number;
 }
 
 /** Counts a call as a download until the result is disposed. Refuses if the person has too many. */
@@ -31,19 +29,12 @@ export async function countDownload(
 }
 
 /** The contents of a blob from `offset` on, in chunks. */
-export async function* chunksOfBlob(
-  blobs: Blobs,
-  file: { readonly sha256: string; readonly bytes: number },
-  offset: number,
-): AsyncGenerator<Uint8Array> {
+export async function* chunksOfBlob(file: SentFile, offset: number): AsyncGenerator<Uint8Array> {
   if (offset < 0 || offset > file.bytes)
     throw invalidField("offset", `Must be between 0 and ${file.bytes}, the size of the file.`);
   if (file.bytes === offset) return;
   // The hash is only checked when the whole file is read.
-  const source = await blobs.open(
-    file.sha256,
-    offset === 0 ? undefined : { start: offset, end: file.bytes - 1 },
-  );
+  const source = await file.open(offset === 0 ? undefined : { start: offset, end: file.bytes - 1 });
   yield* chunksOf(source);
 }
 
@@ -79,7 +70,7 @@ function referencesIn(answer: JsonValue, path: string, key: string): NamedFile[]
     typeof fileName === "string" &&
     typeof mediaType === "string"
   )
-    return [{ path, key, sha256, bytes }];
+    return [{ ...(answer as StoredFile), path, key }];
   return Object.entries(answer as JsonObject).flatMap(([name, each]) =>
     referencesIn(each, join(path, name), keyFrom(name, key)),
   );

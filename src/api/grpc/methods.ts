@@ -3,9 +3,9 @@ import { ConnectError, type HandlerContext } from "@connectrpc/connect";
 import { present } from "#base/assert.ts";
 import type { Clock } from "#base/clock.ts";
 import type { JsonObject, JsonValue } from "#base/json.ts";
-import { zipStream } from "#engines/blobs/zip-stream.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
 import type { Log } from "#kernel/declare/log.ts";
+import { type StoredFile, sentArchive, sentFile } from "#kernel/files/anonymous-files.ts";
 import type { Archive } from "#kernel/files/archive.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import type { CallAnswer } from "#kernel/run/call.ts";
@@ -176,10 +176,14 @@ async function* download(
   const request = { ...frameOf(dependencies, context), operation: method.operation, input };
   using _counted = await countDownload(dependencies.kernel, "file", request);
   const answer = await dependencies.kernel.call(request);
-  const file = answer.output as { readonly sha256: string; readonly bytes: number };
-  const chunks = chunksOfBlob(dependencies.kernel.services.blobs, file, Number(offset));
+  const file = await sentFile(dependencies.kernel.services, answer.output as StoredFile);
+  const chunks = chunksOfBlob(file, Number(offset));
+  const output = { ...(answer.output as JsonObject), sha256: file.sha256, bytes: file.bytes };
   yield {
-    part: { case: "file", value: tell({ store: dependencies.kernel.store, codec }, method, answer, context) },
+    part: {
+      case: "file",
+      value: tell({ store: dependencies.kernel.store, codec }, method, { ...answer, output }, context),
+    },
   };
   for await (const chunk of chunks) yield { part: { case: "chunk", value: chunk } };
 }
@@ -202,7 +206,7 @@ async function* archive(
     },
   };
   const { entries } = answer.output as unknown as Archive;
-  for await (const chunk of chunksOf(zipStream(dependencies.kernel.services.blobs, entries).stream))
+  for await (const chunk of chunksOf(sentArchive(dependencies.kernel.services, entries).stream))
     yield { part: { case: "chunk", value: chunk } };
 }
 
@@ -224,15 +228,16 @@ async function* answerWithFiles(
     },
   };
   if (withoutFiles === true) return;
-  for (const { path, key, sha256, bytes } of filesIn(answer.output)) {
+  for (const { path, key, ...stored } of filesIn(answer.output)) {
+    const file = await sentFile(dependencies.kernel.services, stored);
+    const { sha256, bytes } = file;
     let offset = 0;
     const chunkOf = (data: Uint8Array) => {
       const value = { key, path, sha256, offset: BigInt(offset), data, last: offset + data.length === bytes };
       offset += data.length;
       return { part: { case: "chunk", value } };
     };
-    for await (const data of chunksOfBlob(dependencies.kernel.services.blobs, { sha256, bytes }, 0))
-      yield chunkOf(data);
+    for await (const data of chunksOfBlob(file, 0)) yield chunkOf(data);
     if (bytes === 0) yield chunkOf(new Uint8Array());
   }
 }

@@ -8,6 +8,7 @@ import { idempotencyKeyLengthMax } from "#kernel/audit/idempotency-records.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
 import type { Log } from "#kernel/declare/log.ts";
 import { systemOnly } from "#kernel/declare/policy.ts";
+import { sentFile } from "#kernel/files/anonymous-files.ts";
 import type { FileReference } from "#kernel/files/held-blobs.ts";
 import type { TextFile } from "#kernel/files/text-file.ts";
 import type { Kernel } from "#kernel/kernel.ts";
@@ -114,8 +115,8 @@ function readRoute(dependencies: RouteDependencies, operation: RegisteredOperati
     const result = await runRead(dependencies, operation, reply, inputOf(request.query as Query));
     const { answer, digest, ticketed } = result;
     if (operation.returns === "blob") {
-      const file = answer.output as FileReference;
-      return sendAddress(request, reply, await dependencies.fileUrl(file, await ticketed()), file);
+      const { url, ...file } = await linkTo(dependencies, answer.output as FileReference, await ticketed());
+      return sendAddress(request, reply, url, file);
     }
     if (operation.returns === "archive") {
       const { services, store } = dependencies.kernel;
@@ -314,8 +315,14 @@ async function withUrls(
     ),
   );
   const copy: JsonObject = Object.fromEntries(entries);
-  if (isFileReference(copy)) return { url: await dependencies.fileUrl(copy, read), ...copy };
+  if (isFileReference(copy)) return linkTo(dependencies, copy, read);
   return copy;
+}
+
+/** The file with its address, and the size and hash of what that sends. */
+async function linkTo({ kernel, fileUrl }: RouteDependencies, file: FileReference, read: TicketedRead) {
+  const { sha256, bytes } = await sentFile(kernel.services, file);
+  return { url: await fileUrl(file, read), ...file, sha256, bytes } as JsonObject & { url: string };
 }
 
 function isFileReference(value: JsonObject): value is JsonObject & FileReference {

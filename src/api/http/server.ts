@@ -300,6 +300,7 @@ async function addApiAndPages(
   addPackages(app, { blobs, tokens, clock, contentUrl: options.settings.contentUrl ?? null });
   addFiles(app, {
     blobs: kernel.services.blobs,
+    documents: kernel.services.documents,
     tokens: kernel.services.tokens,
     store: kernel.store,
     clock,

@@ -83,7 +83,7 @@ test("a large ZIP file goes through a small memory, with one file open at a time
     grown = Math.max(grown, process.memoryUsage.rss() - before);
   }
   assert.equal(got, bytes);
-  assert.ok(bytes > length * size, `${bytes}`);
+  assert.ok(got > length * size, `${got}`);
   assert.equal(openMost, 1);
   assert.ok(grown < 200 * 1024 ** 2, `memory grew by ${grown} bytes`);
 });

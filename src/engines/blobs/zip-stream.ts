@@ -4,7 +4,6 @@
  */
 import type { Readable } from "node:stream";
 import { ZipFile } from "yazl";
-import { assert } from "#base/assert.ts";
 import type { BlobStore } from "./port.ts";
 
 /** A stored file by its hash, or a text. */
@@ -15,11 +14,13 @@ export interface ZipEntry {
   readonly text: string | null;
   /** Milliseconds UTC. */
   readonly modifiedAt: number;
+  /** Replaces the stored file with something of unknown size. */
+  readonly open?: () => Promise<Readable>;
 }
 
 export interface ZipStream {
-  /** Total size. */
-  readonly bytes: number;
+  /** Total size. Null if that of an entry is unknown. */
+  readonly bytes: number | null;
   readonly stream: Readable;
 }
 
@@ -43,13 +44,13 @@ export function zipStream(blobs: Pick<BlobStore, "open">, entries: readonly ZipE
   let current: Readable | null = null;
   let isClosed = false;
   const fail = (error: Error) => stream.destroy(error);
-  for (const { path, bytes, sha256, text, modifiedAt } of entries) {
+  for (const { path, bytes, sha256, text, modifiedAt, open } of entries) {
     const options = { mtime: new Date(modifiedAt), compress: false } as const;
     if (sha256 === null) zip.addBuffer(Buffer.from(text ?? ""), path, options);
     else
-      zip.addReadStreamLazy(path, { ...options, size: bytes }, (give) => {
+      zip.addReadStreamLazy(path, open ? options : { ...options, size: bytes }, (give) => {
         if (isClosed) return;
-        blobs.open(sha256).then((source) => {
+        (open?.() ?? blobs.open(sha256)).then((source) => {
           current = source;
           if (isClosed) source.destroy();
           source.once("error", fail);
@@ -67,6 +68,5 @@ export function zipStream(blobs: Pick<BlobStore, "open">, entries: readonly ZipE
   zip.end({ forceZip64Format: isLong(entries), comment: "" }, ((bytes: number) => {
     size = bytes;
   }) as () => void);
-  assert(size >= 0, "the size of a zip without compression is known");
-  return { bytes: size, stream };
+  return { bytes: size < 0 ? null : size, stream };
 }

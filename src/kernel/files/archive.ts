@@ -3,6 +3,7 @@
  * it. The whole archive is never in memory.
  */
 import { z } from "zod";
+import { WithoutProperties } from "./held-blobs.ts";
 
 /** The maximum number of entries in an archive. */
 export const archiveEntriesMax = 50_000;
@@ -16,6 +17,7 @@ export const ArchiveEntry = z
     }),
     text: z.string().nullable().meta({ description: "The text. Null for a stored file." }),
     modifiedAt: z.int().meta({ description: "Milliseconds UTC." }),
+    withoutProperties: WithoutProperties.exactOptional(),
   })
   .meta({ id: "ArchiveEntry" });
 export type ArchiveEntry = z.output<typeof ArchiveEntry>;

@@ -26,6 +26,20 @@ export interface HeldBlobs {
   release(sha256: string, holder: string): Promise<void>;
 }
 
+/** How a download leaves out a file's properties. See `anonymous-files.ts`. */
+export const WithoutProperties = z
+  .object({
+    type: z.string().meta({ description: "The media type that the file is read as." }),
+    keepsAllContent: z
+      .boolean()
+      .meta({ description: "Whether parts that can't be cleaned stay, such as embedded objects." }),
+  })
+  .meta({
+    id: "WithoutProperties",
+    description:
+      "Set if the file's author is hidden. You download a copy without its properties, whose size and hash differ from those in lists.",
+  });
+
 /** A file in an output. Knowing its hash gives no access. */
 export const FileReference = z
   .object({
@@ -33,6 +47,7 @@ export const FileReference = z
     mediaType: z.string().meta({ description: "The media type, such as application/pdf." }),
     bytes: z.int().nonnegative().meta({ description: "The size in bytes." }),
     sha256: z.string().meta({ description: "The SHA-256 hash, in lowercase hexadecimal." }),
+    withoutProperties: WithoutProperties.exactOptional(),
   })
   .meta({ id: "FileReference" });
 export type FileReference = z.output<typeof FileReference>;

@@ -4,7 +4,6 @@
  */
 
 import type { JsonObject, JsonValue } from "#base/json.ts";
-import { cleanFileName } from "#engines/blobs/file-name.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { databaseForExport } from "../access/private-tables.ts";
 import type { AuditEntriesTable } from "../audit/audit.ts";
@@ -19,6 +18,7 @@ import {
 import { isPerson } from "../declare/policy.ts";
 import type { Slice } from "../declare/slice.ts";
 import { type ArchiveEntry, archiveEntriesMax, textEntry } from "../files/archive.ts";
+import { safeName } from "../files/archive-names.ts";
 import { type Plan, plansOf } from "./plans.ts";
 
 /** The maximum size of all texts in an export, because they are in memory until it's sent. */
@@ -105,7 +105,7 @@ class Entries {
   }
 
   file(folder: string, { path, bytes, sha256, modifiedAt }: ExportedFile): void {
-    const safe = path.split("/").map((part) => cleanFileName(part) || "file");
+    const safe = path.split("/").map(safeName);
     this.#add({ path: this.#free(`${folder}/${safe.join("/")}`), bytes, sha256, text: null, modifiedAt });
   }
 

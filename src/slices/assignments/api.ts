@@ -40,7 +40,6 @@ export { isStaffOfAssignment, seesAssignment, seesSubmission, submitsAssignment 
 export { signerOf } from "./receipts/signing.ts";
 export { assignmentIdField } from "./schema.ts";
 export { assignmentSubject } from "./subjects.ts";
-export { safeName } from "./submissions/archive-names.ts";
 export { getMySubmission } from "./submissions/get-my-submission.ts";
 export { recordSeenWork, setAllowsRevision } from "./submissions/others-work.ts";
 export {

@@ -2,8 +2,11 @@
  * What graders see of a student. While names are hidden, a pseudonym replaces the name, the id and the names of files.
  * A pseudonym comes from a key, so a student has a different one wherever the key differs.
  */
+
 import { createHmac } from "node:crypto";
 import type { Database } from "#engines/store/port.ts";
+import { forGraders } from "#kernel/files/anonymous-files.ts";
+import type { FileReference } from "#kernel/files/held-blobs.ts";
 import { namesForStaff, type Person } from "#slices/identity/api.ts";
 
 const keyBytes = 32;
@@ -38,8 +41,8 @@ export interface NameView {
   /** Here and below, `workId` is the submission that is shown, or null if there is none. */
   idOf(studentId: string, workId: string | null): string;
   nameOf(studentId: string, workId: string | null): string;
-  /** The name of a student's file. `place` tells several files apart. */
-  fileNameOf(studentId: string, fileName: string, place: number | undefined, workId: string | null): string;
+  /** A student's file. For hidden names, it has another name and loses its properties. `place` tells several files apart. */
+  fileOf(studentId: string, file: FileReference, place: number, workId: string | null): FileReference;
   /** The number of an attempt. Always 1 for hidden names, because graders know who has extra attempts. */
   attemptOf(attempt: number): number;
   /** The version of a submission. For hidden names, a number that doesn't reveal how many attempts there were. */
@@ -64,7 +67,7 @@ export function openNames(people: ReadonlyMap<string, Pick<Person, "name">>): Na
     hidesNames: false,
     idOf: (studentId) => studentId,
     nameOf: (studentId) => people.get(studentId)?.name ?? "",
-    fileNameOf: (_studentId, fileName) => fileName,
+    fileOf: (_studentId, file) => file,
     attemptOf: (attempt) => attempt,
     versionOf: ({ version }) => version,
     membersOf: (_studentId, memberIds) => memberIds,
@@ -82,9 +85,10 @@ export function hiddenNames(key: string, { isGroupWork = false } = {}): NameView
     hidesNames: true,
     idOf: (studentId, workId) => pseudonym(studentId, workId).id,
     nameOf: (studentId, workId) => pseudonym(studentId, workId).name,
-    fileNameOf(studentId, fileName, place = 1, workId) {
-      const ending = /\.[A-Za-z0-9]{1,8}$/.exec(fileName)?.[0].toLowerCase() ?? "";
-      return `${pseudonym(studentId, workId).name.replaceAll(" ", "-").toLowerCase()}-${place}${ending}`;
+    fileOf(studentId, file, place, workId) {
+      const ending = /\.[A-Za-z0-9]{1,8}$/.exec(file.fileName)?.[0].toLowerCase() ?? "";
+      const name = pseudonym(studentId, workId).name.replaceAll(" ", "-").toLowerCase();
+      return { ...forGraders(file), fileName: `${name}-${place}${ending}` };
     },
     attemptOf: () => 1,
     versionOf: ({ id, version }) => sealedVersion(key, `${id} ${version}`),

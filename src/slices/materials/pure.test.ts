@@ -12,7 +12,7 @@ import {
   releaseDueAt,
   stateAt,
 } from "./contents/release.ts";
-import { archivePaths, safeName } from "./material/archive-paths.ts";
+import { archivePaths } from "./material/archive-paths.ts";
 
 const open: ReleaseRules = {
   published: true,
@@ -137,16 +137,18 @@ test("captions are read as browsers read them", () => {
 });
 
 test("names in an archive are safe and never twice", () => {
-  assert.equal(safeName("../../etc/passwd"), "etc passwd");
-  assert.equal(safeName("CON.txt"), "_CON.txt");
-  assert.equal(safeName(" … "), "…");
   const paths = archivePaths(
     [{ id: "m", title: "Week 1/2" }],
     [
       { id: "1", moduleId: "m", name: "a.pdf" },
       { id: "2", moduleId: "m", name: "A.pdf" },
       { id: "3", moduleId: null, name: "a.pdf" },
+      { id: "4", moduleId: null, name: "01 week 1-2" },
+      { id: "5", moduleId: null, name: "CON.txt" },
     ],
   );
-  assert.deepEqual([...paths.values()], ["01 Week 1 2/a.pdf", "01 Week 1 2/A (2).pdf", "a.pdf"]);
+  assert.deepEqual(
+    [...paths.values()],
+    ["01 Week 1-2/a.pdf", "01 Week 1-2/A (2).pdf", "a.pdf", "01 week 1-2 (2)", "_CON.txt"],
+  );
 });

@@ -3,7 +3,7 @@
  * and the ZIP archive is created while it's sent. Interrupted downloads start again.
  */
 import type { FastifyInstance } from "fastify";
-import { zipStream } from "#engines/blobs/zip-stream.ts";
+import { sentArchive } from "#kernel/files/anonymous-files.ts";
 import type { Archive } from "#kernel/files/archive.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import { sealTicket, type TicketDependencies, type TicketedRead } from "#kernel/run/read-tickets.ts";
@@ -32,10 +32,10 @@ export function addArchives(app: FastifyInstance, kernel: Kernel): void {
       });
       countReply(kernel, reply, "archive", actor);
       const { fileName, entries } = output as unknown as Archive;
-      const zip = zipStream(kernel.services.blobs, entries);
+      const zip = sentArchive(kernel.services, entries);
+      if (zip.bytes !== null) reply.header("content-length", String(zip.bytes));
       reply
         .header("content-type", "application/zip")
-        .header("content-length", String(zip.bytes))
         .header("content-disposition", contentDisposition("attachment", fileName))
         .header("cache-control", "private, no-store")
         .header("content-security-policy", "default-src 'none'; sandbox")

@@ -21,9 +21,8 @@ export function cachedFileUrls(
   const known = new LRUCache<string, { readonly url: string; readonly until: number }>({ max: filesMax });
   return async (file, read) => {
     const now = clock.now();
-    const { sha256, mediaType, fileName } = file;
     const { operation, input, claims } = read;
-    const key = JSON.stringify([sha256, mediaType, fileName, claims?.sessionId ?? null, operation, input]);
+    const key = JSON.stringify([file, claims?.sessionId ?? null, operation, input]);
     const cached = known.get(key);
     if (cached !== undefined && now < cached.until) return cached.url;
     const url = await fileUrl({ tokens: kernel.services.tokens, store: kernel.store }, file, read, now);

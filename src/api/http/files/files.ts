@@ -2,15 +2,17 @@
  * Serves files at signed addresses, which people get from an operation. The address works without a cookie, so that
  * files can't use the session. Each request checks again whether the session is valid and can still get this file. Browsers only show safe types and save all others.
  */
+
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { LRUCache } from "lru-cache";
 import type { Clock } from "#base/clock.ts";
 import type { JsonObject } from "#base/json.ts";
 import type { Blobs } from "#engines/blobs/port.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
-import type { TokenSealer } from "#kernel/declare/services.ts";
+import type { DocumentReader, TokenSealer } from "#kernel/declare/services.ts";
+import { type SentFile, sentFile } from "#kernel/files/anonymous-files.ts";
 import { kindOf } from "#kernel/files/file-kinds.ts";
-import type { FileReference } from "#kernel/files/held-blobs.ts";
+import { type FileReference, WithoutProperties } from "#kernel/files/held-blobs.ts";
 import type { Kernel } from "#kernel/kernel.ts";
 import {
   type GivenFile,
@@ -29,6 +31,8 @@ import { contentDisposition } from "./content-disposition.ts";
 import { countReply } from "./count-reply.ts";
 
 const purpose = "file";
+
+type LinkedFile = Omit<FileReference, "bytes">;
 
 /** The maximum length of a signed address, which contains the file's name and the read. */
 export const signedAddressMax = 8_000;
@@ -50,12 +54,12 @@ const headers = {
  */
 export async function fileUrl(
   dependencies: TicketDependencies,
-  file: Pick<FileReference, "sha256" | "fileName" | "mediaType">,
+  file: LinkedFile,
   read: TicketedRead,
   now: number,
 ): Promise<string> {
-  const { sha256, fileName, mediaType } = file;
-  const claims = { sha256, fileName, mediaType, read: sealedRead(dependencies, read) };
+  const { sha256, fileName, mediaType, withoutProperties = null } = file;
+  const claims = { sha256, fileName, mediaType, withoutProperties, read: sealedRead(dependencies, read) };
   return `/files/${await dependencies.tokens.seal(purpose, claims, now + linkMs)}`;
 }
 
@@ -63,6 +67,7 @@ export function addFiles(
   app: FastifyInstance,
   dependencies: {
     readonly blobs: Blobs;
+    readonly documents: DocumentReader;
     readonly tokens: TokenSealer;
     readonly store: TicketDependencies["store"];
     readonly clock: Clock;
@@ -90,7 +95,8 @@ export function addFiles(
       knownAt.set(token, position);
       const stat = await dependencies.blobs.stat(file.sha256);
       if (stat === null) throw new Refusal("not_found", "This file no longer exists.");
-      const etag = `"${file.sha256}"`;
+      const sent = await sentFile(dependencies, { ...file, bytes: stat.bytes });
+      const etag = `"${sent.sha256}"`;
       reply.headers(headers);
       reply.header("etag", etag);
       // Browsers can keep the file, but must ask here before they show it, so that it isn't available after signing out
@@ -103,6 +109,7 @@ export function addFiles(
         contentDisposition: contentDisposition(inline ? "inline" : "attachment", file.fileName),
       };
       const link =
+        sent.sha256 === file.sha256 &&
         dependencies.blobs.shared?.linkOrigin &&
         canFollowLink(request) &&
         (await dependencies.blobs.link?.(file.sha256, servedAs));
@@ -110,7 +117,7 @@ export function addFiles(
       countReply(dependencies, reply, "file", actor);
       reply.header("content-disposition", servedAs.contentDisposition);
       reply.header("content-type", servedAs.contentType);
-      return send(request, reply, dependencies.blobs, { ...stat, etag });
+      return send(request, reply, { ...sent, etag });
     },
   });
 }
@@ -146,13 +153,12 @@ async function demandGiven(
 async function send(
   request: FastifyRequest,
   reply: FastifyReply,
-  blobs: Blobs,
-  file: { readonly sha256: string; readonly bytes: number; readonly etag: string },
+  file: SentFile & { readonly etag: string },
 ): Promise<FastifyReply> {
   const range = wantedRange(request, file);
   const length = range === null ? file.bytes : range.end - range.start + 1;
   // Open the file before setting Content-Length, so that an error response isn't sent with the file's length.
-  const body = request.method === "HEAD" ? undefined : await blobs.open(file.sha256, range ?? undefined);
+  const body = request.method === "HEAD" ? undefined : await file.open(range ?? undefined);
   reply.header("content-length", String(length));
   if (range !== null)
     reply.code(206).header("content-range", `bytes ${range.start}-${range.end}/${file.bytes}`);
@@ -184,7 +190,7 @@ async function openToken(
   dependencies: TicketDependencies,
   token: string,
   now: number,
-): Promise<{ sha256: string; fileName: string; mediaType: string; read: TicketedRead }> {
+): Promise<LinkedFile & { read: TicketedRead }> {
   const claims = await dependencies.tokens.open(purpose, token, now);
   if (claims === null) throw linkExpired();
   return {
@@ -192,5 +198,8 @@ async function openToken(
     sha256: String(claims.sha256),
     fileName: String(claims.fileName),
     mediaType: String(claims.mediaType),
+    ...(claims.withoutProperties != null && {
+      withoutProperties: WithoutProperties.parse(claims.withoutProperties),
+    }),
   };
 }

@@ -36,6 +36,7 @@ export async function openTestFilesTransport(
   );
   addFiles(app, {
     blobs,
+    documents: test.kernel.services.documents,
     tokens: test.tokens,
     store: test.kernel.store,
     clock: test.clock,

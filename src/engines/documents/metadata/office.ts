@@ -20,7 +20,7 @@ const namingAttributeOf: Readonly<Record<string, string>> = {
 const localPath = /^(file:|[a-z]:\\|\/(Users|home)\/)/i;
 const placeholder = "-";
 
-export async function cleanOffice(bytes: Buffer): Promise<Buffer> {
+export async function cleanOffice(bytes: Buffer, keepsAllContent = false): Promise<Buffer> {
   const parts = await openParts(bytes);
   const isDocument = parts.names().some((name) => name === "[Content_Types].xml" || name === "mimetype");
   if (!isDocument) throw new Error("An archive with the name of a document");
@@ -28,7 +28,7 @@ export async function cleanOffice(bytes: Buffer): Promise<Buffer> {
   for (const name of parts.names()) {
     const content = await parts.bytes(name);
     if (content === null || name.endsWith("/")) continue;
-    zip.file(name, await cleanPart(name, content), {
+    zip.file(name, await cleanPart(name, content, keepsAllContent), {
       createFolders: false,
       date: new Date(Date.UTC(2000, 0)),
       // OpenDocument requires this, so that its type can be read from the first bytes.
@@ -38,12 +38,15 @@ export async function cleanOffice(bytes: Buffer): Promise<Buffer> {
   return zip.generateAsync({ type: "nodebuffer" });
 }
 
-/** Parts that we can't clean are emptied, such as embedded objects, macros and pictures in other formats. */
-async function cleanPart(name: string, content: Buffer): Promise<Buffer> {
+/** Unless it `keepsAllContent`, parts that we can't clean are emptied, such as embedded objects, macros and pictures in other formats. */
+async function cleanPart(name: string, content: Buffer, keepsAllContent: boolean): Promise<Buffer> {
   if (name === "mimetype") return content;
   // A chart brings its own workbook.
-  if (/\.(docx|xlsx|pptx)$/.test(name)) return cleanOffice(content);
-  if (!/\.(xml|rels|vml|rdf)$/.test(name) || content.length === 0) return cleanImage(content);
+  if (/\.(docx|xlsx|pptx)$/.test(name)) return cleanOffice(content, keepsAllContent);
+  if (!/\.(xml|rels|vml|rdf)$/.test(name) || content.length === 0) {
+    const image = cleanImage(content);
+    return keepsAllContent && image.length === 0 ? content : image;
+  }
   const root = new DOMParser().parseFromString(decodeText(content), "text/xml").documentElement;
   if (root === null) return Buffer.of();
   if (propertyParts.test(name)) root.textContent = "";

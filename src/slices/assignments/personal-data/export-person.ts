@@ -3,11 +3,11 @@
 import type { Kysely } from "kysely";
 import type { Serializable } from "#base/json.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
-import { anyActivitiesById } from "#slices/activities/api.ts";
+import { safeName, uniqueNames } from "#kernel/files/archive-names.ts";
+import { anyActivitiesById, visibleToStudents } from "#slices/activities/api.ts";
 import { annotationsForStudent } from "../annotations/annotations.ts";
 import { loadFeedbackFiles } from "../grading/feedback-files.ts";
 import { loadShownGrades } from "../grading/shown-grades.ts";
-import { safeName, uniqueNames } from "../submissions/archive-names.ts";
 import { attemptKey, filesOfAttempts } from "../submissions/attempts.ts";
 import { ownAttempts } from "../submissions/own-attempts.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
@@ -98,9 +98,11 @@ export const gradesSection = section({
       grades.map((row) => row.assignment_id),
     );
     const gradeOf = await loadShownGrades({ database: db, slices, now }, grades, "own");
+    // Feedback can give away the solution to work that was hidden again.
+    const visible = new Set((await visibleToStudents(db, [...assignments.values()])).map(({ id }) => id));
     const rows = grades.flatMap((row) => {
       const grade = gradeOf(row);
-      if (grade === null) return [];
+      if (grade === null || !visible.has(row.assignment_id)) return [];
       const { course_id, submission_id, graded_at, released_at } = row;
       return {
         ...{ course_id, submission_id, graded_at, released_at },

@@ -1,8 +1,8 @@
 /** Names in archives are safe on every file system, and unique. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { safeName, uniqueNames } from "#kernel/files/archive-names.ts";
 import { hiddenNames, newPseudonymKey, pseudonymOf } from "#slices/grading/api.ts";
-import { safeName, uniqueNames } from "./archive-names.ts";
 
 test("a name is safe on every file system, and still reads as it was", () => {
   for (const [name, safe] of [
@@ -36,7 +36,12 @@ test("pseudonyms stay the same under a key, differ under another, and show nothi
   const many = new Set(Array.from({ length: 5_000 }, (_each, at) => pseudonymOf(key, `student-${at}`).name));
   assert.equal(many.size, 5_000);
   assert.match(
-    hiddenNames(key).fileNameOf("student-1", "Ada's work.PDF", 2, null),
+    hiddenNames(key).fileOf(
+      "student-1",
+      { fileName: "Ada's work.PDF", mediaType: "application/pdf", bytes: 1, sha256: "" },
+      2,
+      null,
+    ).fileName,
     /^student-[0-9a-z]{4}-[0-9a-z]{4}-2\.pdf$/,
   );
 });

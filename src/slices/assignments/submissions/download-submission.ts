@@ -52,6 +52,6 @@ export const downloadSubmission = operation({
         `This attempt has ${files.length} files. File ${input.place} doesn't exist.`,
       );
     if (isOwn(row.attempt)) return file;
-    return { ...file, fileName: names.fileNameOf(work.student_id, file.fileName, input.place, work.id) };
+    return names.fileOf(work.student_id, file, input.place, work.id);
   },
 });

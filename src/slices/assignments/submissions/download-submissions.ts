@@ -5,6 +5,7 @@ import { exactTime } from "#base/time.ts";
 import { csvText } from "#kernel/csv/csv-text.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import { Archive, type ArchiveEntry, archiveEntriesMax, textEntry } from "#kernel/files/archive.ts";
+import { safeName, uniqueNames } from "#kernel/files/archive-names.ts";
 import { openNames } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { attachmentsOf } from "../attachments/attachments.ts";
@@ -12,7 +13,6 @@ import { loadPseudonyms } from "../grading/pseudonyms.ts";
 import { isStaffOfAssignment } from "../policy.ts";
 import { assignmentIdField } from "../schema.ts";
 import { type AssignmentsTable, type AssignmentsTables, operation } from "../tables.ts";
-import { safeName, uniqueNames } from "./archive-names.ts";
 import { attemptKey, filesOfAttempts } from "./attempts.ts";
 import { submissionListFields } from "./list-submissions.ts";
 import { listedStudents, submissionListPage } from "./submission-list.ts";
@@ -73,6 +73,7 @@ export const downloadSubmissions = operation({
       entries.map(({ studentId }) => studentId),
     );
     const folderName = uniqueNames();
+    const manifestPath = folderName("manifest.csv");
     const found = await descriptionEntries(db, assignment, folderName(descriptionFolder));
     const list: string[][] = [columns];
     for (const { line, studentId } of entries) {
@@ -82,13 +83,14 @@ export const downloadSubmissions = operation({
       const fileName = uniqueNames();
       // The time of submission would reveal the student.
       const modifiedAt = names.hidesNames ? exactTime(now) : attempt.received_at;
-      const inFolder: ArchiveEntry[] = (files.get(attemptKey(attempt)) ?? []).map((file, at) => ({
-        path: `${folder}/${fileName(names.fileNameOf(studentId, file.fileName, at + 1, line.submissionId))}`,
-        bytes: file.bytes,
-        sha256: file.sha256,
-        text: null,
-        modifiedAt,
-      }));
+      const inFolder = (files.get(attemptKey(attempt)) ?? []).map((stored, at): ArchiveEntry => {
+        const {
+          fileName: name,
+          mediaType: _,
+          ...file
+        } = names.fileOf(studentId, stored, at + 1, line.submissionId);
+        return { ...file, path: `${folder}/${fileName(name)}`, text: null, modifiedAt };
+      });
       if (attempt.text_answer !== null && attempt.text_answer !== "")
         inFolder.push(textEntry(`${folder}/${fileName("answer.md")}`, attempt.text_answer, modifiedAt));
       for (const entry of inFolder)
@@ -115,7 +117,7 @@ export const downloadSubmissions = operation({
       );
     return {
       fileName: `${safeName(assignment.title)}.zip`,
-      entries: [textEntry("manifest.csv", csvText(list, { bom: true }), exactTime(now)), ...found],
+      entries: [textEntry(manifestPath, csvText(list, { bom: true }), exactTime(now)), ...found],
     };
   },
 });

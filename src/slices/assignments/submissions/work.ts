@@ -89,10 +89,9 @@ export async function workOf(
   );
   return rows.map((row) => {
     const attempt = present(attemptBy.get(row.id), "the submission has this attempt");
-    const ofAttempt = (files.get(attemptKey(attempt)) ?? []).map((file, at) => ({
-      ...file,
-      fileName: names.fileNameOf(row.student_id, file.fileName, at + 1, row.id),
-    }));
+    const ofAttempt = (files.get(attemptKey(attempt)) ?? []).map((file, at) =>
+      names.fileOf(row.student_id, file, at + 1, row.id),
+    );
     const { dates, lateAfter } = deadlineOf(ownerKey(row));
     // An earlier attempt of a group can be by other members.
     const tookPart = members.get(row.id) ?? [];

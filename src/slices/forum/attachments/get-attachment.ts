@@ -2,6 +2,7 @@ import { z } from "zod";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { withFact, withReasons } from "#kernel/access/explain-policy.ts";
 import { allow, type Decision, denyNotFound, isPerson, type Question } from "#kernel/declare/policy.ts";
+import { forClassmates } from "#kernel/files/anonymous-files.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import { belongs, courseRow, idField, teaches } from "#slices/courses/api.ts";
 import { seesThread } from "../policy.ts";
@@ -84,6 +85,8 @@ export const getAttachment = operation({
       .selectAll()
       .where("id", "=", row.thread_id)
       .executeTakeFirstOrThrow();
-    return attachmentOf(row, !isAnonymous(thread, await replyOf(db, row))).file;
+    const isHidden = isAnonymous(thread, await replyOf(db, row));
+    const { file } = attachmentOf(row, !isHidden);
+    return isHidden ? forClassmates(file) : file;
   },
 });

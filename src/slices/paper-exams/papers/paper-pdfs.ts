@@ -9,8 +9,8 @@ import { gather } from "#kernel/contributions/point.ts";
 import { Refusal } from "#kernel/declare/errors.ts";
 import type { Services } from "#kernel/declare/services.ts";
 import { Archive } from "#kernel/files/archive.ts";
+import { safeName, uniqueNames } from "#kernel/files/archive-names.ts";
 import { hasStopped, jobAbout } from "#kernel/jobs/progress.ts";
-import { safeName } from "#slices/assignments/api.ts";
 import { requireStorage } from "#slices/courses/api.ts";
 import { namesForStaff } from "#slices/identity/api.ts";
 import { examById } from "../exam/exams.ts";
@@ -166,6 +166,7 @@ export const downloadPdfs = operation({
   async handle({ found: { row: exam }, db }) {
     const papers = await papersOf(db, exam);
     const fileOf = await fileReader(db, papers);
+    const nameOf = uniqueNames();
     const entries = papers.map((paper) => {
       const file = fileOf(paper, "pdf");
       if (file === null)
@@ -174,7 +175,7 @@ export const downloadPdfs = operation({
           "Some papers have changed, or have no PDF yet. Make the PDFs first.",
         );
       return {
-        path: file.fileName,
+        path: nameOf(file.fileName),
         bytes: file.bytes,
         sha256: file.sha256,
         text: null,

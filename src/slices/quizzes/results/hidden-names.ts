@@ -21,5 +21,5 @@ export function namesInAttempt(
 
 /** A file of an answer, under the name that the reader sees. */
 export function shownFile(names: NameView, row: QuizAnswerFilesTable) {
-  return fileOf({ ...row, file_name: names.fileNameOf(row.student_id, row.file_name, 1, null) });
+  return names.fileOf(row.student_id, fileOf(row), 1, null);
 }

@@ -1,4 +1,4 @@
-/** Names in an archive: safe on every file system, one folder per student, all unique. */
+/** Names in an archive: safe on every file system, and all unique. */
 import { cleanFileName } from "#engines/blobs/file-name.ts";
 
 /** Windows treats these as devices, with or without an extension. */
@@ -13,7 +13,7 @@ export function safeName(name: string): string {
   return reserved.test(clean) ? `_${clean}` : clean;
 }
 
-/** Makes names unique, also on file systems that ignore case. */
+/** Makes the names in one folder unique, also on file systems that ignore case. Give it those of its folders too. */
 export function uniqueNames(): (name: string) => string {
   const given = new Set<string>();
   /** Where to continue for each name. Starting at 1 would take quadratic time if thousands are the same. */
