@@ -499,4 +499,7 @@ export const migrations = [
     { createIndex: "obligations_by_owner", on: "obligations", columns: ["owner_id"] },
     { addColumn: "sign_up_periods", to: "group_sets", as: "json" },
   ]),
+  migration("courses/0016-announcements-need-date", [
+    { addColumn: "needs_date", to: "announcements", as: "flag not null default 0" },
+  ]),
 ];

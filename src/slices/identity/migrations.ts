@@ -386,4 +386,7 @@ export const migrations = [
   migration("identity/0006-add-choices-of-merges", [
     { addColumn: "chosen", to: "person_merges", as: "json" },
   ]),
+  migration("identity/0007-index-student-numbers", [
+    { createIndex: "people_by_student_number", on: "people", columns: ["student_number"] },
+  ]),
 ];
