@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { InputOf, OperationName, OutputOf } from "#app/client-types.ts";
+import type { GradeChanges, InputOf, OperationName, OutputOf } from "#app/client-types.ts";
 import { slices } from "#app/slices.ts";
 import type { JsonObject } from "#base/json.ts";
 import { dayMs } from "#base/time-units.ts";
@@ -158,6 +158,35 @@ eachCourse(
           ["classmate", 1_000],
         ],
       );
+    });
+
+    test("a corrected key regrades finished and unfinished homework after the preview, and scores later answers", async () => {
+      const { test, course, people } = built();
+      const closesAt = test.clock.now() + dayMs;
+      const { gameId, itemIds } = await buildGame(built(), { settings, closesAt, isGraded: true });
+      async function correct(version: number, value: number) {
+        const input = { itemId: itemIds[0] ?? "", version, content: numberQuestion(value) };
+        const { gradeChanges } = await test.must<{ gradeChanges: GradeChanges }>(
+          people.instructor.token,
+          "question-bank.updateItem",
+          input,
+        );
+        await test.kernel.settle();
+        return gradeChanges.grades.map(({ pointsAfter }) => pointsAfter).sort();
+      }
+      async function grades() {
+        const { items } = await call("grades.listGradebookRows", { courseId: course.courseId });
+        return items
+          .flatMap(({ cells }) => cells.find(({ columnId }) => columnId === gameId)?.points ?? [])
+          .sort();
+      }
+      await play(gameId, "student", "12", "22", "33");
+      assert.deepEqual(await correct(1, 12), [3]);
+      await play(gameId, "classmate", "12");
+      await wait(dayMs);
+      assert.deepEqual(await grades(), [1, 3]);
+      assert.deepEqual(await correct(2, 13), [0, 2]);
+      assert.deepEqual(await grades(), [0, 2]);
     });
 
     test("graded homework tells nothing about an answer while a classmate can still play", async () => {

@@ -23,6 +23,7 @@ import { gamesPerson } from "./person-life.ts";
 import { getGameReport } from "./results/get-game-report.ts";
 import { listOwnMistakes } from "./results/list-own-mistakes.ts";
 import { practiceMissed } from "./results/practice-missed.ts";
+import { correctedKeys, regradeJob } from "./results/regrade.ts";
 import { gameSubject } from "./subjects.ts";
 import { gamesTables } from "./tables.ts";
 
@@ -64,6 +65,7 @@ export const gamesSlice = {
   course: gamesLife,
   person: gamesPerson,
   things: [activityThing(gameSubject)],
+  jobs: [regradeJob],
   schedules: [closeOldGames],
   contributes: [
     ...gameNotifications,
@@ -73,5 +75,6 @@ export const gamesSlice = {
     gameKind,
     launchableGames,
     gameEvidence,
+    correctedKeys,
   ],
 } as const satisfies Slice;

@@ -2,10 +2,12 @@
 import { z } from "zod";
 import { GamePoll } from "./schema.ts";
 
-/** A version of an item never changes, so editing the bank or the quiz doesn't change a game. */
+/** A version of an item never changes, so editing the bank or the quiz doesn't change what a game asks. */
 export const FrozenItem = z.object({
   itemId: z.string(),
   version: z.number(),
+  /** The newer version whose key it has since a correction. */
+  keyVersion: z.number().exactOptional(),
   /** Decides the variant and the order of options, which are the same for all players. */
   seed: z.number(),
   imageIds: z.array(z.string()).readonly(),

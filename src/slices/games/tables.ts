@@ -35,7 +35,7 @@ export const gamesTables = declareTables({
       phase_started_at: integer,
       locked: flag,
       created_at: integer,
-      /** They never change. */
+      /** Only their keys can change. */
       questions: json(z.array(FrozenQuestion).readonly()),
       /** The ids of the graded work that its creator agreed to reveal. */
       confirmed_work: textList.orNull,
@@ -79,7 +79,7 @@ export const gamesTables = declareTables({
     person: { theirs: ["person_id"], shown: { by: "games-played" }, inView: true },
   }),
 
-  /** An answer. Its key allows one for each player and question, and it never changes. */
+  /** An answer. Its key allows one for each player and question, and only a corrected key changes it. */
   game_answers: table({
     columns: {
       game_id: text,

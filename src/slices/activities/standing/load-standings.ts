@@ -147,6 +147,7 @@ function withForecast(row: FactsRow, all: JobForecast | undefined): Facts {
       : row;
   const points = forecast.points.get(row.owner_id);
   if (points === undefined) return row;
+  if (row.partial_hundredths !== null) return { ...row, partial_hundredths: points.hundredths };
   const attempts = row.attempts?.map((each) => ({
     ...each,
     hundredths: points.attempts?.find(({ attempt }) => attempt === each.attempt)?.hundredths ?? null,

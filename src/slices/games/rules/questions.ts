@@ -15,6 +15,7 @@ import {
   show,
   type Variant,
   variantOf,
+  withCorrectedKey,
 } from "#slices/question-bank/api.ts";
 import { type GamePoll, type GameSettings, optionsMax } from "../schema.ts";
 import type { FrozenItem, FrozenQuestion } from "../stored-values.ts";
@@ -35,7 +36,7 @@ const playableType = ({ type }: ItemContent) => playableTypes.find((each) => eac
 const typeOfGap = { dropdown: "single_choice", text: "short_text", number: "numeric", math: "math" } as const;
 
 /** A text with one gap, as most generated questions are, becomes a question with a blank and the gap's key. */
-function withoutSingleGap(content: ItemContent): ItemContent {
+export function withoutSingleGap(content: ItemContent): ItemContent {
   const [gap, second] = content.gaps;
   if (gap === undefined || second !== undefined || content.type === "steps") return content;
   const { id, kind, weight: _weight, ...key } = gap;
@@ -56,11 +57,21 @@ export async function loadQuestions(
   keys: Keys = null,
 ): Promise<Question[]> {
   const items = await itemVersions(database, frozen.filter(isItem));
-  return frozen.map((question) =>
-    isItem(question)
-      ? itemQuestion(present(items.shift(), "each item was loaded").content, question.seed, keys)
-      : pollQuestion(question),
+  const corrections = await itemVersions(
+    database,
+    frozen
+      .filter(isItem)
+      .flatMap(({ itemId, keyVersion }) => (keyVersion ? { itemId, version: keyVersion } : [])),
   );
+  const next = (list: typeof items) =>
+    withoutSingleGap(present(list.shift(), "each item was loaded").content);
+  return frozen.map((question) => {
+    if (!isItem(question)) return pollQuestion(question);
+    const { seed, keyVersion } = question;
+    const seen = next(items);
+    const corrected = keyVersion ? withCorrectedKey({ seen, newer: next(corrections), seed }) : null;
+    return itemQuestion(corrected ?? seen, seed, keys);
+  });
 }
 
 /** The question for a playable item. */
@@ -98,7 +109,7 @@ export function timeLimitMs({ shown }: Question, { seconds }: Pick<GameSettings,
   return seconds === null ? null : seconds * (isSlow ? 2_000 : 1_000);
 }
 
-const asResponse = (answer: GameAnswer): ItemResponse => ({ ...answer, parts: [], fileIds: [] });
+export const asResponse = (answer: GameAnswer): ItemResponse => ({ ...answer, parts: [], fileIds: [] });
 
 /** Why this isn't an answer to the question, or null. */
 export function answerProblem({ shown, variant }: Question, answer: GameAnswer): string | null {

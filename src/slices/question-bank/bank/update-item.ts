@@ -18,7 +18,7 @@ import { gradesOfItem } from "./key-users.ts";
 import { itemAt } from "./look-ups.ts";
 import { prepareSaving, saveItem, savingRefusals } from "./save-item.ts";
 
-/** Changes what is sent. A corrected key regrades earlier answers in quizzes, unless the question now asks something else. */
+/** Changes what is sent. A corrected key regrades earlier answers, unless the question now asks something else. */
 export const updateItem = operation({
   name: "question-bank.updateItem",
   summary: "Changes a question. Earlier versions are kept.",
