@@ -384,7 +384,7 @@ test("a suspicion keeps its line of help unless a strong model clearly says no",
     ["No.", "written", false],
     ["I can't tell", "written", true],
     ["Yes.", "distress", true],
-  ]) {
+  ] as const) {
     replies.distress = reply;
     const given = await ask(question, { distress });
     assert.deepEqual([given.outcome, given.text.includes("findahelpline")], [outcome, hasLine], reply);
