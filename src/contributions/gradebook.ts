@@ -4,6 +4,7 @@ import { z } from "zod";
 import type { Database } from "#engines/store/port.ts";
 import { type Contributors, contributionPoint } from "#kernel/contributions/point.ts";
 import type { EventType } from "#kernel/declare/event.ts";
+import type { Step } from "#kernel/declare/step.ts";
 import type { LateDayRule } from "#shared/grade-totals/late-days.ts";
 import { LockReason } from "#shared/grade-totals/schema.ts";
 import type { ClassQuestion } from "./membership.ts";
@@ -67,6 +68,10 @@ export interface GradebookCell {
   readonly hundredths_max: number | null;
   /** Whether it's a 0 for missing work, which only counts while the work is missing. */
   readonly is_for_missing: boolean;
+  /** Whether the grade waits for its work's release. */
+  readonly is_held: boolean;
+  /** When the grade was last entered or released, if that's known. */
+  readonly shown_at: number | null;
   readonly excused: boolean;
   readonly lock: GradeLock | null;
   readonly version: number;
@@ -84,6 +89,16 @@ export type AfterCurve = (
   points: number,
 ) => number | null;
 
+/** A transaction of another slice that changes cells. */
+export type CellStep = Pick<Step<never>, "now" | "newId" | "emit"> & { readonly tx: Database };
+
+/** Some cells of a column, or all of them for null. */
+export interface CellsOfColumn {
+  readonly courseId: string;
+  readonly columnId: string;
+  readonly studentIds: readonly string[] | null;
+}
+
 /** What the gradebook tells other slices. If no slice contributes this, no one is excused, and there are no categories and no totals. */
 export const gradebookFacts = contributionPoint<{
   /** The cells of these students, or of everyone for null. Neither list is empty. */
@@ -95,13 +110,17 @@ export const gradebookFacts = contributionPoint<{
       readonly columnId?: string;
     },
   ): Promise<readonly GradebookCell[]>;
+  /** Releases the entered grades, or makes them wait for a release again. */
+  setHeld(step: CellStep, cells: CellsOfColumn, isHeld: boolean): Promise<void>;
+  /** Removes the entered grades, because someone has graded the work itself again. */
+  replaceGrades(step: CellStep & { readonly by: string }, cells: CellsOfColumn): Promise<void>;
   /** The rules for late days, by course id. Courses without late days are left out. */
   lateDayRules(database: Database, courseIds: readonly string[]): Promise<ReadonlyMap<string, LateDayRule>>;
   /** Whether any grade was entered in this column, even if it was cleared since. */
   hasGrades(database: Database, columnId: string): Promise<boolean>;
   categoryIds(database: Database, courseId: string): Promise<readonly string[]>;
   loadCategoryOf(database: Database, courseId: string): Promise<CategoryOf>;
-  loadAfterCurve(database: Database, courseId: string): Promise<AfterCurve>;
+  loadAfterCurve(database: Database, courseIds: readonly string[]): Promise<AfterCurve>;
   /** By student. */
   totals(database: Database, question: TotalsQuestion): Promise<ReadonlyMap<string, GradeStanding>>;
   /**

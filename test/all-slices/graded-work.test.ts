@@ -287,14 +287,15 @@ eachCourse("graded work", [...others, postersSlice], (built) => {
     );
     const scheme = {
       version: 1,
-      missing: "zero",
+      missing: "ignored",
       showsTotal: true,
       letters: [],
       categories: [{ title: "Labs", weight: 100 }],
     };
-    assert.equal(await change("grades.updateGradingScheme", { ...scheme, method: "weighted" }), "forbidden");
+    const weighted = { ...scheme, method: "weighted", missing: "zero" };
+    assert.equal(await change("grades.updateGradingScheme", weighted), "forbidden");
     assert.equal(await change("grades.updateGradingScheme", { ...scheme, method: "points" }), "forbidden");
-    const harmless = { ...scheme, method: "points", missing: "ignored" };
+    const harmless = { ...scheme, method: "points", missing: "zero" };
     assert.equal(await change("grades.updateGradingScheme", harmless), "ok");
   });
 

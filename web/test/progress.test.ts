@@ -199,13 +199,14 @@ test("a grade changed in the gradebook is the same on the assignment's page", as
   });
   const page = await demo.openAs("mira", `${at}/assignments/${columnId}`);
   await page.locator(".grade-points").getByText("3.25", { exact: true }).waitFor();
-  await page.getByText(say("grade.changedInGradebook")).waitFor();
+  const entered = say("steps.entered", { points: "3.25" });
+  await page.getByText(entered).waitFor();
 
   const book = await demo.openAs("ines", `${at}/grades`);
   await cell(book, /^Mira.*: 3\.25/).click();
   await book.keyboard.press("Space");
   await book.getByText(say("cell.overriddenWith", { points: "3.25" })).waitFor();
-  await book.getByText(say("cell.seenRightAway")).waitFor();
+  await book.getByText(say("cell.seenAtOnce")).waitFor();
   // An attempt's first score stands alone, without "no grade" before it.
   const scores = book.getByRole("listitem").filter({ hasText: say("cell.source.work") });
   assert.match(await scores.last().locator("p").first().innerText(), /^[\d.]+$/);
@@ -213,7 +214,7 @@ test("a grade changed in the gradebook is the same on the assignment's page", as
   for (const posted of [false, true]) {
     await demo.call("ines", "grades.updateGradeColumn", { courseId, columnId, posted });
     await page.reload();
-    await page.getByText(say(posted ? "grade.changedInGradebook" : "work.hiddenGrade")).waitFor();
+    await page.getByText(posted ? entered : say("work.hiddenGrade")).waitFor();
   }
 });
 
@@ -465,13 +466,13 @@ test("a column's menu lets instructors release, give missing work 0 and curve", 
   await chooseInColumn(page, "Measure the Earth", "grid.zeros");
   await confirm("zeros.confirm");
   await cell(page, /^Lena Fischer, Measure the Earth: 0.*missing/).waitFor();
-  await cell(page, /^Mira Osei, Measure the Earth: 3.25/).waitFor();
+  await cell(page, /^Mira Osei, Measure the Earth: .*3\.25/).waitFor();
 
   await chooseInColumn(page, "Oral exam", "grid.curve");
   await page.getByLabel(say("curve.amount.add")).fill("2");
   await page.getByRole("button", { name: say("save"), exact: true }).click();
   await confirm("gradeChanges.accept");
-  await cell(page, /^Jonas Weber, Oral exam: 12, curved to 14/).waitFor();
+  await cell(page, /^Jonas Weber, Oral exam: 14, curved, 12 before the curve/).waitFor();
 
   const assistant = await demo.openAs("tomas", `${at}/grades`);
   await assistant.getByRole("button", { name: "Measure the Earth" }).click();

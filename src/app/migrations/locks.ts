@@ -8,6 +8,8 @@ const emptyCell = {
   hundredths: null,
   hundredths_max: null,
   is_for_missing: false,
+  is_held: false,
+  shown_at: null,
   excused: false,
   version: 1,
 };

@@ -106,7 +106,8 @@ export {
 } from "./kind.ts";
 export { isStaffOfActivity, managesActivity, seesActivity } from "./policy.ts";
 export { loadQueues, waitingRegradeRequests } from "./queue/queue.ts";
-export { categoryIdField, Replacement, replacesField, WorkCounts, WorkState } from "./schema.ts";
+export { categoryIdField, GradeSteps, Replacement, replacesField, WorkCounts, WorkState } from "./schema.ts";
+export { loadGradeSteps } from "./standing/counted-grade.ts";
 export { cellsOfActivity, countWork, waitingWork } from "./standing/counts.ts";
 export {
   assignedDates,
@@ -144,7 +145,17 @@ export {
   overAt,
   rememberTaskFiles,
 } from "./standing/over.ts";
-export { isOverriddenField, loadIsOverridden, loadOverridden } from "./standing/overrides.ts";
+export {
+  hideEnteredGrades,
+  holdsEnteredGrades,
+  idsWithEnteredGrades,
+  isOverriddenField,
+  loadIsOverridden,
+  loadOverridden,
+  loadOverriddenAt,
+  releaseEnteredGrades,
+  watchEnteredGrades,
+} from "./standing/overrides.ts";
 export { dueFor, dueSoon } from "./standing/reminders.ts";
 export { lateDeductionIn, type Reader, type Standing } from "./standing/standing.ts";
 export { countsAsProgress, type OwnWork, withoutDraft, workOfClass, workOfStudent } from "./standing/work.ts";

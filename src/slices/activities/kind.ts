@@ -108,6 +108,8 @@ export interface ActivityKind {
   readonly isTimed?: true;
   /** All of its activities are exams, although they aren't closed book in Lyceum. */
   readonly isExam?: true;
+  /** Staff release each student's grade. Otherwise, the activity's `grade_release` alone says when the class sees them. */
+  readonly isReleasedByHand?: true;
   /** A course has at most one. */
   readonly isSingle?: true;
   /** Students always see the keys as they go. */

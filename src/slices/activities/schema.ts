@@ -94,6 +94,25 @@ const shownDate = (description: string) =>
     .nullable()
     .meta({ description: `${description} Milliseconds UTC. Students get their own.` });
 
+export const GradeSteps = z
+  .object({
+    rawPoints: z
+      .number()
+      .nullable()
+      .meta({ description: "What the work got. Null if it has no grade of its own." }),
+    latePercent: z.int(),
+    latePoints: latePointsField,
+    workPoints: z.number().nullable().meta({ description: "That after the late deduction." }),
+    enteredPoints: z
+      .number()
+      .nullable()
+      .meta({ description: "A grade that was entered in the gradebook, and counts instead." }),
+    isCurved: z.boolean(),
+    points: z.number().meta({ description: "The grade that counts, after all of these steps." }),
+  })
+  .meta({ id: "GradeSteps", description: "The grade that counts, with the steps that lead to it." });
+export type GradeSteps = z.output<typeof GradeSteps>;
+
 const OwnStanding = z
   .object({
     state: WorkState,
@@ -115,6 +134,7 @@ const OwnStanding = z
       description:
         "Whether you're excused, so that any `points` don't count. False while its column is hidden.",
     }),
+    steps: GradeSteps.nullable(),
   })
   .meta({ id: "OwnStanding" });
 

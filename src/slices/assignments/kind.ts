@@ -35,6 +35,7 @@ export const assignmentKind = activityKind({
   about: assignmentSubject,
   ...assignmentTiming,
   part: "assignments",
+  isReleasedByHand: true,
   facts: assignmentFacts,
   gradingPath: (address) => `${assignmentSubject.path(address)}/submissions`,
   gradableTask: gradableAssignment,

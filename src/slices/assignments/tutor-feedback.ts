@@ -26,6 +26,7 @@ export const assignmentFeedback = workFeedback({
         startPoints: grade.isAdjusted ? null : grade.startPoints,
         comment: grade.feedback,
       }),
+      labeledLine("Points that the grader added or took on top", grade.extraPoints || null),
       grade.isLateWaived ? "The late deduction was waived." : lateLine(grade),
       ...annotations.map(({ shape, comment }) =>
         labeledLine(`Grader's note on ${shape.quote ? `“${shape.quote}”` : `page ${shape.page}`}`, comment),

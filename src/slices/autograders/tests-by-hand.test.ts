@@ -45,6 +45,19 @@ test("a grader's points for the tests stay when the tests are fixed, until the g
   });
 });
 
+test("points that a grader adds or takes stay on top of the tests and the rubric", async () => {
+  const work = await rubricFirst();
+  await work.expect("right");
+  await assert.rejects(work.give({ extraPoints: 10.5 }), /at most 10 points/);
+  assert.equal((await work.give({ extraPoints: -1.5 }))?.points, 1.5);
+  assert.partialDeepStrictEqual(await work.give({ extraPoints: 2 }), { points: 5, extraPoints: 2 });
+  await work.expect("typo");
+  assert.deepEqual([(await work.grade())?.points, (await work.grade())?.deductions], [12, []]);
+  await work.changeRubric(work.criteria, 14);
+  assert.equal((await work.grade())?.extraPoints, 3.4, "they are scaled with the maximum");
+  assert.equal((await work.give())?.extraPoints, 0);
+});
+
 test("they can't exceed what the rubric leaves to the tests, or come without its levels", async () => {
   const work = await rubricFirst();
   await assert.rejects(work.give({ testPointsByHand: 7.01 }), /Enter 0 to 7 points/);

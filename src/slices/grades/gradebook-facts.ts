@@ -8,6 +8,7 @@ import { gradeKey } from "#contributions/grades.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import { countedPoints } from "#shared/grade-totals/cell-states.ts";
 import { activityGradeChanged } from "#slices/activities/api.ts";
+import { replaceGrades, setHeld } from "./entered-grades.ts";
 import { cellChanged, columnUpdated } from "./events.ts";
 import { loadAfterCurve, loadBook, loadLines } from "./gradebook.ts";
 import { loadCategoryOf, loadScheme } from "./scheme.ts";
@@ -96,6 +97,8 @@ export const factsOfGradebook = gradebookFacts({
         "hundredths",
         "hundredths_max",
         "is_for_missing",
+        "is_held",
+        "shown_at",
         "excused",
         "lock",
         "version",
@@ -104,6 +107,8 @@ export const factsOfGradebook = gradebookFacts({
       .$call((all) => (columnId === undefined ? all : all.where("column_id", "=", columnId)))
       .where("course_id", "in", courseIds)
       .execute(),
+  setHeld,
+  replaceGrades,
   async lateDayRules(database, courseIds) {
     const rows = await tablesOf<GradesTables>(database)
       .selectFrom("grading_schemes")

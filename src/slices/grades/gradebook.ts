@@ -50,7 +50,7 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
   const all = await activitiesIn(db, [courseId]);
   const categoryOf = categoryIn(scheme, all);
   const replacements = replacementsIn(all);
-  const curves = await loadCurves(db, courseId);
+  const curves = await loadCurves(db, [courseId]);
   const columns = activities.map((row) => ({
     columnId: row.id,
     assignmentId: isOwnColumn(row) ? null : row.id,
@@ -74,19 +74,23 @@ export async function loadBook(db: Db, courseId: string, slices: Contributors): 
   return { courseId, slices, scheme, activities, columns };
 }
 
-async function loadCurves(db: Db, courseId: string) {
-  const rows = await db.selectFrom("grade_curves").selectAll().where("course_id", "=", courseId).execute();
+async function loadCurves(db: Db, courseIds: readonly string[]) {
+  const rows = await db.selectFrom("grade_curves").selectAll().where("course_id", "in", courseIds).execute();
   return new Map(rows.map((row) => [row.column_id, row]));
 }
 
 /** Returns a function that applies a column's curve to points. For lists of work, which show grades without loading a gradebook. */
-export async function loadAfterCurve(database: Database, courseId: string): Promise<AfterCurve> {
-  const curves = await loadCurves(tablesOf<GradesTables>(database), courseId);
+export async function loadAfterCurve(database: Database, courseIds: readonly string[]): Promise<AfterCurve> {
+  const curves = await loadCurves(tablesOf<GradesTables>(database), courseIds);
   return ({ id, points_max_hundredths: max }, points) =>
     curves.has(id) ? curved(points, { curve: curveAt(curves.get(id), max), pointsMax: max / 100 }) : null;
 }
 
-function curveAt(row: GradesTables["grade_curves"] | undefined, hundredthsMax: number): GradeCurve | null {
+/** Points that a curve adds are scaled with the maximum. */
+export function curveAt(
+  row: GradesTables["grade_curves"] | undefined,
+  hundredthsMax: number,
+): GradeCurve | null {
   if (row === undefined) return null;
   const { curve, hundredths_max: earlierMax } = row;
   if (curve.method !== "add" || earlierMax === 0 || hundredthsMax === 0) return curve;

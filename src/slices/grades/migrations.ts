@@ -321,4 +321,8 @@ export const migrations = [
         where id not in (select course_id from grading_schemes)`,
     },
   ]),
+  migration("grades/0014-hold-entered-grades", [
+    { addColumn: "is_held", to: "grade_cells", as: "flag not null default 0" },
+    { addColumn: "shown_at", to: "grade_cells", as: "integer" },
+  ]),
 ];

@@ -12,7 +12,7 @@ import { keepsGradebook } from "./policy.ts";
 import { cellsPerCallMax, columnIdField, reasonLengthMax, studentIdField } from "./schema.ts";
 import { requireStudent } from "./students.ts";
 import { type GradeCellsTable, type GradesTables, operation } from "./tables.ts";
-import { whyInstructorOnly, writeCell } from "./write-cell.ts";
+import { releaseOfEntry, whyInstructorOnly, writeCell } from "./write-cell.ts";
 
 const CellChange = z
   .strictObject({
@@ -73,6 +73,7 @@ export const setGradeCells = operation({
       const change = { columnId: request.columnId, hasPoints: request.points !== null && !keepsZero };
       const reserved = lines && whyInstructorOnly(book, lines.get(request.studentId), change);
       if (reserved) throw new Refusal("forbidden", reserved);
+      const column = requireColumn(book, request.columnId);
       await writeCell(
         { tx, now, newId, emit },
         {
@@ -81,7 +82,8 @@ export const setGradeCells = operation({
           studentId: request.studentId,
           before,
           after,
-          hundredthsMax: requireColumn(book, request.columnId).points_max_hundredths,
+          release: await releaseOfEntry({ tx, now }, column, before, after),
+          hundredthsMax: column.points_max_hundredths,
           reason: reason.trim(),
           by: changedBy(actor),
           importId: null,

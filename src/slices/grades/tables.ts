@@ -77,6 +77,10 @@ export const gradesTables = declareTables({
       exact_share: real.orNull,
       /** Whether it's a 0 for missing work, which only counts while the work is missing. */
       is_for_missing: flag.withDefault(false),
+      /** Whether the grade waits for its work's release. The student also sees it once they see the work's own. */
+      is_held: flag.withDefault(false),
+      /** When the grade was last entered or released, if that's known. The days for a regrade request count from then. */
+      shown_at: integer.orNull,
       lock: json(GradeLock).orNull,
     },
     key: ["column_id", "student_id"],
@@ -131,7 +135,7 @@ export const gradesTables = declareTables({
       course_id: text,
       column_id: text,
       curve: json(GradeCurve),
-      /** The column's maximum when it was curved. Added points follow a later change of it. */
+      /** The column's maximum when it was curved. Added points follow a later change that scales grades. */
       hundredths_max: integer,
     },
     key: ["course_id", "column_id"],

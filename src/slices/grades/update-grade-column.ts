@@ -11,6 +11,7 @@ import {
 } from "#slices/activities/api.ts";
 import { changedBy, courseIdField, manages } from "#slices/courses/api.ts";
 import { fitCells, requireNoCellAbove } from "./changes/new-maximum.ts";
+import { setHeld } from "./entered-grades.ts";
 import { columnUpdated } from "./events.ts";
 import { loadBook, requireColumn } from "./gradebook.ts";
 import { isOwnColumn } from "./own-columns.ts";
@@ -42,6 +43,10 @@ export const updateGradeColumn = operation({
       description:
         "What happens to grades that were entered in the gradebook out of another maximum: they keep their percentage, or their points. Default: a new `pointsMax` scales them. Only for instructors.",
     }),
+    releasesEntered: z.boolean().default(false).meta({
+      description:
+        "Releases the grades that were entered in the gradebook, without waiting for the work's. Only for instructors.",
+    }),
   }),
   output: GradeColumn,
   policy: keepsGradebook,
@@ -69,6 +74,11 @@ export const updateGradeColumn = operation({
     const { scalesGrades: scales = true } = input;
     if (input.scalesGrades !== undefined && !manages(context.found.access))
       throw new Refusal("forbidden", "Only an instructor can scale grades.");
+    if (input.releasesEntered) {
+      if (!manages(context.found.access))
+        throw new Refusal("forbidden", "Only instructors of the course can release grades.");
+      await setHeld(context, { courseId, columnId, studentIds: null }, false);
+    }
     if (hasNewMax || input.scalesGrades !== undefined)
       await fitCells({ ...context, by: changedBy(context.actor) }, row, {
         hundredthsMax: points_max_hundredths,

@@ -2,6 +2,7 @@
 
 import type { Step } from "#kernel/declare/step.ts";
 import { translatable } from "#shared/languages.ts";
+import { type ActivityRow, holdsEnteredGrades } from "#slices/activities/api.ts";
 import { cellChanged } from "./events.ts";
 import type { Book, Line } from "./gradebook.ts";
 import type { GradeCellsTable, GradesTables } from "./tables.ts";
@@ -13,6 +14,8 @@ export interface CellChange {
   /** The cell when its version was checked. */
   readonly before: Pick<GradeCellsTable, "hundredths" | "excused" | "is_for_missing" | "version"> | undefined;
   readonly after: Pick<GradeCellsTable, "hundredths" | "excused" | "is_for_missing">;
+  /** From `releaseOfEntry`, if someone enters a grade. */
+  readonly release?: Pick<GradeCellsTable, "is_held" | "shown_at"> | undefined;
   /** The maximum that the new grade is out of. */
   readonly hundredthsMax: number;
   readonly reason: string;
@@ -30,7 +33,7 @@ export function whyInstructorOnly(
   const cell = line?.cells.find((each) => each.columnId === columnId);
   // A 0 for missing work is temporary, so it doesn't count as a released grade.
   const isReleased = cell?.isReleased && !cell.isZeroForMissing;
-  // Students see an override immediately, so it would release a grade.
+  // Some work shows an entered grade without a release by an instructor.
   if (hasPoints && column?.work && column.posted && !isReleased)
     return translatable(
       "This grade isn't released yet, so only an instructor can enter it in the gradebook.",
@@ -43,10 +46,23 @@ export function whyInstructorOnly(
   return null;
 }
 
+/** When the student sees a grade that is being entered. A correction is shown like the grade that it corrects. */
+export async function releaseOfEntry(
+  { tx, now }: Pick<Step<GradesTables>, "tx" | "now">,
+  column: ActivityRow,
+  before: GradeCellsTable | undefined,
+  after: CellChange["after"],
+): Promise<CellChange["release"]> {
+  if (after.hundredths === null || after.is_for_missing) return { is_held: false, shown_at: null };
+  if (before?.hundredths === after.hundredths) return undefined;
+  const isCorrection = before !== undefined && before.hundredths !== null && !before.is_for_missing;
+  return { is_held: isCorrection ? before.is_held : await holdsEnteredGrades(tx, column), shown_at: now };
+}
+
 /** Does nothing if the cell already has this value. */
 export async function writeCell(
   { tx, now, newId, emit }: Pick<Step<GradesTables>, "tx" | "now" | "newId" | "emit">,
-  { courseId, columnId, studentId, before, after, hundredthsMax, reason, by, importId }: CellChange,
+  { courseId, columnId, studentId, before, after, release, hundredthsMax, reason, by, importId }: CellChange,
 ): Promise<void> {
   const { hundredths = null, excused = false, is_for_missing = false } = before ?? {};
   if (hundredths === after.hundredths && excused === after.excused && is_for_missing === after.is_for_missing)
@@ -55,12 +71,13 @@ export async function writeCell(
   const isSameGrade = before?.hundredths === after.hundredths;
   const row = {
     ...after,
+    ...release,
     ...(!isSameGrade && { hundredths_max: hundredthsMax }),
     version: (before?.version ?? 1) + 1,
   };
   await tx
     .insertInto("grade_cells")
-    .values({ ...key, ...row })
+    .values({ ...key, is_held: false, ...row })
     .onConflict((conflict) => conflict.columns(["column_id", "student_id"]).doUpdateSet(row))
     .execute();
   await tx

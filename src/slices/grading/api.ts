@@ -36,9 +36,11 @@ export {
   type DeductionChange,
   deduct,
   deductionFields,
+  extraPointsIn,
   shownDeductions,
   startOf,
   sumOf,
+  withExtraPoints,
 } from "./deductions/deducted.ts";
 export { deductionsPart } from "./deductions/deduction-life.ts";
 export {
@@ -99,6 +101,7 @@ export {
   mayRequestRegrade,
   openRequestRefusals,
   regradeRequestRefused,
+  shownSince,
 } from "./regrade-requests/rules.ts";
 export {
   acceptsField,

@@ -159,6 +159,7 @@ const notificationsFor = (about: Subject) => [
 export const paperExamsContributions = [
   activityKind({
     about: examSubject,
+    isReleasedByHand: true,
     ...announcesChanges,
     dates: ["dueAt"],
     isExam: true,
@@ -171,6 +172,7 @@ export const paperExamsContributions = [
   }),
   activityKind({
     about: homeworkSubject,
+    isReleasedByHand: true,
     ...homeworkTiming,
     ...announcesChanges,
     facts: paperFacts,

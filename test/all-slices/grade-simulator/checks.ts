@@ -2,6 +2,7 @@
 import type { OutputOf } from "#app/client-types.ts";
 import { readCsvText } from "#kernel/csv/csv-file.ts";
 import type { Standing } from "./calculation/grades.ts";
+import { curved } from "./calculation/points.ts";
 import type { Reader, Work } from "./calculation/record.ts";
 import type { Piece, Play, Player } from "./play.ts";
 
@@ -51,7 +52,7 @@ export async function checkGrades(play: Play): Promise<void> {
   }
 }
 
-/** The student's list of work, which shows the grades that count, and the pages of each piece. Those show its own grade, whatever was done in the gradebook. */
+/** The student's list of work, which shows the grades that count, and the pages of each piece. */
 export async function checkPages(play: Play, pieces: readonly Piece[], student: Player): Promise<void> {
   const { items } = await play.read(student.name, "activities.listActivities", {
     courseId: play.course.courseId,
@@ -65,12 +66,13 @@ export async function checkPages(play: Play, pieces: readonly Piece[], student: 
         listed.mine?.points ?? null,
         curvedPoints,
       );
-    for (const { page, reader, points } of (await pagesOf?.(student)) ?? [])
-      play.compare(
-        `${work.title}, ${student.name}, ${page}`,
-        points ?? null,
-        play.gradeOf(student, reader, work).ownPoints,
-      );
+    for (const { page, reader, points, isCounted } of (await pagesOf?.(student)) ?? []) {
+      const grade = play.gradeOf(student, reader, work);
+      // An excused cell keeps the points that it covers.
+      const own = isCounted && grade.ownPoints !== null ? curved(work, grade.ownPoints) : grade.ownPoints;
+      const expected = isCounted && !grade.isExcused ? grade.curvedPoints : own;
+      play.compare(`${work.title}, ${student.name}, ${page}`, points ?? null, expected);
+    }
   }
 }
 

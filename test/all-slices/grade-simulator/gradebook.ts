@@ -1,5 +1,7 @@
 /** What staff do in the gradebook, and with the course's members. */
 import { present } from "#base/assert.ts";
+import { gradeStateOf } from "./calculation/grades.ts";
+import { rounded } from "./calculation/points.ts";
 import type { Curve, Scheme, Work } from "./calculation/record.ts";
 import type { Action, Play, Player } from "./play.ts";
 import { recordTeam } from "./recording.ts";
@@ -73,16 +75,35 @@ export async function enterGrade(play: Play, work: Work, student: Player): Promi
     courseId,
     cells: [{ columnId, studentId, version, points: excused ? null : grade, excused }],
   });
+  const states = play.players.map((each) => gradeStateOf(work, each));
+  const hasAllGrades =
+    work.showsGrades === "on_release" && states.includes("released") && !states.includes("unreleased");
+  if (typeof work.entered.get(student) !== "number") work.held[hasAllGrades ? "delete" : "add"](student);
   if (grade === null) work.entered.delete(student);
   else work.entered.set(student, grade);
+}
+
+/** Call it before someone grades, and what it returns once that is recorded. Other points replace an entered grade. */
+export function watchEntered(play: Play, work: Work): () => void {
+  const students = play.players.filter((student) => typeof work.entered.get(student) === "number");
+  const ownPoints = () => students.map((student) => play.gradeOf(student, "staff", work).ownPoints);
+  const before = ownPoints();
+  return () => {
+    const after = ownPoints();
+    for (const [at, student] of students.entries())
+      if (before[at] !== null && after[at] !== null && after[at] !== before[at]) work.entered.delete(student);
+  };
 }
 
 export function recordMaximum(work: Work, maximum: number, scalesGrades: boolean): void {
   const ratio = maximum / work.maximum;
   const scale = scalesGrades ? ratio : 1;
   work.maximum = maximum;
-  // "The points that a curve adds always follow the maximum."
-  if (work.curve?.method === "add") work.curve = { ...work.curve, amount: work.curve.amount * ratio };
+  if (work.curve?.method === "add")
+    work.curve = {
+      ...work.curve,
+      amount: scalesGrades ? work.curve.amount * ratio : rounded(work.curve.amount),
+    };
   for (const [student, grade] of work.entered)
     if (grade !== "excused") work.entered.set(student, grade * scale);
 }

@@ -24,6 +24,8 @@ export interface Player extends Student {
 /** The points that a page of the work shows to a reader. */
 export interface Shown {
   readonly page: string;
+  /** Whether it shows the grade that counts. Otherwise, it shows the work's own. */
+  readonly isCounted?: true;
   readonly reader: Reader;
   readonly points: number | null | undefined;
 }

@@ -34,6 +34,7 @@ export function recordWork(play: Play, given: Pick<Work, "title" | "maximum"> & 
       keptExtensions: new Map(),
       owedSince: new Map(),
       entered: new Map(),
+      held: new Set(),
       dueAt: null,
       returnedAt: null,
       latePolicy: noLatePolicy,

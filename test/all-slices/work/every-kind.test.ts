@@ -130,7 +130,10 @@ test("every kind of work", async (t) => {
 
   await t.test("isn't missing with an excuse or a grade in the gradebook", async () => {
     const graded = all.filter(({ isGraded }) => isGraded);
-    for (const { title } of graded) await course.enter(title, { cleo: "excused", eli: 1 });
+    for (const { title, activityId: columnId, courseId } of graded) {
+      await course.enter(title, { cleo: "excused", eli: 1 });
+      await term.teach("grades.updateGradeColumn", { courseId, columnId, releasesEntered: true });
+    }
     for (const [who, state] of [
       ["cleo", "excused"],
       ["eli", "graded"],

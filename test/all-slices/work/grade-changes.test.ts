@@ -34,10 +34,7 @@ const excuses: Readonly<Record<string, readonly string[]>> = {
     "forum.updateForumSettings",
     "slides.updateSlide",
   ],
-  "It's grading, and the kind's own event tells the student.": [
-    "ai-grading.decideGrade",
-    "quizzes.gradeAnswer",
-  ],
+  "It's grading, and the kind's own event tells the student.": ["ai-grading.decideGrade"],
   "The tool shows its score itself, and its maximum isn't the column's.": ["lti.saveScore"],
   "A peer's points are advice.": ["reviews.submitReview"],
   "Grades only follow once scores are applied.": ["autograders.setTests"],
@@ -332,6 +329,7 @@ test("members' own points and entered grades follow a changed rubric", async (t)
   await staff.enter("Talk", "ada", 90);
   await assert.rejects(staff.change("Talk", { pointsMax: 50, scalesGrades: false }), isTooHigh);
   const talkId = course.idOf("Talk");
+  await term.teach("assignments.releaseGrades", { assignmentId: talkId });
   await term.teach("assignments.copyRubric", {
     assignmentId: talkId,
     fromAssignmentId: assignmentId,

@@ -56,7 +56,9 @@ export async function agreedStates(
       mine?.points,
       `${who}, ${title}, points of the quiz`,
     );
-    for (const cell of [...grades.cells, ...(row?.cells ?? [])].filter(({ columnId }) => columnId === id))
+    // Until an entered grade is released, its student has their work's state.
+    const shownCells = row?.cells.filter((cell) => cell.isReleased || !cell.isOverride) ?? [];
+    for (const cell of [...grades.cells, ...shownCells].filter(({ columnId }) => columnId === id))
       assert.equal(cell.isMissing, state === "missing", `${who}, ${title}, gradebook`);
     assert.equal(
       grades.cells.find(({ columnId }) => columnId === id)?.points ?? null,

@@ -29,10 +29,12 @@ eachCourse("work that replaces other work", used, (built) => {
   ];
   const column = async (title: string, pointsMax = 10) =>
     (await inCourse<GradeColumn>("grades.addGradeColumn", { title, pointsMax })).columnId;
-  const enter = (columnId: string, who: Persona, points: number) =>
-    inCourse("grades.setGradeCells", {
+  const enter = async (columnId: string, who: Persona, points: number) => {
+    await inCourse("grades.setGradeCells", {
       cells: [{ columnId, studentId: built().people[who].id, version: 1, points, excused: false }],
     });
+    await inCourse("grades.updateGradeColumn", { columnId, releasesEntered: true });
+  };
   const makeUpFor = (id: string) => ({ replaces: { rule: "make_up", activityIds: [id] } });
   const ifBetterThan = (...activityIds: string[]) => ({ replaces: { rule: "if_better", activityIds } });
   async function trash(...ids: string[]) {

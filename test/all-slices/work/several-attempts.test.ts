@@ -131,6 +131,7 @@ eachCourse("grades from several attempts and shared late days", used, (built) =>
     await submitAndRelease(graded, { points: 87.4, deductionIds: [deductionId] });
     const cell = { columnId: entered.assignmentId, studentId: built().people.student.id, excused: false };
     await call("grades.setGradeCells", { courseId, cells: [{ ...cell, version: 1, points: 87.3 }] });
+    await call("assignments.releaseGrades", { assignmentId: entered.assignmentId });
     for (const essay of [graded, entered]) {
       const { assignmentId, version } = essay;
       await call("assignments.updateAssignment", { assignmentId, version, pointsMax: 1 });

@@ -47,6 +47,16 @@ export const workSecrets = [
     });
     await teacher.does("grades.finalizeGrades", {});
   }),
+  secret(
+    "a grade that was entered before its work's release",
+    staff,
+    async ({ teacher, student, either }) => {
+      const work = { title: "Recital", pointsMax: 10, published: true };
+      const { assignmentId: columnId } = await teacher.does("assignments.createAssignment", work);
+      const cell = { columnId, studentId: student.id, version: 1, points: either(3, 7), excused: false };
+      await teacher.does("grades.setGradeCells", { cells: [cell] });
+    },
+  ),
   secret("the key of an exam, and so the score", staff, async ({ teacher, student, either }) => {
     const itemId = await question(teacher, either("xylem", "phloem"));
     const { quizId } = await teacher.does("quizzes.createQuiz", exam(itemId));

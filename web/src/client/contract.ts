@@ -60,6 +60,7 @@ export type Assignment = OutputOf<"assignments.getAssignment">;
 export type SubmissionReceipt = OutputOf<"assignments.submitAssignment">;
 export type Deduction = ItemOf<"assignments.listDeductions">;
 export type Activity = OutputOf<"activities.getActivity">;
+export type GradeSteps = NonNullable<NonNullable<Activity["mine"]>["steps"]>;
 export type WorkState = NonNullable<Activity["mine"]>["state"];
 export type Extension = ItemOf<"activities.listExtensions">;
 export type MySubmission = OutputOf<"assignments.getMySubmission">;

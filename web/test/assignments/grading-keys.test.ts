@@ -130,11 +130,11 @@ test("identical answers in a quiz get one grade, and a regrade request is accept
   for (const showAll of await toDo.getByRole("button").all()) await showAll.click();
   await toDo.getByRole("link", { name: "Tide exam" }).click();
   await tomas.getByRole("checkbox", { name: "Only one bulge", checked: true }).waitFor();
-  await tomas.getByText(say("grading.overridden")).waitFor();
+  await tomas.getByText(say("grading.replacesEntered")).waitFor();
   await press(tomas, "a", "Enter");
+  await tomas.getByRole("button", { name: say("gradeChanges.accept") }).click();
   await lena.getByText(say("regradeRequest.changed")).waitFor();
-  await lena.goto(path);
-  await lena.getByText(say("work.changedGrade", { points: 7, max: 10 })).waitFor();
+  await lena.getByText(say("steps.entered", { points: 7 })).waitFor({ state: "detached" });
 });
 
 test("two graders start with different work, and are told when the other has the rest", async () => {

@@ -279,7 +279,8 @@ test("a grade from the gradebook ends the wait for one, and graders see it in th
   });
   const cell = { columnId: assignmentId, studentId: student.personId, version: 1, points: 9, excused: false };
   await demo.call("ines", "grades.setGradeCells", { courseId, cells: [cell] });
-  await page.getByText(say("grade.fromGradebook")).waitFor();
+  await demo.call("ines", "assignments.releaseGrades", { assignmentId });
+  await page.getByText(say("steps.entered", { points: 9 })).waitFor();
   await page.getByText(say("submit.waiting")).waitFor({ state: "detached" });
 
   const list = await demo.openAs("ines", `/courses/${courseId}/assignments/${assignmentId}/submissions`);

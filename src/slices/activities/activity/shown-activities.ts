@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { lookUp } from "#base/look-up.ts";
-import { type AfterCurve, gradebookFacts } from "#contributions/gradebook.ts";
+import { gradebookFacts } from "#contributions/gradebook.ts";
 import type { Asking } from "#contributions/subject.ts";
 import { gather } from "#kernel/contributions/point.ts";
 import { pageFields, pageOf, pageOfList } from "#kernel/declare/paging.ts";
@@ -29,10 +29,11 @@ import {
 } from "../kind.ts";
 import { seesActivity } from "../policy.ts";
 import { activityIdField, CourseActivity, type ExtensionPart } from "../schema.ts";
+import { loadGradeSteps } from "../standing/counted-grade.ts";
 import { countWork } from "../standing/counts.ts";
 import { deadlineOf, settableDates, usualDates } from "../standing/dates.ts";
 import { ownStandings } from "../standing/load-standings.ts";
-import { lateDeductionIn, type Standing } from "../standing/standing.ts";
+import { lateDeductionIn } from "../standing/standing.ts";
 import type { ActivityRow } from "../tables.ts";
 import { operation } from "../tables.ts";
 import { workSeenBy } from "./course-work.ts";
@@ -70,7 +71,7 @@ export async function shownActivities(
   const timeZone = await courseTimeZone(database, courseId);
   const [gradebook] = gradebookFacts.of(slices);
   const categoryOf = await gradebook?.loadCategoryOf(database, courseId);
-  const afterCurve = standingIn ? await gradebook?.loadAfterCurve(database, courseId) : undefined;
+  const stepsOf = await loadGradeSteps(asking, standingIn ? rows : []);
   const replacements = replacementsIn(isStaff ? await activitiesIn(database, [courseId]) : []);
   const suggestedOriginalOf = await loadSuggestedOriginals(database, isStaff ? rows : []);
   const discussedIds = await gather(discussedWork.of(slices), (find) =>
@@ -90,6 +91,7 @@ export async function shownActivities(
     const kind = kindOf(slices, row);
     const own = standingIn?.(row);
     const { opensAt, dueAt, closesAt } = own ?? usualDates(kind, row, lookUp(byId, row.parent_id));
+    const steps = own === undefined ? null : stepsOf(row, own);
     const category = categoryOf?.(row);
     return {
       activityId: row.id,
@@ -130,7 +132,9 @@ export async function shownActivities(
           ? null
           : {
               state: own.state,
-              ...pointsThatCount(row, own, afterCurve),
+              points: steps?.points ?? null,
+              steps,
+              isAdjusted: own.isOverride || steps?.isCurved === true,
               ...shownDeduction(own.isOverride ? undefined : lateDeductionIn(own)),
               isExtended: own.isExtended,
               isColumnHidden: row.graded && !row.posted,
@@ -142,13 +146,6 @@ export async function shownActivities(
       version: row.version,
     };
   });
-}
-
-function pointsThatCount(row: ActivityRow, own: Standing, afterCurve: AfterCurve | undefined) {
-  if (own.hundredths === null) return { points: null, isAdjusted: false };
-  const points = own.hundredths / 100;
-  const curved = own.isZeroForMissing ? null : (afterCurve?.(row, points) ?? null);
-  return { points: curved ?? points, isAdjusted: own.isOverride || curved !== null };
 }
 
 /** One activity as it is now, after a command. */

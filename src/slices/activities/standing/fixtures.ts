@@ -52,6 +52,8 @@ export function cellWith(given: Partial<GradebookCell>): GradebookCell {
     hundredths: null,
     hundredths_max: 1000,
     is_for_missing: false,
+    is_held: false,
+    shown_at: null,
     excused: false,
     lock: null,
     version: 2,

@@ -73,6 +73,8 @@ export async function loadStandings(
       ...cell,
       hundredths_max: null,
       is_for_missing: false,
+      is_held: cells.get(gradeKey(cell.column_id, cell.student_id))?.is_held ?? true,
+      shown_at: null,
       lock: cells.get(gradeKey(cell.column_id, cell.student_id))?.lock ?? null,
       version: 1,
     });

@@ -9,8 +9,8 @@ import type { Dates } from "#contributions/assigned.ts";
 import type { GradebookCell, GradeLock } from "#contributions/gradebook.ts";
 import type { LateDays } from "#shared/grade-totals/late-days.ts";
 import {
+  type GradedAttempt,
   gradeOfWork,
-  type LateDeduction,
   type Work,
   type WorkGrade,
 } from "#shared/grade-totals/work-grade.ts";
@@ -98,6 +98,8 @@ export interface Standing extends Dates {
   readonly gradedBy: string | null;
   /** Whether the grade was entered in the gradebook. */
   readonly isOverride: boolean;
+  /** When that was last entered or released. 0 if it isn't known. */
+  readonly overriddenAt: number;
   /** Whether that is a 0 for missing work. It stops counting when they get more time or submit, and is never curved. */
   readonly isZeroForMissing: boolean;
   /** Whether the student sees the grade. */
@@ -164,8 +166,11 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
   const isTaking = kind.isTimed === true && facts.is_in_progress;
   const isAbsent = wasOwed && !isTaking && !facts.is_submitted && facts.hundredths === null;
   const entered = cell?.is_for_missing && !isAbsent ? null : (cell?.hundredths ?? null);
-  const override = isStudents && !activity.posted ? null : entered;
-  const isReleased = activity.posted && (override !== null || isShown);
+  const isEnteredShown =
+    entered !== null &&
+    (!cell?.is_held || isShown || (!kind.isReleasedByHand && hasCome(situation.shownFrom, now)));
+  const override = isStudents && !(activity.posted && isEnteredShown) ? null : entered;
+  const isReleased = activity.posted && (isEnteredShown || isShown);
   const isExcused = cell?.excused === true;
   const isZeroForMissing = override !== null && cell?.is_for_missing === true;
   const isDone = facts.is_submitted || facts.hundredths !== null || override !== null || isExcused;
@@ -225,6 +230,7 @@ export function standingOf(situation: Situation, reader: Reader, now: Time): Sta
     gradedAt: isStudents && !isShown ? null : facts.graded_at,
     gradedBy: isStudents && !isShown ? null : facts.graded_by,
     isOverride: override !== null,
+    overriddenAt: override === null ? 0 : (cell?.shown_at ?? 0),
     isZeroForMissing,
     isReleased,
     releasedAt: isShown ? Math.max(facts.released_at ?? 0, situation.shownFrom) : null,
@@ -250,7 +256,7 @@ export function withLateDays(standing: Standing, lateDays: LateDays): Standing {
 }
 
 /** The late deduction of the attempt that counts. */
-export function lateDeductionIn({ steps }: Standing): LateDeduction | undefined {
+export function lateDeductionIn({ steps }: Standing): GradedAttempt | undefined {
   return steps?.attempts.find(({ attempt }) => attempt === steps.countedAttempt);
 }
 

@@ -10,8 +10,8 @@ import type { Looking } from "#contributions/subject.ts";
 import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { gradeOfWork, type WorkGrade } from "#shared/grade-totals/work-grade.ts";
-import type { ActivityRow, Reader, Standing } from "#slices/activities/api.ts";
-import { anyActivitiesById, loadStandings } from "#slices/activities/api.ts";
+import type { ActivityRow, GradeSteps, Reader, Standing } from "#slices/activities/api.ts";
+import { anyActivitiesById, loadGradeSteps, loadStandings } from "#slices/activities/api.ts";
 import type { Score, ScoredAttempt } from "#slices/grading/api.ts";
 import { scoredAttempts, scoresOfWork, withScores } from "#slices/grading/api.ts";
 import { attemptsToRegrade } from "../rubrics/regrading.ts";
@@ -98,6 +98,9 @@ function count(basis: Basis, scores: readonly Score[], known: WorkGrade | null |
   return { ...basis, ...steps, scores, scored, shown, isChosen, recount };
 }
 
+/** With the steps to the grade that counts in the gradebook. They're null while names are hidden, and for work that doesn't count. */
+export type PlacedGrade = CountedGrade & { readonly counted: GradeSteps | null };
+
 /** Returns a function that gives the grade of each of `places`, whether it has scores or not. */
 export async function loadCountedGrades(looking: Looking, places: readonly GradePlace[], reader: Reader) {
   const { database } = looking;
@@ -118,14 +121,16 @@ export async function loadCountedGrades(looking: Looking, places: readonly Grade
   const ofGroups = all.flatMap((row) => (row.group_set_id === null ? [] : row.id));
   const counting = await workThatCounts(tablesOf(database), { assignments: ofGroups, studentIds });
   const scoresOf = await loadScores(database, places);
-  return (place: GradePlace): CountedGrade => {
+  const stepsOf = await loadGradeSteps(looking, all);
+  return (place: GradePlace): PlacedGrade => {
     const { assignment_id, submission_id, student_id } = place;
     const assignment = present(assignments.get(assignment_id), "a submission has its assignment");
     const hidesNames = isHidden(assignment);
     const countedId = counting.get(gradeKey(assignment_id, student_id))?.submissionId ?? submission_id;
     const standing =
       countedId === submission_id ? (hidesNames ? hidden : named)(assignment, student_id) : null;
-    return count({ assignment, standing, hidesNames }, scoresOf(place), standing?.lock && standing.steps);
+    const counted = hidesNames || standing === null ? null : stepsOf(assignment, standing);
+    return { ...count({ assignment, standing, hidesNames }, scoresOf(place), standing?.steps), counted };
   };
 }
 

@@ -17,6 +17,7 @@ import {
   scaledTestsByHand,
   scoresOfWork,
   toHundredths,
+  withExtraPoints,
 } from "#slices/grading/api.ts";
 import { requireWithin } from "../submissions/submission.ts";
 import { countedMembers } from "../submissions/take-part.ts";
@@ -33,6 +34,7 @@ export async function givenGrade(
     readonly levels?: readonly Choice[] | undefined;
     readonly testPointsByHand?: number | undefined;
     readonly countsTestScore?: boolean;
+    readonly extraPoints?: number;
     readonly deductionIds: readonly string[];
     readonly feedback: string;
     readonly replacesLevels: boolean;
@@ -41,8 +43,15 @@ export async function givenGrade(
   const rubrics = await rubricsInForce(tx, assignment.id);
   refuseWhileApplying(rubrics);
   const { feedback, levels, points } = input;
-  const applied = await applyDeductions(tx, { activity: assignment, partId: "" }, input.deductionIds);
-  if (levels === undefined ? points === undefined && applied.length === 0 : points !== undefined)
+  const deductions = await applyDeductions(tx, { activity: assignment, partId: "" }, input.deductionIds);
+  const extra = toHundredths(input.extraPoints ?? 0);
+  if (Math.abs(extra) > assignment.points_max_hundredths)
+    throw invalidField(
+      "extraPoints",
+      `Add or take at most ${fromHundredths(assignment.points_max_hundredths)} points.`,
+    );
+  const applied = withExtraPoints(deductions, extra);
+  if (levels === undefined ? points === undefined && deductions.length === 0 : points !== undefined)
     throw invalidField("points", "Send either points, or a level for each criterion of the rubric.");
   if (input.countsTestScore && input.testPointsByHand !== undefined)
     throw invalidField("testPointsByHand", "Send either your own points for the tests, or countsTestScore.");

@@ -5,18 +5,21 @@ import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { personField } from "#kernel/access/person-field.ts";
 import { invalidField } from "#kernel/declare/errors.ts";
+import { watchEnteredGrades } from "#slices/activities/api.ts";
 import { nextVersion, versionField } from "#slices/courses/api.ts";
 import {
   acceptsField,
   ChosenLevelInput,
   criteriaMax,
   deductionIdsField,
+  hasTwoDecimals,
   type NameView,
   reasonField,
   scoresOfWork,
 } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { acceptForSubmission } from "../regrade-requests/answer-regrade-request.ts";
+import { studentsOf } from "../release/changed-grades.ts";
 import { attemptRows } from "../submissions/attempts.ts";
 import { requireUnchanged } from "../submissions/changed-work.ts";
 import {
@@ -69,6 +72,10 @@ export const GradeInput = z.strictObject({
       "With a rubric that leaves points to tests: what to count in place of their score, also after a rerun. Leave it out to keep what was given before.",
   }),
   countsTestScore: z.boolean().default(false).meta({ description: "Removes an earlier `testPointsByHand`." }),
+  extraPoints: z.number().refine(hasTwoDecimals, "Use at most two decimals.").default(0).meta({
+    description:
+      "Points to add on top of the tests and the rubric, also above the maximum. Negative to take some.",
+  }),
 });
 export type GradeInput = z.output<typeof GradeInput>;
 
@@ -117,8 +124,14 @@ export async function gradeWork(
   },
 ): Promise<void> {
   const adjusted = await adjustedBy(context, toGrade, given.adjustments, toGrade.names);
+  const replaceEntered = await watchEnteredGrades(
+    context,
+    toGrade.assignment,
+    await studentsOf(context.tx, toGrade.work),
+  );
   await putGrades(context, toGrade, { ...given, adjusted }, given);
-  if (given.accepts !== undefined) await acceptForSubmission(context, toGrade.work, given.accepts);
+  if (given.accepts === undefined) await replaceEntered();
+  else await acceptForSubmission(context, toGrade.work, given.accepts, replaceEntered);
 }
 
 /** Increases the version of a submission, so that others who have it open notice. */

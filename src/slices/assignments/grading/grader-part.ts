@@ -109,7 +109,7 @@ function partOf(
   const isOwnFinal =
     own === 0
       ? !isLikeGroup || grade.addsToTests || testScore !== undefined
-      : own !== undefined && total > hundredthsMax;
+      : own !== undefined && (total > hundredthsMax || total < 0);
   if (isOwnFinal || !isLikeGroup) return part(total, { isFinal: isOwnFinal, isOwn: true });
 
   if (groupPart !== undefined && hasPoints) {

@@ -11,9 +11,12 @@ import {
   isPerson,
   type Question,
 } from "#kernel/declare/policy.ts";
+import { loadOverriddenAt } from "#slices/activities/api.ts";
 import { type FoundRow, idField, studies, teaches } from "#slices/courses/api.ts";
 import { requestRowsOf } from "#slices/grading/api.ts";
+import { assignmentRow } from "../assignment/assignments.ts";
 import { mayGradeSubmission, maySeeSubmission, submissionRows } from "../policy.ts";
+import { studentsOf } from "../release/changed-grades.ts";
 import { loadParticipation } from "../submissions/own-attempts.ts";
 import type { AssignmentsTables, SubmissionsTable } from "../tables.ts";
 
@@ -49,8 +52,25 @@ async function hasReleasedGrade(
   return both(seen, withFact(decision, "submission", row.id, facts));
 }
 
+/** Whether the student sees a grade from the gradebook for this submission, which may have none of its own. */
+async function hasEnteredGrade(found: FoundRow<SubmissionsTable>, question: Question<unknown>) {
+  const { actor, database, slices, now } = question;
+  if (actor.kind !== "person" || slices === undefined || !studies(found.access)) return false;
+  if (!(await studentsOf(database, found.row)).includes(actor.personId)) return false;
+  const assignment = await assignmentRow(tablesOf(database), found.row.assignment_id);
+  return (await loadOverriddenAt({ database, slices, now }, assignment, actor.personId)) !== null;
+}
+
 /** The student whose released grade it is. For them, a private grade doesn't exist. */
-export const ownsGrade = submissionRows.policy("is the student who got the released grade", hasReleasedGrade);
+export const ownsGrade = submissionRows.policy(
+  "is the student who got the released grade",
+  async (found, question) => {
+    const decision = await hasReleasedGrade(found, question);
+    return !decision.allowed && (await hasEnteredGrade(found, question))
+      ? maySeeSubmission(found, question)
+      : decision;
+  },
+);
 
 /** Anyone who may grade the submission that the regrade request is about. */
 export const gradesRegradeRequest = requestRowsOf(submissionRows, "work_id").policy(

@@ -65,6 +65,7 @@ export const ProvisionalGrade = z
     feedback: z.string(),
     gradedAt: z.int().meta({ description: "Milliseconds UTC." }),
     ...deductionFields,
+    extraPoints: z.number(),
   })
   .meta({ id: "ProvisionalGrade" });
 export type ProvisionalGrade = z.output<typeof ProvisionalGrade>;

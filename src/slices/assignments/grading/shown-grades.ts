@@ -5,23 +5,23 @@ import type { Database } from "#engines/store/port.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { Reader } from "#slices/activities/api.ts";
 import { shownDeduction } from "#slices/activities/api.ts";
-import { fromHundredths, shownDeductions, testsByHandOf } from "#slices/grading/api.ts";
+import { extraPointsIn, fromHundredths, shownDeductions, testsByHandOf } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { levelReader } from "../rubrics/rubrics.ts";
 import type { Grade } from "../submissions/grade-schema.ts";
 import type { AssignmentsTables, GradesTable } from "../tables.ts";
-import { type CountedGrade, loadCountedGrades } from "./counted-grades.ts";
+import { loadCountedGrades, type PlacedGrade } from "./counted-grades.ts";
 import { feedbackFileOf, loadFeedbackFiles } from "./feedback-files.ts";
 
 const pointsOf = (hundredths: number | null) => (hundredths === null ? null : fromHundredths(hundredths));
 
 /**
  * Returns a function that gives each of `grades` for the API, or null if it has no scores. Its details are those of `attempt` if that
- * has points. `points` is always what counts.
+ * has points. `points` is always that of the attempt that counts.
  */
 export async function gradeReader(
   database: Database,
-  grades: readonly (readonly [GradesTable, CountedGrade])[],
+  grades: readonly (readonly [GradesTable, PlacedGrade])[],
 ) {
   const db = tablesOf<AssignmentsTables>(database);
   const rows = grades.map(([row]) => row);
@@ -35,7 +35,7 @@ export async function gradeReader(
     scores.map((each) => ({ ...each, assignment_id: each.activity_id })),
   );
   const filesOf = await loadFeedbackFiles(db, rows);
-  return (row: GradesTable, grade: CountedGrade, attempt?: number): Grade | null => {
+  return (row: GradesTable, grade: PlacedGrade, attempt?: number): Grade | null => {
     const { assignment, standing, hidesNames } = grade;
     const shown = grade.scored.find((each) => each.attempt === attempt) ?? grade.shown;
     if (shown === undefined) return null;
@@ -76,7 +76,9 @@ export async function gradeReader(
         points: fromHundredths(stepsOf(each.attempt)?.hundredths ?? each.hundredths),
         feedback: each.isGradedByHand ? (each.byGrader?.feedback ?? "") : "",
       })),
-      enteredPoints: !hidesNames && standing?.isOverride ? pointsOf(standing.hundredths) : null,
+      enteredPoints: grade.counted?.enteredPoints ?? null,
+      extraPoints: extraPointsIn(shown),
+      steps: grade.counted,
     };
   };
 }

@@ -12,7 +12,6 @@ import {
   selectChanges,
 } from "#slices/grading/api.ts";
 import { regradeRequestAnswered } from "../events.ts";
-import { loadCountedGrades } from "../grading/counted-grades.ts";
 import { gradeFacts } from "../grading/grade-facts.ts";
 import type { Grading } from "../grading/grade-writer.ts";
 import { gradesRegradeRequest } from "../grading/grading-policy.ts";
@@ -22,6 +21,7 @@ import {
   hidesLateness,
   placeOfRequest,
   pointsBeforeLateness,
+  questionedHundredths,
   regradeRequestsForGraders,
 } from "./regrade-request.ts";
 
@@ -58,30 +58,31 @@ async function announceAnswer({ tx, emit }: Pick<Grading, "tx" | "emit">, row: R
   emit(regradeRequestAnswered, { ...(await gradeFacts(tx, placeOfRequest(row))), regradeRequestId: row.id });
 }
 
-/** Accepts a request in the command that has just saved the new grade. */
+/** Accepts a request in the command that has just saved the new grade. `replaceEntered` is from `watchEnteredGrades`. */
 export async function acceptForSubmission(
   context: Grading,
   work: SubmissionsTable,
   accepts: Parameters<typeof acceptRequest>[1],
+  replaceEntered: (studentId: string) => Promise<boolean>,
 ): Promise<void> {
-  const { tx } = context;
+  const { tx, slices } = context;
   const accepted = await acceptRequest(context, accepts, {
     targetId: work.id,
-    // Also compares the points before the late deduction. Otherwise a refusal for an unchanged grade could reveal that anonymous
-    // work was very late.
-    hasSamePoints: async (row) =>
-      (await countedNow(context, row)).hundredths === row.points_hundredths &&
-      (await pointsBeforeLateness(tx, row, "now")) === (await pointsBeforeLateness(tx, row)),
+    async hasSamePoints(row) {
+      await replaceEntered(row.student_id);
+      if ((await countedNow(context, row)) !== row.points_hundredths) return false;
+      // A refusal for an unchanged grade could reveal that anonymous work was very late.
+      if (!(await hidesLateness({ database: tx, slices }, row))) return true;
+      return (await pointsBeforeLateness(tx, row, "now")) === (await pointsBeforeLateness(tx, row));
+    },
   });
   await announceAnswer(context, accepted);
 }
 
 type Looker = Pick<Grading, "tx" | "slices" | "now">;
 
-async function countedNow({ tx, slices, now }: Looker, request: RegradeRequestRow) {
-  const place = placeOfRequest(request);
-  return (await loadCountedGrades({ database: tx, slices, now }, [place], "own"))(place);
-}
+const countedNow = ({ tx, slices, now }: Looker, request: RegradeRequestRow) =>
+  questionedHundredths({ database: tx, slices, now }, placeOfRequest(request));
 
 /**
  * Refuses unless the grade has changed since the request. An extension can change the points without an entry in the history.
@@ -89,12 +90,17 @@ async function countedNow({ tx, slices, now }: Looker, request: RegradeRequestRo
  */
 async function requireChanged(context: Looker, regradeRequest: RegradeRequestRow): Promise<void> {
   const { tx } = context;
-  const { hundredths } = await countedNow(context, regradeRequest);
-  if (
-    !(await hidesLateness({ database: tx, slices: context.slices }, regradeRequest)) &&
-    hundredths !== regradeRequest.points_hundredths
-  )
-    return;
+  const isChanged = (await hidesLateness({ database: tx, slices: context.slices }, regradeRequest))
+    ? await wasGradedSince(tx, regradeRequest)
+    : (await countedNow(context, regradeRequest)) !== regradeRequest.points_hundredths;
+  if (!isChanged)
+    throw new Refusal(
+      "grade_unchanged",
+      "The grade hasn't changed since the request. Change it first, or answer that it stays.",
+    );
+}
+
+async function wasGradedSince(tx: Looker["tx"], regradeRequest: RegradeRequestRow): Promise<boolean> {
   const change = await selectChanges(tx)
     .select("id")
     .where("work_id", "=", regradeRequest.work_id)
@@ -104,9 +110,5 @@ async function requireChanged(context: Looker, regradeRequest: RegradeRequestRow
     .where("id", ">", regradeRequest.id)
     .limit(1)
     .executeTakeFirst();
-  if (change === undefined)
-    throw new Refusal(
-      "grade_unchanged",
-      "The grade hasn't changed since the request. Change it first, or answer that it stays.",
-    );
+  return change !== undefined;
 }

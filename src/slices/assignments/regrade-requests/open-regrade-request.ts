@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { personOf } from "#kernel/declare/policy.ts";
+import { loadOverriddenAt } from "#slices/activities/api.ts";
 import {
   mayRequestRegrade,
   openRequest,
@@ -8,17 +9,19 @@ import {
   reasonField,
   regradeRequestRefused,
   requestsAbout,
+  shownSince,
 } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { regradeRequestOpened } from "../events.ts";
-import { loadCountedGrades } from "../grading/counted-grades.ts";
+import { placeOfWork } from "../grading/counted-grades.ts";
 import { gradeFacts } from "../grading/grade-facts.ts";
+import { gradesOf } from "../grading/grade-writer.ts";
 import { ownsGrade } from "../grading/grading-policy.ts";
 import { RegradeRequest } from "../grading/grading-schema.ts";
 import { gradingRow } from "../grading/grading-settings.ts";
 import { submissionIdField } from "../submissions/submission-schema.ts";
 import { operation } from "../tables.ts";
-import { regradeRequestsForStudent } from "./regrade-request.ts";
+import { questionedHundredths, regradeRequestsForStudent } from "./regrade-request.ts";
 
 /** Opens a regrade request for your own released grade: once per release, within the allowed days. */
 export const openRegradeRequest = operation({
@@ -30,21 +33,20 @@ export const openRegradeRequest = operation({
   output: RegradeRequest,
   policy: ownsGrade,
   refusals: openRequestRefusals,
-  async handle({ input, actor, tx, now, newId, emit, slices }) {
+  async handle({ input, found: { row: work }, actor, tx, now, newId, emit, slices }) {
     const { submissionId, reason } = input;
     const { personId: studentId } = personOf(actor);
-    const grade = await tx
-      .selectFrom("grades")
-      .selectAll()
-      .where("submission_id", "=", submissionId)
-      .where("student_id", "=", studentId)
-      .executeTakeFirstOrThrow();
-    const assignment = await assignmentRow(tx, grade.assignment_id);
+    const looking = { database: tx, slices, now };
+    const grade = { ...placeOfWork(work), course_id: work.course_id, student_id: studentId };
+    const assignment = await assignmentRow(tx, work.assignment_id);
+    const releasedAt = shownSince(
+      (await gradesOf(tx, submissionId)).get(studentId)?.released_at ?? null,
+      await loadOverriddenAt(looking, assignment, studentId),
+    );
     const { regrade_request_days: regradeRequestDays } = await gradingRow(tx, assignment);
     const [earlier = null] = await requestsAbout(tx, { work_id: submissionId, student_id: studentId });
-    const decision = mayRequestRegrade({ releasedAt: grade.released_at, regradeRequestDays, earlier, now });
+    const decision = mayRequestRegrade({ releasedAt, regradeRequestDays, earlier, now });
     if (!decision.may) throw regradeRequestRefused(decision.why);
-    const { hundredths } = (await loadCountedGrades({ database: tx, slices, now }, [grade], "own"))(grade);
     const row = await openRequest(
       { tx, now, newId },
       {
@@ -54,8 +56,8 @@ export const openRegradeRequest = operation({
         part_id: "",
         target_id: submissionId,
         student_id: studentId,
-        released_at: grade.released_at ?? now,
-        points_hundredths: hundredths ?? 0,
+        released_at: releasedAt ?? now,
+        points_hundredths: await questionedHundredths(looking, grade),
         reason,
       },
     );

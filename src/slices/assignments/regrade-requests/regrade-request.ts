@@ -1,7 +1,7 @@
 /** Reads the regrade requests of submissions. */
 
 import type { Kysely } from "kysely";
-import type { School } from "#contributions/subject.ts";
+import type { Looking, School } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { OpenRegradeRequests } from "#slices/activities/api.ts";
 import { activitiesIn, hasLateDays } from "#slices/activities/api.ts";
@@ -12,9 +12,11 @@ import {
   type RegradeRequestRow,
   selectChanges,
   threadReader,
+  toHundredths,
   unansweredRequests,
 } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
+import { type GradePlace, loadCountedGrades } from "../grading/counted-grades.ts";
 import type { RegradeRequest } from "../grading/grading-schema.ts";
 import { nameView } from "../grading/pseudonyms.ts";
 import { submissionSubject } from "../subjects.ts";
@@ -23,6 +25,12 @@ import type { AssignmentsTables } from "../tables.ts";
 /** Says which grade a request is about. */
 export function placeOfRequest({ work_id, activity_id, course_id, student_id }: RegradeRequestRow) {
   return { submission_id: work_id, assignment_id: activity_id, course_id, student_id };
+}
+
+/** The grade that the student sees, which is what they question. */
+export async function questionedHundredths(looking: Looking, place: GradePlace): Promise<number> {
+  const { counted, hundredths } = (await loadCountedGrades(looking, [place], "own"))(place);
+  return counted === null ? (hundredths ?? 0) : toHundredths(counted.points);
 }
 
 /** Regrade requests as the student sees them. */

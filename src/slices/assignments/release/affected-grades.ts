@@ -4,7 +4,7 @@ import type { Kysely } from "kysely";
 import type { School } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { GradeScope } from "#kernel/contributions/grade-changes.ts";
-import { hasLateDays } from "#slices/activities/api.ts";
+import { hasLateDays, idsWithEnteredGrades } from "#slices/activities/api.ts";
 import { selectScores } from "#slices/grading/api.ts";
 import type { GradeReleasesTable } from "../grading/grading-tables.ts";
 import type { AssignmentsTable, AssignmentsTables } from "../tables.ts";
@@ -25,7 +25,7 @@ export function gradesLeft(
 }
 
 /**
- * The other work that a release can change. Students only see a waiver or a chosen attempt with their grade, and either can move
+ * The other work that a release can change. Students only see a waiver, a chosen attempt or an entered grade from then, and each can move
  * their late days.
  */
 export async function gradesMovedByRelease(
@@ -44,11 +44,12 @@ export async function gradesMovedByRelease(
     .where("activity_id", "=", assignmentId)
     .where((score) => score("waives_lateness", "=", true).or("work_id", "in", withChoice))
     .execute();
-  if (scores.length === 0) return null;
+  const entered = await idsWithEnteredGrades(school, { id: assignmentId, course_id: courseId });
+  if (scores.length + entered.length === 0) return null;
   return {
     courseId,
     activityIds: [assignmentId],
-    studentIds: scores.map((score) => score.student_id),
+    studentIds: [...scores.map((score) => score.student_id), ...entered],
     onlyOtherWork: true,
   };
 }

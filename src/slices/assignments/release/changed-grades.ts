@@ -1,11 +1,11 @@
 /** Which released grades a grader can change, and the event `grade.changed` that tells of it. */
 
-import type { School } from "#contributions/subject.ts";
+import type { Looking, School } from "#contributions/subject.ts";
 import { type Database, tablesOf } from "#engines/store/port.ts";
 import type { GradeScope } from "#kernel/contributions/grade-changes.ts";
 import { on } from "#kernel/declare/event.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import type { ActivityKind } from "#slices/activities/api.ts";
+import { type ActivityKind, loadIsOverridden } from "#slices/activities/api.ts";
 import { scoresOfWork } from "#slices/grading/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
 import { gradeChanged } from "../events.ts";
@@ -37,25 +37,31 @@ export const changedGrades: NonNullable<ActivityKind["changedGrades"]> = {
   },
 };
 
-/** The grades of everyone a submission counts for, which includes former members of its group. */
+/** Everyone a submission counts for, which includes former members of its group. */
+export const studentsOf = async (database: Database, work: SubmissionsTable) =>
+  work.group_id === null ? [work.student_id] : countedFor(tablesOf(database), work);
+
+/** The grades of those students. */
 export async function gradesOfSubmission(database: Database, work: SubmissionsTable): Promise<GradeScope> {
-  const studentIds = work.group_id === null ? [work.student_id] : await countedFor(tablesOf(database), work);
+  const studentIds = await studentsOf(database, work);
   return { courseId: work.course_id, activityIds: [work.assignment_id], studentIds };
 }
 
 /**
- * The grades that a grader may not expect to change. A group's earlier attempt is often graded for a former member, but can come to
+ * The grades that a grader may not expect to change. A new grade replaces one from the gradebook. A group's earlier attempt is often graded for a former member, but can come to
  * count for the others too. Other work only changes with a waiver, because points never move late days.
  */
 export async function gradesMovedByGrading({
-  database,
   input,
   found: { row },
-}: {
-  readonly database: Database;
+  ...looking
+}: Looking & {
   readonly input: { readonly waivesLateness: boolean; readonly attempt?: number | undefined };
   readonly found: { readonly row: SubmissionsTable };
 }): Promise<GradeScope | null> {
+  const { database } = looking;
+  if (await loadIsOverridden(looking, row.assignment_id, await studentsOf(database, row)))
+    return gradesOfSubmission(database, row);
   const isEarlierOfGroup = row.group_id !== null && (input.attempt ?? row.attempt) < row.attempt;
   // While names are hidden, asking the grader to confirm would reveal that there are other attempts.
   if (isEarlierOfGroup && !(await assignmentRow(tablesOf(database), row.assignment_id)).hides_names)

@@ -41,7 +41,7 @@ export const hideGrades = operation({
   policy: releasesGrades(isStaffOfAssignment),
   refusals: { reason_required: "failed_precondition", release_running: "conflict" },
   changesGrades: gradesOfRelease,
-  async handle({ input, found: { courseId }, actor, tx, now, newId, emit, enqueue }) {
+  async handle({ input, found: { courseId }, actor, tx, now, newId, emit, enqueue, slices }) {
     const { assignmentId, releaseId, submissionIds, reason } = input;
     if ((releaseId === undefined) === (submissionIds === undefined))
       throw invalidField("releaseId", "Choose either a release or the submissions whose grades to hide.");
@@ -62,7 +62,7 @@ export const hideGrades = operation({
       if (reason === "" && now - release.made_at > undoMs) throw reasonRequired();
     } else if (reason === "") throw reasonRequired();
     const begun = await beginRelease(
-      { tx, now, newId, emit, enqueue, by: changedBy(actor) },
+      { tx, now, newId, emit, enqueue, slices, by: changedBy(actor) },
       {
         assignment_id: assignmentId,
         course_id: courseId,

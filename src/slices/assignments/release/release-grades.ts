@@ -1,6 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { releaseEnteredGrades } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import { releasesGrades } from "#slices/grading/api.ts";
 import { isStaffOfAssignment } from "../policy.ts";
@@ -45,12 +46,13 @@ export const releaseGrades = operation({
   policy: releasesGrades(isStaffOfAssignment),
   refusals: { not_graded: "failed_precondition" },
   changesGrades: gradesOfRelease,
-  async handle({ input, found: { courseId }, actor, tx, now, newId, emit, enqueue }) {
+  async handle({ input, found: { courseId, row }, actor, tx, now, newId, emit, enqueue, slices }) {
     const { assignmentId } = input;
     const chosen = input.submissionIds === undefined ? null : [...new Set(input.submissionIds)];
     if (chosen !== null) await requireGraded(tx, assignmentId, chosen);
+    else await releaseEnteredGrades({ tx, now, newId, emit, slices }, row);
     const begun = await beginRelease(
-      { tx, now, newId, emit, enqueue, by: changedBy(actor) },
+      { tx, now, newId, emit, enqueue, slices, by: changedBy(actor) },
       {
         assignment_id: assignmentId,
         course_id: courseId,

@@ -5,7 +5,7 @@ import { z } from "zod";
 import { watchGradesInStep } from "#kernel/contributions/grade-changes.ts";
 import { jobFor } from "#kernel/declare/job.ts";
 import type { Step } from "#kernel/declare/step.ts";
-import { setHidesNames } from "#slices/activities/api.ts";
+import { hideEnteredGrades, setHidesNames } from "#slices/activities/api.ts";
 import { announceRelease, scoredAttempts, selectChanges } from "#slices/grading/api.ts";
 import { peopleByIds } from "#slices/identity/api.ts";
 import { assignmentRow } from "../assignment/assignments.ts";
@@ -13,6 +13,7 @@ import { gradeHidden, gradeReleased, namesShown } from "../events.ts";
 import { addChange, type Change, type GradeContext } from "../grading/change-scores.ts";
 import { loadScores } from "../grading/counted-grades.ts";
 import { gradeFacts } from "../grading/grade-facts.ts";
+import type { Grading } from "../grading/grade-writer.ts";
 import { type GradeRelease, undoMs } from "../grading/grading-schema.ts";
 import type { GradeReleasesTable } from "../grading/grading-tables.ts";
 import { pseudonymKeyOf } from "../grading/pseudonyms.ts";
@@ -91,7 +92,7 @@ async function setShown(
  * many are done.
  */
 export async function beginRelease(
-  context: GradeContext & { readonly enqueue: Step<AssignmentsTables>["enqueue"] },
+  context: Grading & { readonly enqueue: Step<AssignmentsTables>["enqueue"] },
   options: Pick<GradeReleasesTable, "assignment_id" | "course_id" | "kind" | "undoes" | "chosen" | "reason">,
 ): Promise<{ readonly release: GradeReleasesTable; readonly done: number } | null> {
   const { tx, now, newId, by } = context;
@@ -125,7 +126,7 @@ export const releaseJob = jobFor<AssignmentsTables>()<Input, { done: number }>({
           release.assignment_id,
         );
         const announce = await watchGradesInStep(context, slices, scope);
-        const step = await releaseStep({ ...context, by: release.made_by }, release);
+        const step = await releaseStep({ ...context, slices, by: release.made_by }, release);
         await announce();
         return { release, step };
       });
@@ -145,7 +146,7 @@ export const releaseJob = jobFor<AssignmentsTables>()<Input, { done: number }>({
 });
 
 /** Does one step of a release. Returns the number of grades. */
-async function releaseStep(context: GradeContext, release: GradeReleasesTable): Promise<number> {
+async function releaseStep(context: Grading, release: GradeReleasesTable): Promise<number> {
   const { tx, now, emit } = context;
   const rows = await gradesLeft(tx, release)
     .selectAll()
@@ -160,6 +161,12 @@ async function releaseStep(context: GradeContext, release: GradeReleasesTable): 
     release.assignment_id,
     rows.map((row) => row.student_id),
   );
+  if (release.kind === "hide" && rows.length > 0)
+    await hideEnteredGrades(
+      context,
+      await assignmentRow(tx, release.assignment_id),
+      rows.map((row) => row.student_id),
+    );
   const isLast = rows.length < releaseStepMax || release.done + rows.length >= release.total;
   await countDone(tx, release, { done: rows.length, isLast, now });
   if (isLast && release.kind === "release") await showNamesWhenAllSee(context, release);

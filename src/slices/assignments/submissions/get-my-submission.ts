@@ -6,8 +6,8 @@ import type { Asking } from "#contributions/subject.ts";
 import { isLookedAs } from "#kernel/access/view.ts";
 import { personOf } from "#kernel/declare/policy.ts";
 import type { Standing } from "#slices/activities/api.ts";
-import { lateCostOf, ownReader, ownStandings } from "#slices/activities/api.ts";
-import { mayRequestRegrade, requestsAbout } from "#slices/grading/api.ts";
+import { lateCostOf, loadOverriddenAt, ownReader, ownStandings } from "#slices/activities/api.ts";
+import { mayRequestRegrade, requestsAbout, shownSince } from "#slices/grading/api.ts";
 import { type Person, peopleByIds } from "#slices/identity/api.ts";
 import { isLate, windowAt } from "../deadlines/dates.ts";
 import { deadlineOfWork, isExtended } from "../deadlines/extensions.ts";
@@ -20,7 +20,6 @@ import { assignmentIdField } from "../schema.ts";
 import {
   type AssignmentsTable,
   type AssignmentsTables,
-  type GradesTable,
   operation,
   type SubmissionsTable,
 } from "../tables.ts";
@@ -105,6 +104,10 @@ async function mySubmissionOf(
     .executeTakeFirst();
   const people = await peopleByIds(db, [row.student_id, ...attempts.map(({ submitted_by }) => submitted_by)]);
   const gradeOf = await loadShownGrades(asking, grade === undefined ? [] : [grade], ownReader(actor));
+  const releasedAt = shownSince(
+    grade?.released_at ?? null,
+    await loadOverriddenAt(asking, assignment, personId),
+  );
   return {
     submissionId: row.id,
     assignmentId: assignment.id,
@@ -126,7 +129,7 @@ async function mySubmissionOf(
       };
     }),
     grade: gradeOf(grade),
-    ...(await myRegradeRequests(db, { assignment, submissionId: row.id, personId, grade, now })),
+    ...(await myRegradeRequests(db, { assignment, submissionId: row.id, personId, releasedAt, now })),
   };
 }
 
@@ -137,14 +140,14 @@ async function myRegradeRequests(
     readonly assignment: AssignmentsTable;
     readonly submissionId: string;
     readonly personId: string;
-    readonly grade: GradesTable | undefined;
+    readonly releasedAt: number | null;
     readonly now: Time;
   },
 ): Promise<Pick<MySubmission, "regradeRequests" | "regradeRequestUntil">> {
-  const { assignment, submissionId, personId, grade, now } = facts;
+  const { assignment, submissionId, personId, releasedAt, now } = facts;
   const rows = await requestsAbout(db, { work_id: submissionId, student_id: personId });
   const decision = mayRequestRegrade({
-    releasedAt: grade?.released_at ?? null,
+    releasedAt,
     regradeRequestDays: (await gradingRow(db, assignment)).regrade_request_days,
     earlier: rows[0] ?? null,
     now,

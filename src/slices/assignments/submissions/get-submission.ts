@@ -13,6 +13,7 @@ import {
 import { courseTimeZone } from "#slices/courses/api.ts";
 import {
   currentRubric,
+  extraPointsIn,
   fromHundredths,
   requestsAbout,
   shownDeductions,
@@ -236,6 +237,7 @@ export const getSubmission = operation({
           levels: levels(provisional),
           feedback: provisional.feedback,
           gradedAt: provisional.graded_at,
+          extraPoints: extraPointsIn(provisional),
           ...shownDeductions({
             hundredths: provisional.points_hundredths,
             deductions: provisional.deductions,

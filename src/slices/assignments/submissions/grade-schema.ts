@@ -1,7 +1,7 @@
 /** The grade of a submission in the API. */
 
 import { z } from "zod";
-import { latePointsField } from "#slices/activities/api.ts";
+import { GradeSteps, latePointsField } from "#slices/activities/api.ts";
 import { PersonName } from "#slices/courses/api.ts";
 import { ChosenLevel, deductionFields } from "#slices/grading/api.ts";
 import { FeedbackFile } from "../grading/grading-schema.ts";
@@ -19,9 +19,10 @@ const AttemptGrade = z
 
 export const Grade = z
   .object({
-    points: z
-      .number()
-      .meta({ description: "The points of the attempt that counts, after its late deduction." }),
+    points: z.number().meta({
+      description:
+        "The points of the attempt that counts, after its late deduction. `steps` goes on to the gradebook.",
+    }),
     pointsMax: z.number(),
     feedback: z.string(),
     attempt: z
@@ -68,6 +69,8 @@ export const Grade = z
       .meta({ id: "TestsByHand" })
       .nullable()
       .meta({ description: "What the grader gave in place of the tests' score. Null if the score counts." }),
+    extraPoints: z.number().meta({ description: "What the grader added on top, or took if it's negative." }),
+    steps: GradeSteps.nullable().meta({ description: "Null while names are hidden, or the column is." }),
   })
   .meta({ id: "Grade" });
 export type Grade = z.output<typeof Grade>;

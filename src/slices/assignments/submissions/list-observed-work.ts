@@ -6,6 +6,7 @@ import { personOf } from "#kernel/declare/policy.ts";
 import {
   activitiesIn,
   dueKey,
+  loadGradeSteps,
   loadStandings,
   visibleToStudents,
   withoutDraft,
@@ -59,9 +60,11 @@ export const listObservedWork = operation({
       assignmentIds: page.items.map(({ id }) => id),
     });
     const gradeOf = await loadShownGrades({ database: db, slices, now }, [...grades.values()], "own");
+    const stepsOf = await loadGradeSteps({ database: db, slices }, page.items);
     return {
       nextCursor: page.nextCursor,
-      items: page.items.flatMap(({ id, title, points_max_hundredths }) => {
+      items: page.items.flatMap((row) => {
+        const { id, title, points_max_hundredths } = row;
         const state = myStateOf(withoutDraft(standings({ id }, studentId)));
         if (state === null) return [];
         const { hasDraft: _, ...shown } = state;
@@ -72,6 +75,7 @@ export const listObservedWork = operation({
             pointsMax: fromHundredths(points_max_hundredths),
             ...shown,
             grade: gradeOf(grades.get(id)),
+            steps: stepsOf(row, standings(row, studentId)),
           },
         ];
       }),

@@ -1,6 +1,6 @@
 /** The API's types for the list of submissions. */
 import { z } from "zod";
-import { isOverriddenField } from "#slices/activities/api.ts";
+import { GradeSteps, isOverriddenField } from "#slices/activities/api.ts";
 
 export const SubmissionListState = z
   .enum([
@@ -63,9 +63,13 @@ export const SubmissionListLine = z
     }),
     attempt: z.int().meta({ description: "Always 1 while names are hidden." }),
     receivedAt: z.int().nullable().meta({ description: "Milliseconds UTC." }),
-    points: z.number().nullable(),
+    points: z
+      .number()
+      .nullable()
+      .meta({ description: "The grade that counts. While names are hidden, the points as given." }),
     pointsMax: z.number(),
     isOverridden: isOverriddenField,
+    steps: GradeSteps.nullable(),
   })
   .meta({ id: "RosterLine" });
 export type SubmissionListLine = z.output<typeof SubmissionListLine>;

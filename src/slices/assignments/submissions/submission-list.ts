@@ -2,7 +2,6 @@
 
 import { type Kysely, type SelectQueryBuilder, sql } from "kysely";
 import { foldText } from "#base/folding.ts";
-import { lookUp } from "#base/look-up.ts";
 import type { Looking } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { evenInView } from "#kernel/access/private-tables.ts";
@@ -14,7 +13,7 @@ import {
   visibleInWork,
   visibleStudents,
 } from "#slices/courses/api.ts";
-import { fromHundredths, type NameView } from "#slices/grading/api.ts";
+import { fromHundredths, type NameView, toHundredths } from "#slices/grading/api.ts";
 import { namesQuery } from "#slices/identity/api.ts";
 import { loadCountedGrades, pointsSeen } from "../grading/counted-grades.ts";
 import { loadPseudonyms, nameView } from "../grading/pseudonyms.ts";
@@ -70,6 +69,8 @@ interface NamedRow extends StatedRow {
   readonly searchKey: string;
   readonly lineKey: string;
 }
+
+type Owned = Pick<StatedRow, "submissionId" | "studentId">;
 
 type Lines = SelectQueryBuilder<{ lines: NamedRow }, "lines", NamedRow>;
 
@@ -297,24 +298,37 @@ const sortKeys = {
   received: sql<number>`coalesce("stated"."receivedAt", ${last})`,
 } as const;
 
-/** The points of the graded submissions of an assignment, or of those with these ids, by submission. */
-async function pointsOfWork(school: ListSource, assignment: AssignmentsTable, ids?: readonly string[]) {
-  const places = await school.database
-    .selectFrom("grades")
-    .innerJoin("submissions as work", (join) =>
-      join.onRef("work.id", "=", "grades.submission_id").onRef("work.student_id", "=", "grades.student_id"),
-    )
-    .select(["grades.assignment_id", "grades.submission_id", "grades.student_id"])
-    .where("grades.assignment_id", "=", assignment.id)
-    .$if(ids !== undefined, (some) => some.where("grades.submission_id", "in", ["", ...(ids ?? [])]))
-    .execute();
-  const gradeOf = await loadCountedGrades(school, places, "staff");
-  return new Map(places.map((place) => [place.submission_id, pointsSeen(gradeOf(place))]));
+/** Returns a function that gives the grade of each of these rows. A group's is that of the member who owns its submission. */
+async function loadGrades(school: ListSource, assignment: AssignmentsTable, rows: readonly Owned[]) {
+  const placeOf = ({ submissionId, studentId }: Owned) => ({
+    assignment_id: assignment.id,
+    submission_id: submissionId ?? "",
+    student_id: studentId,
+  });
+  const gradeOf = await loadCountedGrades(school, rows.map(placeOf), "staff");
+  return (row: Owned) => {
+    const grade = gradeOf(placeOf(row));
+    const own = pointsSeen(grade);
+    return {
+      points: grade.counted?.points ?? (own === null ? null : fromHundredths(own)),
+      steps: grade.counted,
+    };
+  };
 }
 
 /** Highest first, ungraded last. The database can't calculate grades, so we tell it who has which. */
 async function pointsKey(school: ListSource, assignment: AssignmentsTable) {
-  const byPoints = Map.groupBy(await pointsOfWork(school, assignment), ([, hundredths]) => hundredths ?? -1);
+  const works = await school.database
+    .selectFrom("submissions")
+    .select(["id as submissionId", "student_id as studentId"])
+    .where("assignment_id", "=", assignment.id)
+    .execute();
+  const gradeOf = await loadGrades(school, assignment, works);
+  const graded = works.flatMap((work) => {
+    const { points } = gradeOf(work);
+    return points === null ? [] : [[work.submissionId, toHundredths(points)] as const];
+  });
+  const byPoints = Map.groupBy(graded, ([, hundredths]) => hundredths);
   const cases = [...byPoints].map(
     ([hundredths, works]) =>
       sql`when ${isAmong("stated.submissionId", new Set(works.map(([id]) => id)))} then ${sql.lit(-hundredths)}`,
@@ -404,15 +418,12 @@ async function placed(
     rows.map(({ studentId }) => studentId),
   );
   const pointsMax = fromHundredths(assignment.points_max_hundredths);
-  const points = await pointsOfWork(
-    school,
-    assignment,
-    rows.flatMap((row) => row.submissionId ?? []),
-  );
+  const gradeOf = await loadGrades(school, assignment, rows);
   const overridden = await overriddenWork(school, assignment, rows);
   return rows.map((row) => ({
     line: {
-      ...lineOf({ ...row, hundredths: lookUp(points, row.submissionId) ?? null }, names, pointsMax),
+      ...lineOf(row, names, pointsMax),
+      ...gradeOf(row),
       isOverridden: row.submissionId !== null && overridden.has(row.submissionId),
     },
     studentId: row.studentId,
@@ -442,11 +453,10 @@ async function overriddenWork(school: ListSource, assignment: AssignmentsTable, 
 }
 
 function lineOf(
-  row: NamedRow & { readonly hundredths: number | null },
+  row: NamedRow,
   names: NameView,
   pointsMax: number,
-): Omit<SubmissionListLine, "isOverridden"> {
-  const { hundredths } = row;
+): Omit<SubmissionListLine, "isOverridden" | "points" | "steps"> {
   return {
     studentId: names.idOf(row.studentId, row.submissionId),
     studentName: names.nameOf(row.studentId, row.submissionId),
@@ -459,7 +469,6 @@ function lineOf(
     members: names.hidesNames ? 1 : Number(row.members),
     attempt: names.attemptOf(Number(row.attempt)),
     receivedAt: row.receivedAt === null ? null : Number(row.receivedAt),
-    points: hundredths === null ? null : fromHundredths(hundredths),
     pointsMax,
   };
 }

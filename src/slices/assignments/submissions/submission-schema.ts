@@ -3,7 +3,7 @@
 import { z } from "zod";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
-import { LateCost, WorkState } from "#slices/activities/api.ts";
+import { GradeSteps, LateCost, WorkState } from "#slices/activities/api.ts";
 import { idField, PersonName } from "#slices/courses/api.ts";
 import { hasTwoDecimals } from "#slices/grading/api.ts";
 import { pointsMaxMax } from "../assignment/settings-schema.ts";
@@ -194,6 +194,7 @@ export const ObservedWork = z
       .meta({ description: "When the student last submitted. Null if they haven't." }),
     isLate: z.boolean().meta({ description: "Whether the submission is late." }),
     grade: Grade.nullable().meta({ description: "Null until the grade is released." }),
+    steps: GradeSteps.nullable(),
   })
   .meta({ id: "ObservedWork" });
 

@@ -12,6 +12,7 @@ import type { ClusterSubscriber } from "#kernel/declare/subscriber.ts";
 import { isScalable, scaleExactly } from "#shared/grade-totals/scaling.ts";
 import { type ActivityRow, activityMaximumChanged, anyActivitiesById } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
+import { curveAt } from "../gradebook.ts";
 import type { GradesTables } from "../tables.ts";
 import { writeCell } from "../write-cell.ts";
 
@@ -40,6 +41,7 @@ export async function followNewMaximums(
     if (!scales && hundredthsMax < row.points_max_hundredths)
       await requireNoCellAbove(step.tx, row.id, hundredthsMax / 100);
     await fitCells(step, row, { hundredthsMax, scales });
+    if (!scales) await keepCurve(step.tx, row, hundredthsMax);
   }
 }
 
@@ -93,6 +95,27 @@ export async function fitCells(
     await update.set({ exact_share: share }).where("student_id", "=", before.student_id).execute();
   }
   await update.set({ hundredths_max: hundredthsMax }).execute();
+}
+
+/** Makes the column's curve add the same points under the new maximum. */
+async function keepCurve(
+  tx: Kysely<GradesTables>,
+  before: ActivityRow,
+  hundredths_max: number,
+): Promise<void> {
+  const key = { course_id: before.course_id, column_id: before.id };
+  const row = await tx
+    .selectFrom("grade_curves")
+    .selectAll()
+    .where(({ and }) => and(key))
+    .executeTakeFirst();
+  const curve = curveAt(row, before.points_max_hundredths);
+  if (curve === null) return;
+  await tx
+    .updateTable("grade_curves")
+    .set({ curve, hundredths_max })
+    .where(({ and }) => and(key))
+    .execute();
 }
 
 /** Refuses a maximum below an entered grade. Extra credit has no maximum. */

@@ -132,6 +132,7 @@ eachCourse("final grades", [observersSlice, materialsSlice, assignmentsSlice, gr
     assert.equal(await percentForProgress(columnId), 90);
     assert.deepEqual([(await cell()).points, (await cell()).earlierPointsMax], [4, undefined]);
     await call("updateGradeColumn", { columnId, pointsMax: 100, scalesGrades: false });
+    assert.equal((await cell()).curvedPoints, 4.5);
     assert.deepEqual([(await cell()).points, (await cell()).earlierPointsMax], [4, undefined]);
 
     const report = await setting(built(), {});

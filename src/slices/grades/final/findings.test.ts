@@ -165,6 +165,19 @@ test("grades are compared after their curve", () => {
 test("an override is a finding if it isn't one of the course's letters", () =>
   assert.deepEqual(check(ordinary(), { letters: ["A", "Cc"] }), ["unknown_letter, Student 1"]));
 
+test("one other grade doesn't make a typo of a grade that is usual in the class", () => {
+  const all = [{ ...sheet, title: "Essay", pointsMax: 100 }, exam];
+  const grades = [
+    [42, 86],
+    [60, 62],
+    [70, 71],
+    [80, 79],
+    [90, 91],
+    [50, 50],
+  ];
+  assert.deepEqual(check(grades, { all }), []);
+});
+
 test("a student alone is compared with their own grades, and an empty course has nothing unusual", () => {
   assert.deepEqual(check([[9, 8, 9, 8.5]]), ["unusual_grade, Exam, Student 0"]);
   assert.deepEqual(check([]), []);

@@ -34,6 +34,8 @@ interface Grade {
   readonly student: GradedStudent;
   readonly share: number;
   readonly gap: number;
+  /** Whether the student has too few other grades to know what they usually get. */
+  readonly hasFewOthers: boolean;
 }
 
 const gapsOf = (grades: readonly Grade[]) => grades.map(({ gap }) => gap);
@@ -51,10 +53,10 @@ export function unusualGrades(columnIds: readonly string[], students: readonly G
   const usuals = students.map((student) => ({ student, usualFor: usualOf(student, telling) }));
   return columns.flatMap(({ columnId, isUniform, typical }) => {
     const grades = usuals.flatMap(({ student, usualFor }) => {
-      const [share, usual] = [student.shares.get(columnId), usualFor(columnId)];
-      return share === undefined
-        ? []
-        : { student, share, gap: share - (isUniform ? typical : (usual ?? typical)) };
+      const [share, { usual, count }] = [student.shares.get(columnId), usualFor(columnId)];
+      if (share === undefined) return [];
+      const gap = share - (isUniform ? typical : (usual ?? typical));
+      return { student, share, gap, hasFewOthers: count < valuesMin };
     });
     return unusualIn(columnId, grades);
   });
@@ -72,7 +74,7 @@ function usualOf({ shares }: GradedStudent, columns: readonly { readonly columnI
     return { count: others.length, usual: others.length === 0 ? null : median(others) };
   };
   const ofAll = medianWithout(null);
-  return (columnId: string) => (ofAll.count < valuesMin ? medianWithout(columnId) : ofAll).usual;
+  return (columnId: string) => (ofAll.count < valuesMin ? medianWithout(columnId) : ofAll);
 }
 
 /** A section or class that is off as a whole is one finding, and its students get none of their own. */
@@ -85,7 +87,12 @@ function unusualIn(columnId: string, all: readonly Grade[]): Unusual[] {
   if (Math.min(given, expected) < classRatioMax * Math.max(given, expected))
     return [...found, { of: "class", columnId, gap: ofClass }];
   const spread = rest.length < valuesMin ? 0 : deviationsPerMad * medianAbsoluteDeviation(gapsOf(rest));
+  const spreadOfShares = deviationsPerMad * medianAbsoluteDeviation(rest.map(({ share }) => share));
+  const standsOutInClass = ({ share }: Grade) =>
+    rest.length >= valuesMin &&
+    Math.abs(share - given) >= Math.max(gapMin.student, deviationsMin * spreadOfShares);
   const students = rest
+    .filter((grade) => !grade.hasFewOthers || standsOutInClass(grade))
     .map(({ student: { studentId }, share, gap }) => {
       const expected = Math.min(1, Math.max(0, share - gap + ofClass));
       return { of: "student", columnId, studentId, expected, gap: gap - ofClass } as const;

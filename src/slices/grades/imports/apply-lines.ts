@@ -16,7 +16,7 @@ import { gradesOfCells } from "../changes/scopes.ts";
 import { type Book, type Line, loadBook, loadLines, requireColumn } from "../gradebook.ts";
 import { keepsGradebookOfImport } from "../policy.ts";
 import type { GradeImportCellsTable, GradeImportsTable, GradesTables } from "../tables.ts";
-import { whyInstructorOnly, writeCell } from "../write-cell.ts";
+import { releaseOfEntry, whyInstructorOnly, writeCell } from "../write-cell.ts";
 
 /** Each cell takes three rows and an event. */
 const cellsPerStepMax = 60;
@@ -45,7 +45,7 @@ async function setCells(
   const lines = await loadLines(tx, book, { studentIds, reader: "staff", now });
   const set = await tx
     .selectFrom("grade_cells")
-    .select(["column_id", "student_id", "hundredths", "excused", "is_for_missing", "version"])
+    .selectAll()
     .where("course_id", "=", row.course_id)
     .where("student_id", "in", studentIds)
     .execute();
@@ -68,13 +68,16 @@ async function setCells(
     // Changing an excuse keeps the cell's points, and must not turn a temporary 0 for missing work into a permanent one.
     const is_for_missing =
       cell.hundredths === 0 && before?.is_for_missing === true && cell.excused !== before.excused;
+    const after = { hundredths: cell.hundredths, excused: cell.excused, is_for_missing };
+    const column = requireColumn(book, cell.column_id);
     await writeCell(step, {
       courseId: row.course_id,
       columnId: cell.column_id,
       studentId: cell.student_id,
       before,
-      after: { hundredths: cell.hundredths, excused: cell.excused, is_for_missing },
-      hundredthsMax: requireColumn(book, cell.column_id).points_max_hundredths,
+      after,
+      release: await releaseOfEntry(step, column, before, after),
+      hundredthsMax: column.points_max_hundredths,
       reason: `CSV: ${row.file_name}`.slice(0, 500),
       by,
       importId: row.id,

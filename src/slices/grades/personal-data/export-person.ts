@@ -3,7 +3,7 @@
 import { gather } from "#kernel/contributions/point.ts";
 import { personSectionFor } from "#kernel/declare/person-life.ts";
 import type { GradeCell } from "#shared/grade-totals/schema.ts";
-import { withActivities } from "#slices/activities/api.ts";
+import { loadStandings, withActivities } from "#slices/activities/api.ts";
 import { gradeIn } from "../final/overrides.ts";
 import { gradesOfStudent } from "../get-student-grades.ts";
 import type { GradesTables } from "../tables.ts";
@@ -12,19 +12,25 @@ import type { GradesTables } from "../tables.ts";
 export const cellsSection = personSectionFor<GradesTables>()({
   name: "gradebook-grades",
   title: "Gradebook grades",
-  async page({ db, personId }, { limit, offset }) {
+  async page({ db, personId, slices, now }, { limit, offset }) {
     const cells = await db
       .selectFrom("grade_cells")
-      .select(["course_id", "column_id as id", "hundredths", "excused"])
+      .select(["course_id", "column_id as id", "hundredths", "excused", "is_held"])
       .where("student_id", "=", personId)
-      // A cell with only a lock would tell of a grade that may not be released.
-      .where((each) =>
-        each.or([each("lock", "is", null), each("hundredths", "is not", null), each("excused", "=", true)]),
-      )
       .orderBy("column_id")
       .execute();
-    const rows = (await withActivities(db, cells, { inTrash: true }))
-      .filter(({ posted }) => posted)
+    const posted = (await withActivities(db, cells, { inTrash: true })).filter((row) => row.posted);
+    const held = posted.filter((row) => row.is_held && row.hundredths !== null);
+    const standings = await loadStandings({ database: db, slices, now }, held, {
+      studentIds: [personId],
+      reader: "own",
+    });
+    const rows = posted
+      .map((row) =>
+        held.includes(row) && !standings(row, personId).isOverride ? { ...row, hundredths: null } : row,
+      )
+      // An empty cell would tell of a grade that isn't released.
+      .filter(({ hundredths, excused }) => hundredths !== null || excused)
       .slice(offset, offset + limit);
     return {
       rows: rows.map(({ course_id, title, hundredths, points_max_hundredths, excused }) => ({

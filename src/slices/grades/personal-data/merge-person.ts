@@ -54,6 +54,7 @@ export async function mergeInGradebooks(
       .set((each) => ({
         ...after,
         is_for_missing: isForMissing,
+        is_held: ![into, from].some((cell) => cell.hundredths === after.hundredths && !cell.is_held),
         version: each("version", "+", 1),
       }))
       .execute();

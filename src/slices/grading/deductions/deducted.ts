@@ -46,6 +46,17 @@ export const deductionFields = {
   startPoints: z.number().meta({ description: "The points that the deductions were taken from." }),
 } as const;
 
+/**
+ * Points that a grader adds to one grade, or takes from it, are stored as a deduction without an id. So they are scaled, and
+ * outlast a new rubric or test score, as deductions do.
+ */
+export const withExtraPoints = (applied: readonly Applied[], hundredths: number): readonly Applied[] =>
+  hundredths === 0 ? applied : [...applied, { deductionId: "", title: "", hundredths: -hundredths }];
+
+/** Those points, or 0. */
+export const extraPointsIn = ({ deductions }: Pick<DeductedPoints, "deductions">) =>
+  fromHundredths(0 - (appliedIn(deductions, "")?.hundredths ?? 0));
+
 /** What these deductions take off together. */
 export const sumOf = (applied: readonly Applied[]) =>
   applied.reduce((sum, { hundredths }) => sum + hundredths, 0);
@@ -98,7 +109,10 @@ export function afterChange(
   if (applied === null) return null;
   const after = deduct(startOf(grade), applied);
   // A group member with points of their own can be above the group's start.
-  return { ...after, hundredths: Math.min(after.hundredths, hundredthsMax) };
+  return {
+    ...after,
+    hundredths: Math.min(after.hundredths, Math.max(hundredthsMax, hundredthsMax - sumOf(applied))),
+  };
 }
 
 /** The deductions of a grade for the API. */
@@ -107,11 +121,13 @@ export function shownDeductions(grade: DeductedPoints): {
   startPoints: number;
 } {
   return {
-    deductions: (grade.deductions?.applied ?? []).map(({ deductionId, title, hundredths }) => ({
-      deductionId,
-      title,
-      points: fromHundredths(hundredths),
-    })),
+    deductions: (grade.deductions?.applied ?? [])
+      .filter(({ deductionId }) => deductionId !== "")
+      .map(({ deductionId, title, hundredths }) => ({
+        deductionId,
+        title,
+        points: fromHundredths(hundredths),
+      })),
     startPoints: fromHundredths(startOf(grade)),
   };
 }

@@ -8,6 +8,10 @@ export type MayRequestRegrade =
   | { readonly may: true; readonly until: number }
   | { readonly may: false; readonly why: "not_released" | "not_offered" | "over" | "open" | "answered" };
 
+/** When the student got the grade that counts: the work's own or one from the gradebook, whichever they saw later. Null for neither. */
+export const shownSince = (releasedAt: number | null, overriddenAt: number | null) =>
+  overriddenAt === null ? releasedAt : Math.max(releasedAt ?? 0, overriddenAt);
+
 /** Whether the student may request a regrade now: once per release, within the days after it, unless someone reopened it. */
 export function mayRequestRegrade({
   releasedAt,
@@ -24,7 +28,7 @@ export function mayRequestRegrade({
   if (releasedAt === null) return { may: false, why: "not_released" };
   const until = releasedAt + (regradeRequestDays ?? 0) * dayMs;
   if (earlier?.state === "open") return { may: false, why: "open" };
-  const isSameRelease = earlier !== null && earlier.released_at === releasedAt;
+  const isSameRelease = earlier !== null && earlier.released_at >= releasedAt;
   if (isSameRelease && earlier.reopened)
     return { may: true, until: hasCome(until, now) ? exactTime(now) : until };
   if (regradeRequestDays === null) return { may: false, why: "not_offered" };

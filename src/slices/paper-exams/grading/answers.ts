@@ -11,6 +11,7 @@ import {
   type RegradeRequestRow,
   type Score,
   shownScore,
+  shownSince,
 } from "#slices/grading/api.ts";
 import { fileReader } from "../files.ts";
 import { isReturned } from "../papers/papers.ts";
@@ -73,9 +74,9 @@ export function mayRequest(
   exam: ExamRow,
   paper: PaperRow,
   earlier: RegradeRequestRow | undefined,
-  now: Time,
+  { now, overriddenAt }: { readonly now: Time; readonly overriddenAt: number | null },
 ): MayRequestRegrade {
-  const releasedAt = isReturned(exam, paper) ? paper.returned_at : null;
+  const releasedAt = isReturned(exam, paper) ? shownSince(paper.returned_at, overriddenAt) : null;
   return mayRequestRegrade({
     releasedAt,
     regradeRequestDays: exam.regrade_request_days,

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { present } from "#base/assert.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import { invalidField, Refusal } from "#kernel/declare/errors.ts";
+import { loadIsOverridden, watchEnteredGrades } from "#slices/activities/api.ts";
 import { pointsField } from "#slices/assignments/api.ts";
 import { changedBy, versionField } from "#slices/courses/api.ts";
 import {
@@ -68,23 +69,38 @@ export const gradeAnswer = operation({
     grade_unchanged: "failed_precondition",
     regrade_request_answered: "failed_precondition",
   },
-  announcesGrades: ({ database, found }) => gradeOfAnswer(tablesOf(database), found.row),
+  async changesGrades({ found: { row }, ...looking }) {
+    const studentIds = await studentOf(tablesOf(looking.database), row);
+    if (await loadIsOverridden(looking, row.exam_id, studentIds))
+      return { courseId: row.course_id, activityIds: [row.exam_id], studentIds };
+    const scope = await gradeOfAnswer(tablesOf(looking.database), row);
+    return scope && { ...scope, isGiven: () => true };
+  },
   async handle(context) {
     const { row: answer, parent: exam } = context.found;
     const { accepts, ...given } = context.input;
     const by = changedBy(context.actor);
+    const studentIds = await studentOf(context.tx, answer);
+    const replaceEntered = await watchEnteredGrades({ ...context, by }, exam, studentIds);
     const { hundredths, version } = await writeGrade(context, { exam, answer, by }, given);
+    await settlePaper(context, answer.paper_id);
+    const isReplaced = await replaceEntered(accepts && studentIds[0]);
     if (accepts !== undefined) {
       const accepted = await acceptRequest({ ...context, by }, accepts, {
         targetId: answer.id,
-        hasSamePoints: (request) => request.points_hundredths === hundredths,
+        hasSamePoints: (request) => !isReplaced && request.points_hundredths === hundredths,
       });
       await announceAnswer(context, accepted);
     }
-    await settlePaper(context, answer.paper_id);
     return { points: fromHundredths(hundredths), version };
   },
 });
+
+/** Empty if the answer's paper isn't matched. */
+async function studentOf(db: Writing["tx"], { paper_id }: AnswerRow): Promise<string[]> {
+  const studentId = (await paperById(db, paper_id))?.student_id;
+  return studentId ? [studentId] : [];
+}
 
 type Given = Omit<z.output<typeof Input>, "answerId" | "accepts" | "levels"> & {
   readonly levels: readonly Choice[];

@@ -2,7 +2,7 @@
 
 import { z } from "zod";
 import { personOf } from "#kernel/declare/policy.ts";
-import type { OpenRegradeRequests } from "#slices/activities/api.ts";
+import { loadOverriddenAt, type OpenRegradeRequests } from "#slices/activities/api.ts";
 import { changedBy } from "#slices/courses/api.ts";
 import {
   announceRegradeRequest,
@@ -16,6 +16,7 @@ import {
   reopenRequest,
   requestsAbout,
   seenRequestFields,
+  shownSince,
   unansweredRequests,
 } from "#slices/grading/api.ts";
 import { paperRegradeAnswered } from "../events.ts";
@@ -59,13 +60,14 @@ export const requestRegrade = operation({
   output: z.object({ regradeRequestId: z.string() }),
   policy: takesExam,
   refusals: openRequestRefusals,
-  async handle({ input, tx, actor, now, newId, emit, found: { row: exam } }) {
+  async handle({ input, tx, actor, now, newId, emit, slices, found: { row: exam } }) {
     const { personId: studentId } = personOf(actor);
     const paper = (await papersByStudent(tx, exam.id, [studentId])).get(studentId);
     const answer = paper && (await answersOf(tx, paper)).find((row) => row.question_id === input.questionId);
     if (paper === undefined || answer === undefined) throw regradeRequestRefused("not_released");
     const [earlier] = await requestsAbout(tx, { work_id: paper.id, part_id: answer.question_id });
-    const may = mayRequest(exam, paper, earlier, now);
+    const overriddenAt = await loadOverriddenAt({ database: tx, slices, now }, exam, studentId);
+    const may = mayRequest(exam, paper, earlier, { now, overriddenAt });
     if (!may.may) throw regradeRequestRefused(may.why);
     const { id } = await openRequest(
       { tx, now, newId },
@@ -73,7 +75,7 @@ export const requestRegrade = operation({
         ...placeOf(answer),
         student_id: studentId,
         target_id: answer.id,
-        released_at: paper.returned_at ?? now,
+        released_at: shownSince(paper.returned_at, overriddenAt) ?? now,
         points_hundredths: answer.hundredths ?? 0,
         reason: input.reason,
       },

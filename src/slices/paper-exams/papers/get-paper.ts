@@ -7,10 +7,12 @@ import { personOf } from "#kernel/declare/policy.ts";
 import { serverText } from "#kernel/declare/server-text.ts";
 import { FileReference } from "#kernel/files/held-blobs.ts";
 import {
+  GradeSteps,
   LateCost,
   lateCostOf,
   lateDeductionIn,
   latePointsField,
+  loadGradeSteps,
   loadStandings,
   ownStandings,
   type Standing,
@@ -79,7 +81,13 @@ const Paper = z
 export type Paper = z.output<typeof Paper>;
 
 /** Before any late deduction. The caller decides who gets it. */
-export async function loadPaper(db: Db, exam: ExamRow, paper: PaperRow, now: Time): Promise<Paper> {
+export async function loadPaper(
+  db: Db,
+  exam: ExamRow,
+  paper: PaperRow,
+  now: Time,
+  overriddenAt: number | null = null,
+): Promise<Paper> {
   const pages = (await pagesOfPaper(db, paper)).filter(isPlaced);
   const picturesOf = await pictureReader(db, pages);
   const answers = await answersOf(db, paper);
@@ -99,7 +107,7 @@ export async function loadPaper(db: Db, exam: ExamRow, paper: PaperRow, now: Tim
     questions: (await questionsOf(db, exam)).map((question) => {
       const answer = answers.find((row) => row.question_id === question.id);
       const own = requests.filter((row) => row.part_id === question.id);
-      const may = mayRequest(exam, paper, own[0], now);
+      const may = mayRequest(exam, paper, own[0], { now, overriddenAt });
       return {
         questionId: question.id,
         answerId: answer?.id ?? null,
@@ -184,7 +192,10 @@ export const getMyPaper = operation({
     const isHidden = exam.hides_names && isLookedAs(actor);
     const paper = isHidden ? undefined : (await papersByStudent(db, exam.id, [personId])).get(personId);
     if (paper && isReturned(exam, paper))
-      return { paper: counted(await loadPaper(db, exam, paper, now), standing), homework: null };
+      return {
+        paper: counted(await loadPaper(db, exam, paper, now, standing.overriddenAt), standing),
+        homework: null,
+      };
     if (!isHomework(exam)) return { paper: null, homework: null };
     const stacks = paper ? await stacksOfPaper(db, paper) : [];
     // Leave out the pages of files that are still being read. Until a file is done, it's submitted as a whole.
@@ -238,7 +249,8 @@ export const listPapers = operation({
           student: PersonName.nullable().meta({
             description: "Null if it isn't matched, and while names are hidden.",
           }),
-          points: z.number().nullable(),
+          points: z.number().nullable().meta({ description: "The grade that counts." }),
+          steps: GradeSteps.nullable(),
           isReturned: z.boolean(),
           isLate: z.boolean(),
         })
@@ -255,14 +267,17 @@ export const listPapers = operation({
       studentIds,
       reader: "staff",
     });
+    const stepsOf = await loadGradeSteps({ database: db, slices }, [found.row]);
     return {
       papers: papers.map(({ id, number, student_id: personId, hundredths, returned_at }) => {
         const standing = personId === null ? null : standingOf(found.row, personId);
+        const steps = standing && stepsOf(found.row, standing);
         return {
           paperId: id,
           number,
           student: personId === null ? null : { personId, name: nameOf(personId) },
-          points: hundredths === null ? null : fromHundredths(standing?.steps?.hundredths ?? hundredths),
+          points: steps?.points ?? (hundredths === null ? null : fromHundredths(hundredths)),
+          steps,
           isReturned: returned_at !== null,
           isLate: standing?.isLate === true,
         };

@@ -1,7 +1,7 @@
 /** Gives papers back, and says how the class did. */
 
 import { z } from "zod";
-import { loadClass, recordAllFacts, setActivity } from "#slices/activities/api.ts";
+import { loadClass, recordAllFacts, releaseEnteredGrades, setActivity } from "#slices/activities/api.ts";
 import {
   announceRelease,
   discriminationOf,
@@ -32,6 +32,12 @@ export const returnPapers = operation({
     left: z.int().meta({ description: "Call it again until this is 0." }),
   }),
   policy: releasesGrades(isStaffOfExam),
+  // An entered grade gives its late days to other work.
+  announcesGrades: ({ found: { row } }) => ({
+    courseId: row.course_id,
+    activityIds: [row.id],
+    onlyOtherWork: true,
+  }),
   async handle(context) {
     const {
       tx,
@@ -42,6 +48,7 @@ export const returnPapers = operation({
     const papers = await papersOf(tx, exam);
     const ready = papers.filter(canBeReturned);
     const ids = ready.slice(0, papersPerCall).map(({ id }) => id);
+    await releaseEnteredGrades(context, exam);
     if (ids.length === 0) return { returned: 0, left: 0 };
     await tx.updateTable("papers").set({ returned_at: now }).where("id", "in", ids).execute();
     if (!exam.published || !exam.posted)

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { hasCome } from "#base/time.ts";
+import { loadOverriddenAt } from "#slices/activities/api.ts";
 import { teaches } from "#slices/courses/api.ts";
 import {
   ChosenLevel,
@@ -94,8 +95,11 @@ export const reviewAttempt = operation({
     const rules = await loadClassRules(db, [found.courseId]);
     const requests = await requestsAbout(db, { work_id: attempt.id });
     const threadOf = await threadReader(db, requests);
+    const overriddenAt = teaches(found.access)
+      ? null
+      : await loadOverriddenAt(asking, quiz, attempt.student_id);
     const requestUntil = (answer: QuizAnswersTable) => {
-      const decision = mayRequestFor(answer, { quiz, attempt, rules, requests, now });
+      const decision = mayRequestFor(answer, { quiz, attempt, rules, requests, overriddenAt, now });
       return decision.may && review.answers && !teaches(found.access) ? decision.until : null;
     };
     const scoreOf = await loadAnswerScores(db, [attempt.id]);

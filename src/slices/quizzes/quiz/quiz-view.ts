@@ -20,7 +20,6 @@ import {
 } from "#slices/courses/api.ts";
 import { fromHundredths } from "#slices/grading/api.ts";
 import { datesOfQuiz, QuizRules, rulesFor } from "../accommodations/rules.ts";
-import { pointsOf } from "../results/grade.ts";
 import { loadStudentResults } from "../results/student-results.ts";
 import type { QuizzesTable, QuizzesTables } from "../tables.ts";
 
@@ -90,10 +89,7 @@ export async function summariesOf(
       pointsMax: fromHundredths(quiz.points_max_hundredths),
       rules: own?.rules ?? rulesFor(quiz, [], []),
       assignedDates: staffDatesOf(quiz, datesOfQuiz(quiz)),
-      mine:
-        own === undefined
-          ? null
-          : { state: own.state, points: pointsOf(own.override ?? (own.isReleased ? own.hundredths : null)) },
+      mine: own === undefined ? null : { state: own.state, points: own.points },
       counts: countsOf?.(quiz.id) ?? null,
     };
   });

@@ -32,11 +32,11 @@ function announceAnswer(emit: Answering["emit"], row: RegradeRequestRow): void {
   });
 }
 
-/** Accepts a request in the command that has just saved the answer's new grade. */
+/** Accepts a request in the command that has just saved the answer's new grade. `isReplaced` if that replaced one from the gradebook. */
 export async function acceptForAnswer(
   step: Answering,
   { id, attempt_id }: QuizAnswersTable,
-  accepts: Parameters<typeof acceptRequest>[1],
+  { isReplaced, ...accepts }: Parameters<typeof acceptRequest>[1] & { readonly isReplaced: boolean },
 ): Promise<void> {
   const graded = await step.tx
     .selectFrom("quiz_answers")
@@ -46,7 +46,7 @@ export async function acceptForAnswer(
     .executeTakeFirstOrThrow();
   const accepted = await acceptRequest(step, accepts, {
     targetId: id,
-    hasSamePoints: (row) => row.points_hundredths === graded.points_hundredths,
+    hasSamePoints: (row) => !isReplaced && row.points_hundredths === graded.points_hundredths,
   });
   announceAnswer(step.emit, accepted);
 }

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { allow, denyForbidden, denyNotFound, isPerson } from "#kernel/declare/policy.ts";
+import { loadOverriddenAt } from "#slices/activities/api.ts";
 import { idField, studies, teaches } from "#slices/courses/api.ts";
 import {
   announceRegradeRequest,
@@ -57,6 +58,7 @@ export const requestAnswerRegrade = operation({
       attempt,
       rules,
       requests: await requestsAbout(tx, { work_id: attempt_id }),
+      overriddenAt: await loadOverriddenAt({ database: tx, slices, now }, quiz, studentId),
       now,
     });
     if (!decision.may) throw regradeRequestRefused(decision.why);

@@ -21,25 +21,28 @@ interface ReviewedAttempt {
   readonly rules: ClassRules;
   /** The requests about the attempt's answers, newest first. */
   readonly requests: readonly RegradeRequestRow[];
+  /** From `loadOverriddenAt`. */
+  readonly overriddenAt: number | null;
   readonly now: Time;
 }
 
-/** Whether the student may ask about this answer: it lost points in a graded quiz. The days count from when they could see that. */
+/** Whether the student may ask about this answer: it lost points in a graded quiz, or the gradebook has replaced their grade. The days count from when they could see that. */
 export function mayRequestFor(
   answer: QuizAnswersTable,
-  { quiz, attempt, rules, requests, now }: ReviewedAttempt,
+  { quiz, attempt, rules, requests, overriddenAt, now }: ReviewedAttempt,
 ): MayRequestRegrade & { readonly releasedAt: number } {
   const earlier = requests.find((row) => row.target_id === answer.id) ?? null;
   // A later grade doesn't restart the period for requests, or each reply to a request would allow another request.
-  const releasedAt =
+  const gradedAt =
     earlier?.released_at ??
     Math.max(answersShownFrom(quiz, rules), attempt.submitted_at ?? 0, answer.graded_at ?? 0);
+  const releasedAt = Math.max(gradedAt, overriddenAt ?? 0);
   const { points_hundredths: hundredths } = answer;
   if (attempt.submitted_at === null || hundredths === null)
     return { may: false, why: "not_released", releasedAt };
-  const isOffered =
-    quiz.graded && hundredths < answer.points_max_hundredths && !(answer.item_id in quiz.corrections);
-  if (!isOffered) return { may: false, why: "not_offered", releasedAt };
+  const hasLostPoints = hundredths < answer.points_max_hundredths && !(answer.item_id in quiz.corrections);
+  if (!quiz.graded || !(hasLostPoints || overriddenAt !== null))
+    return { may: false, why: "not_offered", releasedAt };
   const regradeRequestDays = quiz.regrade_request_days || null;
   return { ...mayRequestRegrade({ releasedAt, regradeRequestDays, earlier, now }), releasedAt };
 }

@@ -83,12 +83,12 @@ export const exportResults = operation({
           return draw === null ? cells.slice(1) : cells;
         });
       const lines = page.items.flatMap(({ personId }) => {
-        const { attempts, hundredths } = resultOf(quiz, personId);
+        const { attempts, points } = resultOf(quiz, personId);
         const student = [
           people.get(personId)?.studentNumber ?? "",
           people.get(personId)?.sortName ?? "",
           people.get(personId)?.email ?? "",
-          pointsOf(hundredths),
+          points,
           pointsOf(quiz.points_max_hundredths),
         ];
         if (attempts.length === 0) return [[...titles, ...itemTitles].map((_, at) => student[at] ?? null)];

@@ -1,7 +1,7 @@
 import type { Kysely } from "kysely";
 import { z } from "zod";
 import { pageFields, pageOf } from "#kernel/declare/paging.ts";
-import { WorkState } from "#slices/activities/api.ts";
+import { GradeSteps, WorkState } from "#slices/activities/api.ts";
 import {
   assignedStudents,
   onlyAmong,
@@ -23,7 +23,13 @@ const QuizResult = z
     studentId: z.string(),
     name: z.string(),
     state: WorkState,
-    points: z.number().nullable().meta({ description: "The grade. Null until an attempt is fully graded." }),
+    points: z
+      .number()
+      .nullable()
+      .meta({
+        description: "The quiz's own grade. Null until an attempt is fully graded. `steps` has what counts.",
+      }),
+    steps: GradeSteps.nullable(),
     rules: QuizRules,
     attempts: z.array(
       z.object({
@@ -70,12 +76,13 @@ export const listResults = operation({
       open.map(({ id }) => id),
     );
     const items = page.items.map(({ personId: studentId, name }) => {
-      const { state, hundredths, rules, attempts } = resultOf(quiz, studentId);
+      const { state, points, steps, rules, attempts } = resultOf(quiz, studentId);
       return {
         studentId,
         name,
         state,
-        points: pointsOf(hundredths),
+        points: steps === null ? points : steps.workPoints,
+        steps,
         rules,
         attempts: attempts.map((attempt) => ({
           attemptId: attempt.id,

@@ -4,10 +4,10 @@ import { gradeKey } from "#contributions/grades.ts";
 import type { Looking } from "#contributions/subject.ts";
 import { tablesOf } from "#engines/store/port.ts";
 import type { Reader } from "#slices/activities/api.ts";
-import { loadStandings, type WorkState } from "#slices/activities/api.ts";
+import { type GradeSteps, loadGradeSteps, loadStandings, type WorkState } from "#slices/activities/api.ts";
 import { loadClassRules, type QuizRules } from "../accommodations/rules.ts";
 import type { QuizAttemptsTable, QuizzesTable, QuizzesTables } from "../tables.ts";
-import { gradeOf, type ScoredAttempt } from "./grade.ts";
+import { pointsOf, type ScoredAttempt } from "./grade.ts";
 
 /** One student and one quiz. */
 export interface StudentResult {
@@ -17,11 +17,9 @@ export interface StudentResult {
   readonly state: WorkState;
   /** Oldest first. */
   readonly attempts: readonly (ScoredAttempt & Pick<QuizAttemptsTable, "id">)[];
-  /** The grade, even if the student can't see it yet. */
-  readonly hundredths: number | null;
-  /** A grade from the gradebook that replaces theirs, if the reader may see it. */
-  readonly override: number | null;
-  readonly isReleased: boolean;
+  /** The grade that counts, if the reader may see it. Without one in the gradebook, it's the quiz's own. */
+  readonly points: number | null;
+  readonly steps: GradeSteps | null;
   /** When the latest attempt was submitted, or null. */
   readonly submittedAt: number | null;
 }
@@ -37,6 +35,7 @@ export async function loadStudentResults(
   const courseIds = [...new Set(quizzes.map((quiz) => quiz.course_id))];
   const classRules = await loadClassRules(db, courseIds);
   const standings = await loadStandings(looking, quizzes, { studentIds, reader });
+  const stepsOf = await loadGradeSteps(looking, quizzes);
   const rows =
     quizzes.length === 0 || studentIds.length === 0
       ? []
@@ -55,16 +54,17 @@ export async function loadStudentResults(
   const byKey = Map.groupBy(rows, (row) => gradeKey(row.quiz_id, row.student_id));
   return (quiz, studentId) => {
     const attempts = byKey.get(gradeKey(quiz.id, studentId)) ?? [];
-    const { state, isAssigned, submittedAt, releasedAt, isOverride, hundredths } = standings(quiz, studentId);
+    const standing = standings(quiz, studentId);
+    const { state, isAssigned, submittedAt } = standing;
+    const steps = stepsOf(quiz, standing);
     const rules = classRules.of(quiz, studentId);
     return {
       rules,
       isAssigned,
       state,
       attempts,
-      hundredths: gradeOf(quiz, attempts),
-      override: isOverride ? hundredths : null,
-      isReleased: releasedAt !== null,
+      points: steps?.points ?? pointsOf(standing.givenHundredths),
+      steps,
       submittedAt,
     };
   };

@@ -60,7 +60,7 @@ export function standingOf(view: View): Standing {
     const improved = place?.replaces?.isMakeUp === false ? place.replaces.works : [];
     const isInTotal = (each: Work) => !each.isDeleted && each.isCounted && hasWeight(term, each);
     const reachesTotal = place && (place === work || work.isCounted) && [place, ...improved].some(isInTotal);
-    return reachesTotal && work.maximum > 0 && !work.entered.has(student);
+    return reachesTotal && work.maximum > 0 && enteredFor(view, work) === undefined;
   });
   const { lateDays, lateDaysLeft } = spendLateDays(view, takingDays);
   const grades = byDueDate.map((work) => {
@@ -179,7 +179,7 @@ function gradeOf(view: View, work: Work, lateDaysAvailable: number, until = Numb
   const own = submission
     ? ownGradeOf(view, work, submission, lateDaysAvailable, until)
     : { ownPoints: attendancePointsOf(work, student), lateDays: 0, latestAmountOff: 0 };
-  const entered = work.entered.get(student);
+  const entered = enteredFor(view, work);
   const isExcused = entered === "excused";
   const points = isExcused ? null : entered === undefined ? own.ownPoints : rounded(entered);
   const isMissing = work.canBeMissing && isOverdue && !submission && !isExcused && points === null;
@@ -194,9 +194,26 @@ function gradeOf(view: View, work: Work, lateDaysAvailable: number, until = Numb
   };
 }
 
-function isReleased({ student, now }: View, work: Work, submission: Submission): boolean {
+/** Whether a student has a grade for the work, and whether that was released to them. */
+export function gradeStateOf(work: Work, student: Student): "released" | "unreleased" | null {
+  const submission = submissionOf(work, student);
+  if (!submission || !hasPoints(work, submission, student)) return null;
+  return submission.releasedTo.has(student) ? "released" : "unreleased";
+}
+
+/** An entered grade "waits for the work's release". */
+function enteredFor(view: View, work: Work) {
+  const { student, reader } = view;
+  const entered = work.entered.get(student);
+  if (reader === "staff" || entered === "excused" || !work.held.has(student)) return entered;
+  return isReleased(view, work, gradeStateOf(work, student) && submissionOf(work, student))
+    ? entered
+    : undefined;
+}
+
+function isReleased({ student, now }: View, work: Work, submission: Submission | null): boolean {
   if (work.showsGrades !== "after_close")
-    return work.showsGrades === "at_once" || submission.releasedTo.has(student);
+    return work.showsGrades === "at_once" || submission?.releasedTo.has(student) === true;
   return work.dueAt !== null && now > Math.max(work.dueAt, ...work.extensions.values());
 }
 

@@ -89,6 +89,8 @@ export interface Work {
   readonly owedSince: Map<Student, number>;
   /** What was entered in the gradebook. */
   readonly entered: Map<Student, number | "excused">;
+  /** Whose entered grade waits for a release. */
+  readonly held: Set<Student>;
   readonly attendance: Attendance | null;
   /** For a peer review: the assignment that it's about. */
   readonly reviewed: Work | null;

@@ -1,12 +1,12 @@
 /** Assignments: alone or in teams, and graded with points, a rubric or tests. */
 import { present } from "#base/assert.ts";
-import { hasPoints as hasPointsIn, submissionOf } from "../calculation/grades.ts";
+import { gradeStateOf, hasPoints as hasPointsIn, submissionOf } from "../calculation/grades.ts";
 import { pointsOf, rounded, sum } from "../calculation/points.ts";
 import type { Attempt, Submission, Work } from "../calculation/record.ts";
 import { checkWhatWasTold } from "../checks.ts";
 import { dateActions, policyInput, somePolicy } from "../dates.ts";
 import { deductionsOf } from "../deductions.ts";
-import { recordMaximum } from "../gradebook.ts";
+import { recordMaximum, watchEntered } from "../gradebook.ts";
 import type { Action, Piece, Play, Player, Shown } from "../play.ts";
 import { handGrade, recordAttempt, recordWork } from "../recording.ts";
 import { addRubric } from "./rubric.ts";
@@ -85,6 +85,7 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
     play.tell(
       `${title}: attempt ${number} of ${submission.owner.name} gets ${points}${told}${exceptions}${waivesLateness ? ", lateness waived" : ""}`,
     );
+    const replaceEntered = watchEntered(play, work);
     await play.teach("assignments.gradeSubmission", {
       ...{
         submissionId: idOf(submission),
@@ -107,6 +108,7 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
     const beforeDeductions = new Map(differing.map(([member, own]) => [member, own + deducted]));
     attempt.byHand = handGrade(points, { ...applied, memberPoints: beforeDeductions, scoreSeen });
     attempt.isWaived = waivesLateness;
+    replaceEntered();
   }
 
   async function choose(submission: Submission) {
@@ -129,6 +131,7 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
     play.tell(
       `${title}: staff ${isReleased ? "release" : "hide"} the grades of ${submissions.map(({ owner }) => owner.name).join(", ")}`,
     );
+    const hidden = isReleased ? [] : submissions.flatMap(({ releasedTo }) => [...releasedTo]);
     const input = { assignmentId, submissionIds: submissions.map(idOf) };
     await (isReleased
       ? play.teach("assignments.releaseGrades", input)
@@ -137,6 +140,9 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
       for (const student of play.players)
         if (isReleased && hasPointsIn(work, submission, student)) submission.releasedTo.add(student);
         else submission.releasedTo.delete(student);
+    const isForAll =
+      hidden.length > 0 && !play.players.some((each) => gradeStateOf(work, each) === "released");
+    for (const student of isForAll ? play.players : hidden) work.held.add(student);
   }
 
   async function pagesOf(student: Player): Promise<Shown[]> {
@@ -157,6 +163,7 @@ export async function addAssignment(play: Play, title: string, gradedBy: Grading
       { page: "getSubmission", reader: "staff", points: (await open(submission)).work.grade?.points },
       {
         page: "listSubmissions",
+        isCounted: true,
         reader: "staff",
         points: list.items.find((line) => line.submissionId === idOf(submission))?.points,
       },

@@ -5,7 +5,7 @@ import { sum } from "../calculation/points.ts";
 import type { Question, Submission } from "../calculation/record.ts";
 import { changePolicy, dateActions } from "../dates.ts";
 import { deductionsOf } from "../deductions.ts";
-import { recordMaximum } from "../gradebook.ts";
+import { recordMaximum, watchEntered } from "../gradebook.ts";
 import type { Piece, Play, Player, Shown } from "../play.ts";
 import { handGrade, recordAttempt, recordWork } from "../recording.ts";
 
@@ -67,8 +67,10 @@ export async function addPaper(play: Play, title: string, isHomework: boolean): 
     play.tell(`${title}: answer ${at + 1} of ${submission.owner.name} gets ${points}${told}`);
     const answerId = present((await open(submission)).questions[at]?.answerId, "it can be graded");
     const { version } = await play.read("grace", "paper-exams.getPaperAnswer", { answerId });
+    const replaceEntered = watchEntered(play, work);
     await play.teach("paper-exams.gradePaperAnswer", { answerId, version, points, deductionIds });
     present(answersOf(submission)[at], "it was answered").byHand = handGrade(points, applied);
+    replaceEntered();
   }
 
   async function gradeOne() {
@@ -79,6 +81,7 @@ export async function addPaper(play: Play, title: string, isHomework: boolean): 
   async function returnPapers() {
     play.tell(`${title}: staff return the papers`);
     await play.teach("paper-exams.returnPapers", { examId });
+    work.held.clear();
     for (const submission of work.submissions)
       if (submission.releasedTo.size === 0 && answersOf(submission).every(({ byHand }) => byHand)) {
         for (const student of submission.attempts.flatMap(({ students }) => students))
@@ -106,13 +109,13 @@ export async function addPaper(play: Play, title: string, isHomework: boolean): 
     const { papers } = await play.read("grace", "paper-exams.listPapers", { examId });
     const own = { page: "getMyPaper", reader: "student", points: paper?.points } as const;
     if (work.isHidden) play.compare(`${title}, ${student.name}, hidden paper`, own.points ?? null, null);
+    const listed = papers.filter(({ paperId }) => paperId === paperIds.get(student));
+    play.compare(`${title}, ${student.name} is listed`, listed.length > 0, paperIds.has(student));
     return [
       ...(work.isHidden ? [] : [own]),
-      {
-        page: "listPapers",
-        reader: "staff",
-        points: papers.find(({ paperId }) => paperId === paperIds.get(student))?.points,
-      },
+      ...listed.map(
+        ({ points }): Shown => ({ page: "listPapers", isCounted: true, reader: "staff", points }),
+      ),
     ];
   }
 

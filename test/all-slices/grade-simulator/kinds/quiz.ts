@@ -1,9 +1,11 @@
 /** A quiz with two questions that have a key, and sometimes an essay. */
+
 import { present } from "#base/assert.ts";
 import { sum } from "../calculation/points.ts";
 import type { Attempt, Question } from "../calculation/record.ts";
 import { dateActions } from "../dates.ts";
 import { deductionsOf } from "../deductions.ts";
+import { watchEntered } from "../gradebook.ts";
 import type { Piece, Play, Player, Shown } from "../play.ts";
 import { handGrade, recordAttempt, recordWork } from "../recording.ts";
 
@@ -82,6 +84,7 @@ export async function addQuiz(play: Play, title: string): Promise<Piece> {
     play.tell(
       `${title}: the last answer of ${attempt.students[0]?.name} from ${play.dateOf(attempt.arrivedAt)} gets ${points}${told}`,
     );
+    const replaceEntered = watchEntered(play, work);
     await play.teach("quizzes.gradeAnswer", {
       answerId: shown.answerId,
       version: shown.grades.length,
@@ -89,6 +92,7 @@ export async function addQuiz(play: Play, title: string): Promise<Piece> {
       deductionIds,
     });
     present(attempt.answers.at(-1), "it was answered").byHand = handGrade(points, applied);
+    replaceEntered();
   }
 
   async function regrade() {
@@ -129,8 +133,9 @@ export async function addQuiz(play: Play, title: string): Promise<Piece> {
     return [
       {
         page: "listResults",
+        isCounted: true,
         reader: "staff",
-        points: results.items.find(({ studentId }) => studentId === play.personId(student))?.points,
+        points: results.items.find(({ studentId }) => studentId === play.personId(student))?.steps?.points,
       },
     ];
   }

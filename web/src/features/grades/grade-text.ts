@@ -38,7 +38,7 @@ export function absenceRuleText({
 }
 
 export interface CellWords {
-  /** Empty without a grade. */
+  /** The grade that counts. Empty without one. */
   readonly points: string;
   /** Its states, such as "late". */
   readonly notes: readonly string[];
@@ -46,7 +46,7 @@ export interface CellWords {
 
 /** What a cell shows. A value that is being saved appears already. */
 export function wordsOf(cell: Cell | undefined, pending?: CellChange): CellWords {
-  const { points = null } = pending ?? cell ?? {};
+  const points = pending === undefined ? (cell?.curvedPoints ?? cell?.points ?? null) : pending.points;
   const shown = points === null ? "" : pointsText(points);
   if (pending !== undefined)
     return { points: shown, notes: pending.excused ? [text("gradebook.state.excused")] : [] };
@@ -56,9 +56,6 @@ export function wordsOf(cell: Cell | undefined, pending?: CellChange): CellWords
   return {
     points: shown,
     notes: [
-      ...(curvedPoints === undefined
-        ? []
-        : [text("gradebook.curvedTo", { points: pointsText(curvedPoints) })]),
       ...states.map((state) =>
         state === "late" && lateDays
           ? text("gradebook.lateDays", { count: lateDays })
@@ -67,6 +64,9 @@ export function wordsOf(cell: Cell | undefined, pending?: CellChange): CellWords
       ...(cell.isZeroForMissing ? [text("gradebook.state.missing")] : []),
       ...(cell.lock ? [text("gradebook.locked")] : []),
       ...(isUnassigned ? [text("gradebook.unassigned")] : []),
+      ...(curvedPoints === undefined || cell.points === null
+        ? []
+        : [text("gradebook.curved"), text("gradebook.beforeCurve", { points: pointsText(cell.points) })]),
     ],
   };
 }

@@ -127,7 +127,7 @@ export function GradebookTable({
                 <span role="status">
                   {text(isWhole ? "grid.count" : "grid.loading", { count: rows.length })}
                 </span>{" "}
-                {isOpenCourse && text("grid.needsNoRelease")}{" "}
+                {isOpenCourse && text("grid.seenWithWork")}{" "}
                 {!isNarrow && text(isOpenCourse ? "grid.hint" : "grid.hintArchived")}
               </p>
             )}

@@ -73,7 +73,7 @@ export function SetGradeCellDialog({
       {column.work != null && (
         <p className="row row-apart">
           <span>
-            {gradeText(cell.points)}
+            {gradeText(cell.curvedPoints ?? cell.points)}
             {wordsOf(cell).notes.map((note) => `, ${note}`)}
           </span>
           <PlaceLink href={column.work.gradingPath}>{text("cell.open")}</PlaceLink>
@@ -116,7 +116,11 @@ export function SetGradeCellDialog({
                 {text("cell.excused")}
               </Checkbox>
               <TextField {...form.field("reason")} label={text("reason")} hint={text("onlyStaff")} />
-              {column.posted && <p className="soft">{text("cell.seenRightAway")}</p>}
+              {column.posted && (
+                <p className="soft">
+                  {text(column.work === null || cell.isReleased ? "cell.seenAtOnce" : "cell.seenOnRelease")}
+                </p>
+              )}
               <DialogActions isPending={isPending} onCancel={onClose}>
                 {text("cell.save")}
               </DialogActions>

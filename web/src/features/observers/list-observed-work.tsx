@@ -4,7 +4,7 @@ import { Paged } from "../../app/frame/loaded.tsx";
 import type { ReadOutput } from "../../client/contract.ts";
 import { usePages } from "../../client/data.ts";
 import { dateTimeIn } from "../../shared/dates/course-dates.ts";
-import { useOverrides } from "../../shared/grading/overrides.ts";
+import { StepsLine } from "../../shared/grading/grade-steps.tsx";
 import { pointsText } from "../../shared/grading/points-text.ts";
 import { RubricResult } from "../../shared/grading/rubric-result.tsx";
 import { Markdown } from "../../shared/markdown/markdown.tsx";
@@ -27,7 +27,6 @@ export function ObservedWork({
   readonly timeZone: string;
 }) {
   const work = usePages("assignments.listObservedWork", { courseId, studentId: student.personId });
-  const overrides = useOverrides(courseId, student.personId);
   return (
     <section className="stack" aria-labelledby="work">
       <h2 id="work">{text("observed.work")}</h2>
@@ -39,12 +38,7 @@ export function ObservedWork({
             <ul className="stack">
               {items.map((each) => (
                 <li key={each.assignmentId} id={`work-${each.assignmentId}`} className="card stack-tight">
-                  <WorkCard
-                    work={each}
-                    override={overrides.get(each.assignmentId)}
-                    name={student.name}
-                    timeZone={timeZone}
-                  />
+                  <WorkCard work={each} name={student.name} timeZone={timeZone} />
                 </li>
               ))}
             </ul>
@@ -57,24 +51,20 @@ export function ObservedWork({
 
 function WorkCard({
   work,
-  override,
   name,
   timeZone,
 }: {
   readonly work: Work;
-  /** The points from the gradebook, if they were changed there. */
-  readonly override: number | undefined;
   readonly name: string;
   readonly timeZone: string;
 }) {
-  const { title, state, dueAt, isOwnDate, receivedAt, grade, pointsMax } = work;
-  const points = override ?? grade?.points;
+  const { title, state, dueAt, isOwnDate, receivedAt, grade, steps, pointsMax } = work;
+  const points = steps?.points ?? grade?.points;
   const tone = stateTones[state];
   const facts = [
     dueAt === null ? text("observed.undated") : text("observed.dueAt", { when: dateTimeIn(dueAt, timeZone) }),
     ...(isOwnDate ? [text("observed.ownDate")] : []),
     ...(receivedAt === null ? [] : [text("observed.receivedAt", { when: dateTimeIn(receivedAt, timeZone) })]),
-    ...(override === undefined ? [] : [text("observed.changedInGradebook")]),
   ];
   return (
     <>
@@ -90,6 +80,7 @@ function WorkCard({
         </span>
       </div>
       <p className="faint">{facts.join(" · ")}</p>
+      <StepsLine steps={steps} />
       {grade !== null && <Feedback grade={grade} name={name} timeZone={timeZone} />}
     </>
   );

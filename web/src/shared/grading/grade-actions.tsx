@@ -51,7 +51,7 @@ export function GradeActions(props: GradeActionsProps) {
   return (
     <div className="grade-actions">
       {problem}
-      {isOverridden && <Notice tone="warm">{text("grading.overridden")}</Notice>}
+      {isOverridden && <Notice tone="warm">{text("grading.replacesEntered")}</Notice>}
       <div className="row row-apart">
         <div role="status">
           <strong className="number grade-total">

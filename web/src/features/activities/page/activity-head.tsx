@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { Activity } from "../../../client/contract.ts";
 import { AssignedTo } from "../../../shared/assign/assigned-to.tsx";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
-import { adjustedPoints } from "../../../shared/grading/overrides.ts";
+import { StepsLine } from "../../../shared/grading/grade-steps.tsx";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { PlaceLink, places } from "../../../shared/links/place-link.tsx";
 import { pointsText } from "../../../shared/numbers.ts";
@@ -85,15 +85,20 @@ export function ActivityHead(
 
 /** Tells a student which grade counts, because the page below shows the points of the work itself. */
 function ChangedGrade({ activity }: { readonly activity: Activity }) {
-  const points = adjustedPoints(activity);
+  const steps = activity.mine?.isAdjusted ? activity.mine.steps : null;
   // While the gradebook column is hidden, every graded student gets this notice, so it doesn't reveal whose grade was changed.
   if (activity.mine?.isColumnHidden) return <Notice tone="warm">{text("work.hiddenGrade")}</Notice>;
   if (activity.mine?.isExcused) return <Notice>{text("work.excusedGrade")}</Notice>;
   // An assignment says this next to its grade.
-  if (points === undefined || activity.kind === "assignment") return null;
+  if (steps === null || activity.kind === "assignment") return null;
   return (
-    <Notice>
-      {text("work.changedGrade", { points: pointsText(points), max: pointsText(activity.pointsMax) })}
+    <Notice
+      title={text("work.countedGrade", {
+        points: pointsText(steps.points),
+        max: pointsText(activity.pointsMax),
+      })}
+    >
+      <StepsLine steps={steps} />
     </Notice>
   );
 }

@@ -40,6 +40,7 @@ import { listText } from "../../../ui/list-text.ts";
 import { ErrorNotice, Notice } from "../../../ui/notice.tsx";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
+import { ExtraPoints, useExtraPoints } from "./extra-points.tsx";
 import { GivenGrade } from "./given-grade.tsx";
 import { GradeConflict } from "./grade-conflict.tsx";
 import { adjustmentsOf, MemberPoints, memberPointsOf, typedPointsOf } from "./member-points.tsx";
@@ -105,6 +106,8 @@ export function GradeForm({
     parse: (kept) => (typeof kept === "boolean" ? kept : null),
   });
   const byHand = useTestsByHand(name, found);
+  const savedExtra = (work.grade ?? own)?.extraPoints ?? 0;
+  const extra = useExtraPoints(name, savedExtra, pointsMax);
   const addedByTests = byHand.max > 0 ? (byHand.points ?? Math.min(testScore ?? 0, max)) : 0;
   const { memberPoints } = found;
   const [typedPoints, setTypedPoints] = useKeptState({
@@ -137,7 +140,7 @@ export function GradeForm({
 
   async function submit(goOn: boolean) {
     const adjustments = adjustmentsOf(typedPoints, max);
-    if (adjustments === null || byHand.points === null) return;
+    if (adjustments === null || byHand.points === null || extra.points === null) return;
     if (rubric === null ? points === null : missing.length > 0) {
       setWrong(true);
       return;
@@ -161,11 +164,13 @@ export function GradeForm({
         ? { countsTestScore: byHand.isOffered }
         : { testPointsByHand: byHand.points }),
       deductionIds,
+      extraPoints: extra.points,
       ...reply.accepts,
     };
     try {
       await save.run(input);
       byHand.setTyped(null);
+      extra.setTyped(null);
       settle();
       reply.settle();
       setTold(true);
@@ -259,6 +264,15 @@ export function GradeForm({
         onChange={(deductionIds) => type({ deductionIds })}
         isDisabled={!isOpenCourse}
       />
+      {(rubric !== null || savedExtra !== 0) && (
+        <ExtraPoints
+          extra={extra}
+          onChange={(typed) => {
+            extra.setTyped(typed);
+            type({});
+          }}
+        />
+      )}
       {work.notCountedFor.length > 0 && (
         <Notice tone="warm">
           {text("grading.alsoWithOthers", { names: listText(work.notCountedFor.map(({ name }) => name)) })}
@@ -324,7 +338,7 @@ export function GradeForm({
         startPoints={
           rubric === null ? points : byRubric === null ? null : Math.min(max, byRubric + addedByTests)
         }
-        deducted={deducted}
+        deducted={deducted - (extra.points ?? 0)}
         late={found.latePercent > 0 && !waives ? found : undefined}
         pointsMax={pointsMax}
         isOverridden={found.isOverridden}

@@ -1,10 +1,11 @@
 /** A student's released grade with feedback, and the way to request a regrade. */
 
 import { useParams } from "@tanstack/react-router";
-import type { Grade, MySubmission } from "../../../client/contract.ts";
+import type { Grade, GradeSteps, MySubmission } from "../../../client/contract.ts";
 import { runCommand, useRead } from "../../../client/data.ts";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { DeductionList } from "../../../shared/grading/deduction-list.tsx";
+import { stepTexts } from "../../../shared/grading/grade-steps.tsx";
 import { lateAmountText } from "../../../shared/grading/late-rule.ts";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { RubricResult } from "../../../shared/grading/rubric-result.tsx";
@@ -35,21 +36,38 @@ function Points({ points, pointsMax }: { readonly points: number; readonly point
   );
 }
 
+function Steps({ steps }: { readonly steps: GradeSteps }) {
+  return stepTexts(steps).map((step) => (
+    <span key={step} className="soft">
+      {step}
+    </span>
+  ));
+}
+
+interface GradebookGradeProps extends Pick<MyGradeProps, "timeZone" | "isReadOnly"> {
+  readonly steps: GradeSteps;
+  readonly pointsMax: number;
+  readonly submission: MySubmission["submission"];
+}
+
 /** A grade from the gradebook for an assignment without a released grade of its own. */
-export function GradebookGrade(props: { readonly points: number; readonly pointsMax: number }) {
+export function GradebookGrade({ steps, pointsMax, submission, ...props }: GradebookGradeProps) {
   return (
     <div className="card grade-card">
       <p className="grade-points">
-        <Points {...props} />
+        <Points points={steps.points} pointsMax={pointsMax} />
+        <Steps steps={steps} />
       </p>
-      <p className="soft">{text("grade.fromGradebook")}</p>
+      {submission !== null && (
+        <div className="grow">
+          <Requests submission={submission} {...props} />
+        </div>
+      )}
     </div>
   );
 }
 
 export interface MyGradeProps {
-  /** The points from the gradebook, if they were changed there. */
-  readonly override: number | undefined;
   readonly submission: NonNullable<MySubmission["submission"]>;
   readonly lateDays: MySubmission["terms"]["lateDays"];
   readonly timeZone: string;
@@ -57,15 +75,17 @@ export interface MyGradeProps {
   readonly isReadOnly: boolean;
 }
 
-export function MyGrade({ override, submission, lateDays, timeZone, isReadOnly }: MyGradeProps) {
-  const { grade, attempts, regradeRequests, regradeRequestUntil, submissionId } = submission;
+export function MyGrade({ submission, lateDays, timeZone, isReadOnly }: MyGradeProps) {
+  const { grade, attempts, submissionId } = submission;
   if (grade === null) return null;
-  const isDeducted = override === undefined && grade.latePercent > 0;
+  const { steps } = grade;
+  const isChanged = steps !== null && (steps.isCurved || steps.enteredPoints !== null);
+  const isDeducted = !isChanged && grade.latePercent > 0;
   return (
     <div className="card grade-card">
       <p className="grade-points">
-        <Points points={override ?? grade.points} pointsMax={grade.pointsMax} />
-        {override !== undefined && <span className="soft">{text("grade.changedInGradebook")}</span>}
+        <Points points={steps?.points ?? grade.points} pointsMax={grade.pointsMax} />
+        {isChanged && <Steps steps={steps} />}
         {grade.isAdjusted && <span className="soft">{text("grading.adjusted")}</span>}
         {isDeducted && grade.attempt === grade.countedAttempt && (
           <span className="soft">
@@ -114,17 +134,29 @@ export function MyGrade({ override, submission, lateDays, timeZone, isReadOnly }
             <DeductionList {...(grade.isAdjusted ? { deductions: grade.deductions } : grade)} />
           </div>
         )}
-        <MyRegradeRequests
-          id={submissionId}
-          requests={regradeRequests}
-          until={isReadOnly ? null : regradeRequestUntil}
-          timeZone={timeZone}
-          onRequest={(reason, key) =>
-            runCommand("assignments.openRegradeRequest", { submissionId, reason }, key)
-          }
-        />
+        {grade.extraPoints !== 0 && (
+          <p>
+            {text(grade.extraPoints > 0 ? "grade.added" : "grade.taken", {
+              count: Math.abs(grade.extraPoints),
+            })}
+          </p>
+        )}
+        <Requests submission={submission} timeZone={timeZone} isReadOnly={isReadOnly} />
       </div>
     </div>
+  );
+}
+
+function Requests({ submission, timeZone, isReadOnly }: Omit<MyGradeProps, "lateDays">) {
+  const { regradeRequests, regradeRequestUntil, submissionId } = submission;
+  return (
+    <MyRegradeRequests
+      id={submissionId}
+      requests={regradeRequests}
+      until={isReadOnly ? null : regradeRequestUntil}
+      timeZone={timeZone}
+      onRequest={(reason, key) => runCommand("assignments.openRegradeRequest", { submissionId, reason }, key)}
+    />
   );
 }
 

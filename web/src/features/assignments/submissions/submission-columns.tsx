@@ -1,5 +1,6 @@
 /** The columns of the list of submissions. */
 import type { SubmissionListLine } from "../../../client/contract.ts";
+import { StepsLine } from "../../../shared/grading/grade-steps.tsx";
 import { pointsText } from "../../../shared/grading/points-text.ts";
 import { submissionColumn } from "../../../shared/grading/submission-column.tsx";
 import { StudentName } from "../../../shared/people/student-name.tsx";
@@ -107,13 +108,14 @@ export function columnsOf({
     {
       title: text("grading.points"),
       align: "end",
-      cell: ({ points, pointsMax, members, studentName }) => (
+      cell: ({ points, pointsMax, steps, members, studentName }) => (
         <div>
           <span className="number one-line">
             {points === null
               ? "–"
               : text("grading.pointsOf", { points: pointsText(points), max: pointsText(pointsMax) })}
           </span>
+          <StepsLine steps={steps} />
           {points !== null && members > 1 && (
             <p className="faint">{text("grading.pointsFor", { name: studentName })}</p>
           )}

@@ -15,7 +15,6 @@ import { findUnsavedText, submissionDraftName } from "../../../client/offline/ou
 import { useIsOpen } from "../../../shared/course/if-open.tsx";
 import { dateTimeIn } from "../../../shared/dates/course-dates.ts";
 import { lateAmountText } from "../../../shared/grading/late-rule.ts";
-import { adjustedPoints } from "../../../shared/grading/overrides.ts";
 import { lazyPart } from "../../../shared/lazy-part.ts";
 import { Markdown } from "../../../shared/markdown/markdown.tsx";
 import { Button } from "../../../ui/button.tsx";
@@ -48,7 +47,7 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
   const mine = useRead("assignments.getMySubmission", { assignmentId });
   useReadAtDates(mine);
   const { data: activity } = useRead("activities.getActivity", { activityId: assignmentId });
-  const override = adjustedPoints(activity);
+  const steps = activity?.mine?.isAdjusted ? activity.mine.steps : null;
   const isByReplies = activity?.isDiscussion === true && takesReplies(assignment);
   const isOpenCourse = useIsOpen();
   const [receipt, setReceipt] = useState<SubmissionReceipt | null>(null);
@@ -88,14 +87,21 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
           <>
             {found.submission?.grade ? (
               <MyGrade
-                override={override}
                 submission={found.submission}
                 lateDays={found.terms.lateDays}
                 timeZone={timeZone}
                 isReadOnly={isLooking}
               />
             ) : (
-              override !== undefined && <GradebookGrade points={override} pointsMax={assignment.pointsMax} />
+              steps !== null && (
+                <GradebookGrade
+                  steps={steps}
+                  pointsMax={assignment.pointsMax}
+                  submission={found.submission}
+                  timeZone={timeZone}
+                  isReadOnly={isLooking}
+                />
+              )
             )}
             {receipt !== null && receipt.attempt >= (found.submission?.attempts[0]?.attempt ?? 0) ? (
               <Receipt receipt={receipt} timeZone={timeZone} />
@@ -151,7 +157,7 @@ export function MyWork({ assignment }: { readonly assignment: Assignment }) {
                 assignment={assignment}
                 submission={found.submission}
                 terms={found.terms}
-                hasGrade={found.submission.grade !== null || override !== undefined}
+                hasGrade={found.submission.grade !== null || steps !== null}
                 mayWithdraw={found.terms.mayWithdraw && !isLooking && isOpenCourse && !isByReplies}
                 onWithdrawn={() => setReceipt(null)}
               />

@@ -8,7 +8,7 @@ import { Skeleton } from "../../../ui/elements.tsx";
 import { listText } from "../../../ui/list-text.ts";
 import { text } from "../../../ui/text.ts";
 import { toast } from "../../../ui/toast.tsx";
-import { type Book, type Column, cellIn, type Row } from "../book.ts";
+import { type Book, type Column, cellIn, hasState, type Row } from "../book.ts";
 import { ColumnCurveDialog } from "../final/curve-grade-column.tsx";
 import { GradeColumnDialog } from "../update-grade-column.tsx";
 import type { CellSaver } from "../use-cells.ts";
@@ -40,13 +40,17 @@ export function ColumnDialog({ action, ...props }: Props & { readonly action: Co
 function Release(props: Props) {
   const { column, onClose } = props;
   const OwnDialog = releaseDialogs.get(column.work?.kind ?? "");
-  const fallback = column.posted ? (
-    <Note {...props}>
-      <p>{text("column.nothingToRelease")}</p>
-    </Note>
-  ) : (
-    <ShowColumn {...props} />
-  );
+  const count = props.rows
+    .map((row) => cellIn(row, column.columnId))
+    .filter((cell) => hasState(cell, "overridden") && hasState(cell, "unreleased")).length;
+  const fallback =
+    column.posted && count === 0 ? (
+      <Note {...props}>
+        <p>{text("column.nothingToRelease")}</p>
+      </Note>
+    ) : (
+      <ShowColumn {...props} count={count} />
+    );
   return OwnDialog ? (
     <OwnDialog activityId={column.columnId} fallback={fallback} onClose={onClose} />
   ) : (
@@ -54,7 +58,13 @@ function Release(props: Props) {
   );
 }
 
-function ShowColumn({ book, column: { columnId, title }, onClose }: Props) {
+/** `count` is the number of grades that were entered here and aren't released. */
+function ShowColumn({
+  book,
+  column: { columnId, title, posted },
+  count,
+  onClose,
+}: Props & { readonly count: number }) {
   const update = useCommand("grades.updateGradeColumn");
   return (
     <ConfirmDialog
@@ -64,11 +74,15 @@ function ShowColumn({ book, column: { columnId, title }, onClose }: Props) {
       confirmLabel={text("grid.release")}
       cancelLabel={text("cancel")}
       onConfirm={async (key) => {
-        await update.run({ courseId: book.course.courseId, columnId, posted: true }, key);
+        await update.run(
+          { courseId: book.course.courseId, columnId, posted: true, releasesEntered: count > 0 },
+          key,
+        );
         toast(text("column.saved"));
       }}
     >
-      <p>{text("column.releaseText")}</p>
+      {!posted && <p>{text("column.releaseText")}</p>}
+      {count > 0 && <p>{text("column.releaseEntered")}</p>}
     </ConfirmDialog>
   );
 }

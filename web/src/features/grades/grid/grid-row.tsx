@@ -49,7 +49,7 @@ export const GridRow = memo(
             {student.name}
           </button>
         </th>
-        <td className="gradebook-total number">
+        <td className="gradebook-total number" title={totalNotes(row).join(", ") || undefined}>
           <button
             type="button"
             className="gradebook-link"
@@ -78,6 +78,7 @@ export const GridRow = memo(
                 data-waiting={hasState(cell, "to_grade") || hasState(cell, "unreleased") ? "" : undefined}
                 tabIndex={current === columnAt ? 0 : -1}
                 aria-label={cellLabel(student.name, title, words)}
+                title={words.notes.length > 1 ? words.notes.join(", ") : undefined}
               >
                 {current === columnAt && editor ? editor : <CellText {...words} />}{" "}
               </td>
@@ -118,6 +119,13 @@ function CellText({ points, notes }: CellWords) {
   );
 }
 
-function Notes({ notes }: Pick<CellWords, "notes">) {
-  return notes.length > 0 && <span className="gradebook-notes">{notes.join(", ")}</span>;
+/** There is room for one note. The cell's dialog, label and tooltip have all of them. */
+function Notes({ notes: [first, second] }: Pick<CellWords, "notes">) {
+  return (
+    first !== undefined && (
+      <span className="gradebook-notes" data-more={second && ""}>
+        {first}
+      </span>
+    )
+  );
 }

@@ -6,6 +6,7 @@ import { read } from "../../../client/client.ts";
 import { runCommand, useRead } from "../../../client/data.ts";
 import { atNode } from "../../../client/nodes.ts";
 import { IfOpen } from "../../../shared/course/if-open.tsx";
+import { StepsLine } from "../../../shared/grading/grade-steps.tsx";
 import { hasStopped, JobProgress } from "../../../shared/job.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { StudentName } from "../../../shared/people/student-name.tsx";
@@ -75,7 +76,16 @@ export function Papers() {
                       </>
                     ),
                   },
-                  { title: text("grading.points"), align: "end", cell: ({ points }) => figureText(points) },
+                  {
+                    title: text("grading.points"),
+                    align: "end",
+                    cell: ({ points, steps }) => (
+                      <div>
+                        {figureText(points)}
+                        <StepsLine steps={steps} />
+                      </div>
+                    ),
+                  },
                   {
                     title: text("grading.sort.state"),
                     cell: ({ isReturned, points }) =>

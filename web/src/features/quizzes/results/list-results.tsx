@@ -7,6 +7,7 @@ import type { ReadOutput } from "../../../client/contract.ts";
 import { usePages } from "../../../client/data.ts";
 import { IfOpen, UnlessLimited } from "../../../shared/course/if-open.tsx";
 import { SectionFilter, useSectionFilter } from "../../../shared/course/section-filter.tsx";
+import { StepsLine } from "../../../shared/grading/grade-steps.tsx";
 import { PlaceLink } from "../../../shared/links/place-link.tsx";
 import { quizPath } from "../../../shared/links/quiz-path.ts";
 import { StudentName } from "../../../shared/people/student-name.tsx";
@@ -81,8 +82,13 @@ export function Results() {
     {
       title: text("results.grade"),
       align: "end",
-      cell: ({ points }) =>
-        points === null ? null : <span className="number one-line">{gradeText(points, quiz.pointsMax)}</span>,
+      cell: ({ points, steps }) =>
+        (steps ?? points) === null ? null : (
+          <div>
+            <span className="number one-line">{gradeText(steps?.points ?? points ?? 0, quiz.pointsMax)}</span>
+            <StepsLine steps={steps} />
+          </div>
+        ),
     },
     {
       title: text("results.moreTime"),
