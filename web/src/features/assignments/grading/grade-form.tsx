@@ -264,15 +264,6 @@ export function GradeForm({
         onChange={(deductionIds) => type({ deductionIds })}
         isDisabled={!isOpenCourse}
       />
-      {(rubric !== null || savedExtra !== 0) && (
-        <ExtraPoints
-          extra={extra}
-          onChange={(typed) => {
-            extra.setTyped(typed);
-            type({});
-          }}
-        />
-      )}
       {work.notCountedFor.length > 0 && (
         <Notice tone="warm">
           {text("grading.alsoWithOthers", { names: listText(work.notCountedFor.map(({ name }) => name)) })}
@@ -325,6 +316,15 @@ export function GradeForm({
           }
         />
       </IfOpen>
+      {(rubric !== null || savedExtra !== 0) && (
+        <ExtraPoints
+          extra={extra}
+          onChange={(typed) => {
+            extra.setTyped(typed);
+            type({});
+          }}
+        />
+      )}
       {work.grade !== null && isDirty && (
         <TextField
           label={text("grading.reason")}
