@@ -110,6 +110,7 @@ export const foldersOfProofs: Readonly<Record<string, readonly string[]>> = {
   "bad-files": ["src/engines/documents"],
   "cluster-join": ["src/slices/cluster"],
   erase: ["src/kernel/person"],
+  fairness: ["src/slices/activities"],
   games: ["src/slices/games", "src/kernel/rooms"],
   grades: ["src/shared/grade-totals", "src/slices/grades", "src/slices/grading"],
   injection: ["src/slices/tutor"],

@@ -8,6 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { assert } from "#base/assert.ts";
+import { fairnessMutants } from "./mutants/fairness.ts";
 import { featureMutants } from "./mutants/features.ts";
 import { type Mutant, storeMutants } from "./mutants/mutants.ts";
 import { pageMutants } from "./mutants/pages.ts";
@@ -15,7 +16,13 @@ import { postgresMutants } from "./mutants/postgres.ts";
 import type { ProofOptions } from "./run.ts";
 
 const root = join(import.meta.dirname, "../..");
-export const mutants = [...storeMutants, ...featureMutants, ...postgresMutants, ...pageMutants];
+export const mutants = [
+  ...storeMutants,
+  ...featureMutants,
+  ...fairnessMutants,
+  ...postgresMutants,
+  ...pageMutants,
+];
 const run = promisify(execFile);
 const testMsMax = 60_000;
 

@@ -47,6 +47,7 @@ export const promises = [
   "test/all-slices/authorization-matrix.test.ts",
   "test/all-slices/contributions.test.ts",
   "test/all-slices/exams/exam-room.test.ts",
+  "test/all-slices/fairness/fairness.test.ts",
   "test/all-slices/grade-simulator/grade-simulator.test.ts",
   "test/all-slices/person-erasure.test.ts",
   "test/all-slices/who-reads-what.test.ts",

@@ -28,7 +28,7 @@ const followers = [
   "tutor",
   "webhooks",
 ];
-const quietSlices = slices.map((slice: Slice) => ({
+export const quietSlices = slices.map((slice: Slice) => ({
   ...slice,
   ...(followers.includes(slice.name) && { subscribers: [], schedules: [] }),
   // Starting a process for each term's exports would cost twice as much as the term.

@@ -36,7 +36,7 @@ export async function beginTerm(
   const open = (now: number) => openSchool(folder, now, settings, slices);
   const school = await open(day(0, 8));
   const { admin, instructor, student } = await buildSchool(school);
-  const people = new Map([
+  const people = new Map<string, Account>([
     ["noor", admin],
     ["grace", instructor],
     ["ada", student],
@@ -81,7 +81,7 @@ function termIn(
     names,
     toolId,
   }: {
-    readonly people: ReadonlyMap<string, Account>;
+    readonly people: Map<string, Account>;
     readonly names: Map<string, string>;
     readonly toolId: string;
   },
@@ -144,6 +144,21 @@ function termIn(
           input,
         );
         tokens.set(name, made.secret);
+      }
+    },
+    /** Gives these people new accounts, which are in no course. */
+    async replaceAccounts(who: readonly Person[]): Promise<void> {
+      const now = school.clock.now();
+      const random = seededRandom(now % 2 ** 31);
+      for (const name of who) {
+        const role = name === "noor" ? "admin" : name === "grace" ? "instructor" : "student";
+        const built = await buildPerson(
+          school,
+          { name, email: emailOf(`${name}.${now}`), roles: [role] },
+          random,
+        );
+        people.set(name, built);
+        tokens.set(name, built.token);
       }
     },
     /** Starts the school again at a later time, which is quicker than running all its timers until then. */

@@ -1,0 +1,100 @@
+/** Each law compares what Lyceum made of a story with what it made of nearly the same story. None calculates a grade. */
+import { maximumOf, type Outcome } from "./play.ts";
+import type { Name, Story, Work } from "./story.ts";
+
+/** The plays of a story. Each is only played if a law asks for it. */
+export interface Plays {
+  /** All grading is left to the end. */
+  whole(): Promise<Outcome>;
+  /** The same without the story's act. */
+  withoutAct(): Promise<Outcome>;
+}
+
+/** Returns what is unfair, which is nothing if the law holds. Null if the story has nothing that the law is about. */
+type Law = (story: Story, plays: Plays) => Promise<string[] | null>;
+
+const cellOf = ({ rows }: Outcome, who: Name, title: Work["title"]) => rows.get(who)?.cells.get(title);
+const isLower = (now?: number | null, otherwise?: number | null) => (now ?? 0) < (otherwise ?? 0);
+
+/** The act, if it's a submission that was accepted, with whether the student has any points for that work without it. */
+async function submissionIn({ act }: Story, plays: Plays) {
+  if (act.does !== "submit") return null;
+  const [whole, without] = [await plays.whole(), await plays.withoutAct()];
+  const cell = cellOf(without, act.who, act.title);
+  if (whole.refused.has(act) || cell === undefined) return null;
+  const isOnlyWork = cell.isMissing || cell.points === null;
+  return { ...act, whole, without, cell, isOnlyWork, points: cellOf(whole, act.who, act.title)?.points };
+}
+
+function lowerTotal(who: Name, whole: Outcome, without: Outcome): string[] {
+  const [now, otherwise] = [whole, without].map(({ rows }) => rows.get(who)?.percent);
+  return isLower(now, otherwise) ? [`${who} has ${now}% with the act, and ${otherwise}% without`] : [];
+}
+
+function lowerCells(whole: Outcome, without: Outcome, counts: (who: Name, title: Work["title"]) => boolean) {
+  return [...whole.rows].flatMap(([who, { cells }]) =>
+    [...cells].flatMap(([title, { points }]) => {
+      const otherwise = cellOf(without, who, title)?.points;
+      return counts(who, title) && isLower(points, otherwise)
+        ? `${who} has ${points} for ${title} with the act, and ${otherwise} without`
+        : [];
+    }),
+  );
+}
+
+export const laws = {
+  async "doing work that is owed never gives less than doing nothing"(story, plays) {
+    const done = await submissionIn(story, plays);
+    if (!done?.isOnlyWork) return null;
+    const { who, title, cell } = done;
+    // Lyceum doesn't get to say that work for everyone isn't owed by someone who was there all along.
+    const isAway = story.steps.some(
+      (step) => ["join", "leave"].includes(step.does) && "who" in step && step.who === who,
+    );
+    const isForAll = story.works.some((work) => work.title === title && work.sections !== "only the first");
+    const isOwed = cell.isMissing || (isForAll && !isAway && title !== "Project");
+    return isOwed ? lowerTotal(who, done.whole, done.without) : null;
+  },
+
+  async "leaving a group escapes no 0"({ act }, plays) {
+    if (act.does !== "switch teams" || !cellOf(await plays.withoutAct(), act.who, "Project")?.isMissing)
+      return null;
+    const isEmpty = cellOf(await plays.whole(), act.who, "Project")?.points === null;
+    return isEmpty ? [`${act.who} has no grade for Project with the act, and a 0 without`] : [];
+  },
+
+  async "catching up on work that wasn't owed isn't late"(story, plays) {
+    const done = await submissionIn(story, plays);
+    if (done?.cell.points !== null || !["Essay", "Sheet"].includes(done.title)) return null;
+    const { who, title, points, worth } = done;
+    const earned = (worth * maximumOf(title)) / 100;
+    return (points ?? earned) < earned
+      ? [`${who} gets ${points} for ${title}, which is worth ${earned}`]
+      : [];
+  },
+
+  async "the same answer gets the same points"({ works }, plays) {
+    if (!works.some(({ title }) => title === "Quiz")) return null;
+    const { answers } = await plays.whole();
+    return [...Map.groupBy(answers, ({ answer }) => answer)].flatMap(([answer, attempts]) => {
+      const points = new Set(attempts.map((attempt) => attempt.points));
+      return points.size > 1 ? `the answer ${answer} gets ${[...points].join(" and ")}` : [];
+    });
+  },
+
+  async "another student's act never lowers your grade for other work, or keeps you from submitting"(
+    { act },
+    plays,
+  ) {
+    const [whole, without] = [await plays.whole(), await plays.withoutAct()];
+    const ownWork = "title" in act ? act.title : "Project";
+    const blocked = [...whole.refused].flatMap((step) =>
+      step.does === "submit" && step.who !== act.who && !without.refused.has(step)
+        ? `${step.who} can't submit ${step.title} at ${step.at} s with the act, and can without`
+        : [],
+    );
+    return [...blocked, ...lowerCells(whole, without, (who, title) => who !== act.who && title !== ownWork)];
+  },
+} satisfies Record<string, Law>;
+
+export type LawName = keyof typeof laws;
