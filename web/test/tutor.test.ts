@@ -305,7 +305,11 @@ test("a student is asked once before their words go to a provider", async (t) =>
   await home.getByText(say("chat.consent.also.tutor_records")).click();
   await home.getByRole("button", { name: say("chat.consent.allowAhead"), exact: true }).click();
   await home.getByText(say("chat.consent.hosted_models")).waitFor({ state: "detached" });
-  const { choices } = await demo.call("mira", "consent.getChoices", {});
+  const { choices } = await demo.call<{ choices: { purpose: string; isGiven: boolean; basis: string }[] }>(
+    "mira",
+    "consent.getChoices",
+    {},
+  );
   assert.deepEqual(
     choices.filter(({ basis }) => basis === "choice").map(({ purpose, isGiven }) => [purpose, isGiven]),
     [
