@@ -23,12 +23,9 @@ const QuizResult = z
     studentId: z.string(),
     name: z.string(),
     state: WorkState,
-    points: z
-      .number()
-      .nullable()
-      .meta({
-        description: "The quiz's own grade. Null until an attempt is fully graded. `steps` has what counts.",
-      }),
+    points: z.number().nullable().meta({
+      description: "The quiz's own grade. Null until an attempt is fully graded. `steps` has what counts.",
+    }),
     steps: GradeSteps.nullable(),
     rules: QuizRules,
     attempts: z.array(
