@@ -27,6 +27,7 @@ function playsOf(term: Term, story: Story): Plays {
   return {
     whole: once(steps),
     withoutAct: once(steps.filter((step) => step !== story.act)),
+    gradedEarly: once(story.steps),
   };
 }
 

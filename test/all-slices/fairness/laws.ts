@@ -8,6 +8,8 @@ export interface Plays {
   whole(): Promise<Outcome>;
   /** The same without the story's act. */
   withoutAct(): Promise<Outcome>;
+  /** The whole story with its own times for grading and releasing. */
+  gradedEarly(): Promise<Outcome>;
 }
 
 /** Returns what is unfair, which is nothing if the law holds. Null if the story has nothing that the law is about. */
@@ -73,6 +75,13 @@ export const laws = {
       : [];
   },
 
+  async "another attempt never lowers a grade"(story, plays) {
+    const done = await submissionIn(story, plays);
+    if (done === null || done.isOnlyWork || done.whole.hasReplacedBetter) return null;
+    const { who, title, whole, without } = done;
+    return lowerCells(whole, without, (student, work) => student === who && work === title);
+  },
+
   async "the same answer gets the same points"({ works }, plays) {
     if (!works.some(({ title }) => title === "Quiz")) return null;
     const { answers } = await plays.whole();
@@ -94,6 +103,21 @@ export const laws = {
         : [],
     );
     return [...blocked, ...lowerCells(whole, without, (who, title) => who !== act.who && title !== ownWork)];
+  },
+
+  async "the order of grading and releasing changes nothing"(_, plays) {
+    const [late, early] = [await plays.whole(), await plays.gradedEarly()];
+    if (late.hasReplacedBetter) return null;
+    // A grade that isn't released yet keeps students from submitting again, and then the work itself differs.
+    if ([...early.refused.symmetricDifference(late.refused)].some((step) => "who" in step)) return null;
+    return [...late.rows].flatMap(([who, { cells }]) =>
+      [...cells].flatMap(([title, { points }]) => {
+        const otherwise = cellOf(early, who, title)?.points;
+        return points === otherwise
+          ? []
+          : `${who} has ${otherwise} for ${title}, but ${points} if all is graded at the end`;
+      }),
+    );
   },
 } satisfies Record<string, Law>;
 

@@ -17,6 +17,8 @@ export interface Outcome {
   readonly refused: ReadonlySet<Step>;
   /** The attempts at the quiz. */
   readonly answers: readonly { readonly answer: string; readonly points: number | null }[];
+  /** Whether someone replaced an assignment's attempt with a worse one that is just as timely. */
+  readonly hasReplacedBetter: boolean;
 }
 
 interface Row {
@@ -87,6 +89,7 @@ async function setUp(term: Term, story: Omit<Story, "act">, timeOf: (seconds: nu
 
   const accounts = new Map<Name, Student>(names.map((name) => [name, name]));
   const attempts: { attemptId: string; answer: string }[] = [];
+  const handedIn: { submissionId: string; attempt: number; worth: number }[] = [];
   let ungradedPapers: { who: Student; worth: number }[] = [];
 
   async function draft(who: Student, title: string, worth: number) {
@@ -106,7 +109,10 @@ async function setUp(term: Term, story: Omit<Story, "act">, timeOf: (seconds: nu
       const { attemptId } = await students.start(who, title, answer);
       await call("quizzes.submitAttempt", { attemptId }, who);
       attempts.push({ attemptId, answer });
-    } else await call("assignments.submitDraft", await draft(who, title, worth), who);
+    } else {
+      const receipt = await call("assignments.submitDraft", await draft(who, title, worth), who);
+      handedIn.push({ submissionId: receipt.submissionId, attempt: receipt.attempt, worth });
+    }
   }
 
   /** Like a real grader, it only looks at what Lyceum asks to have graded. */
@@ -184,6 +190,16 @@ async function setUp(term: Term, story: Omit<Story, "act">, timeOf: (seconds: nu
     }
   }
 
+  async function hasReplacedBetter(): Promise<boolean> {
+    const isLate = async ({ submissionId, attempt }: (typeof handedIn)[number]) =>
+      (await call("assignments.getSubmission", { submissionId, attempt })).work.late;
+    for (const [at, first] of handedIn.entries())
+      for (const next of handedIn.slice(at + 1))
+        if (next.submissionId === first.submissionId && next.worth < first.worth)
+          if ((await isLate(first)) === (await isLate(next))) return true;
+    return false;
+  }
+
   async function finish() {
     const { items } = await call("grades.listGradebookRows", { courseId });
     const rows = new Map<Name, Row>();
@@ -199,9 +215,10 @@ async function setUp(term: Term, story: Omit<Story, "act">, timeOf: (seconds: nu
     const answers = [];
     for (const { attemptId, answer } of attempts)
       answers.push({ answer, points: (await call("quizzes.reviewAttempt", { attemptId })).points });
+    const outcome = { rows, answers, hasReplacedBetter: await hasReplacedBetter() };
     // This spares later plays its background work.
     await call("courses.archiveCourse", { courseId });
-    return { rows, answers };
+    return outcome;
   }
 
   return { take, finish };

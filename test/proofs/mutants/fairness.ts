@@ -26,6 +26,13 @@ export const fairnessMutants: readonly Mutant[] = [
     outcome,
   },
   {
+    name: "latest-attempt-is-best",
+    file: "src/shared/grade-totals/work-grade.ts",
+    right: "return hundredths === best",
+    wrong: "return hundredths !== null",
+    outcome,
+  },
+  {
     name: "corrected-key-regrades-no-one",
     file: "src/slices/question-bank/bank/save-item.ts",
     right: "await regrade(context, stored)",
@@ -37,6 +44,13 @@ export const fairnessMutants: readonly Mutant[] = [
     file: "src/slices/activities/standing/lateness.ts",
     right: "isShared: activity.group_set_id !== null",
     wrong: "isShared: false",
+    outcome,
+  },
+  {
+    name: "late-from-when-graded",
+    file: "src/slices/activities/standing/lateness.ts",
+    right: ": startedDaysLate({ dueAt, receivedAt,",
+    wrong: ": startedDaysLate({ dueAt, receivedAt: facts.graded_at ?? receivedAt,",
     outcome,
   },
 ];
