@@ -54,11 +54,24 @@ export const laws = {
       (step) => ["join", "leave"].includes(step.does) && "who" in step && step.who === who,
     );
     const isForAll = story.works.some((work) => work.title === title && work.sections !== "only the first");
-    const isOwed = cell.isMissing || (isForAll && !isAway && title !== "Project");
+    // An exam that no one sat wasn't held.
+    const isHeld =
+      title !== "Exam" ||
+      [...done.without.rows.values()].some(({ cells }) => cells.get(title)?.points != null);
+    const isOwed = cell.isMissing || (isForAll && isHeld && !isAway && title !== "Project");
     return isOwed ? lowerTotal(who, done.whole, done.without) : null;
   },
 
-  async "leaving a group escapes no 0"({ act }, plays) {
+  async "leaving a group escapes no 0"({ act, works, steps }, plays) {
+    // A student of another section only has the project through their teammate.
+    const isInFirst =
+      ["ada", "cleo"].includes(act.who) &&
+      !steps.some((step) => step.does === "change sections" && step.who === act.who);
+    if (
+      !isInFirst &&
+      works.some(({ title, sections }) => title === "Project" && sections === "only the first")
+    )
+      return null;
     if (act.does !== "switch teams" || !cellOf(await plays.withoutAct(), act.who, "Project")?.isMissing)
       return null;
     const isEmpty = cellOf(await plays.whole(), act.who, "Project")?.points === null;
