@@ -59,10 +59,10 @@ eachCourse("paper scans", used, (built) => {
       cells: [{ columnId: examId, studentId: idOf("student"), version: 1, points: 90, excused: false }],
     });
     await upload("instructor", "uploadBlankExam", examId, sampleExam);
-    const grades = await school.must(people.student.token, "grades.getStudentGrades", {
+    const grades = await school.must(people.instructor.token, "grades.listGradebookRows", {
       courseId: courseId(),
     });
-    assert.partialDeepStrictEqual(grades, { cells: [{ columnId: examId, points: 9 }] });
+    assert.partialDeepStrictEqual(grades, { items: [{ cells: [{ columnId: examId, points: 9 }] }] });
   });
 
   onSqlite().test(
