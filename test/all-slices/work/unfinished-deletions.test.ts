@@ -29,9 +29,7 @@ const rows = [
 eachEngine("unfinished deletions", (engine) => {
   test("the answers of a deleted game or survey go with their jobs, and nothing else does", async (t) => {
     const store = await engine.open(t);
-    const migrations = migrationsOf(
-      slices.filter(({ name }) => ["activities", "games", "surveys"].includes(name)),
-    );
+    const migrations = migrationsOf(slices);
     await store.migrate(migrations.filter(({ name }) => !name.endsWith("-finish-deletions")));
     await store.write(async ({ database }) => {
       for (const row of rows) await sql.raw(row).execute(tablesOf(database));

@@ -50,16 +50,18 @@ export async function loadDeadlines(
   row: DatedRow,
   ownerKeys?: readonly string[],
 ): Promise<Deadlines> {
-  const assigned = await loadAssigned(db, [row.course_id], ownerKeys);
   const keys = ownerKeys ?? (await everEnrolledIds(db, row.course_id));
-  const owedBy = await loadOwed(db, [row], keys);
-  let select = selectExtensions(db).where("scope_id", "=", row.id);
-  if (ownerKeys !== undefined)
-    select = select.where("owner_id", "in", [
-      "",
-      ...keys.flatMap((key) => [key, ...owedBy(row, key).formerGroupIds]),
-    ]);
-  const extensions = new Map((await select.execute()).map((each) => [each.owner_id, each]));
+  // Group work can also have the extensions of former groups.
+  const isNamed = ownerKeys !== undefined && row.group_set_id === null;
+  const [assigned, owedBy, all] = await Promise.all([
+    loadAssigned(db, [row.course_id], ownerKeys),
+    loadOwed(db, [row], keys),
+    selectExtensions(db)
+      .where("scope_id", "=", row.id)
+      .$if(isNamed, (some) => some.where("owner_id", "in", ["", ...keys]))
+      .execute(),
+  ]);
+  const extensions = new Map(all.map((each) => [each.owner_id, each]));
   // Lists ask for every student, and most have the same dates.
   const common = assigned.ids.has(row.id) ? undefined : datesOf(row);
   function deadlineOf(
