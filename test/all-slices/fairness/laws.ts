@@ -18,7 +18,7 @@ type Law = (story: Story, plays: Plays) => Promise<string[] | null>;
 const cellOf = ({ rows }: Outcome, who: Name, title: Work["title"]) => rows.get(who)?.cells.get(title);
 const isLower = (now?: number | null, otherwise?: number | null) => (now ?? 0) < (otherwise ?? 0);
 
-/** The act, if it's a submission that was accepted, with whether the student has any points for that work without it. */
+/** Null unless the act is an accepted submission. `isOnlyWork` if the work is missing or has no points without it. */
 async function submissionIn({ act }: Story, plays: Plays) {
   if (act.does !== "submit") return null;
   const [whole, without] = [await plays.whole(), await plays.withoutAct()];
